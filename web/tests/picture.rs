@@ -182,9 +182,17 @@ fn check_quorum(session: &Session, view: &View, picture: &Picture) {
     let needed = usize::from(request.started.needed);
     assert!(label.ends_with(&format!("= {needed}")), "{label}");
     let written = picture.find("quorum").and_then(|it| it.shape.text()).unwrap_or_default();
+    let lists = || {
+        let decisions = run.trace().iter().filter(|(_, it)| {
+            matches!(it.event, TraceEvent::Noted { node: by, fact: Fact::Coordinates { request, .. } | Fact::QuorumMet { request, .. } } if (by, request) == (node, id))
+        });
+        let known = |at| run.view_at(at).membership(node).write_lists(&request.started.key);
+        let lists = decisions.flat_map(|(_, it)| known(it.moment));
+        lists.map(|list| list.primaries().to_vec()).collect::<BTreeSet<_>>().len()
+    };
     let is_joint = (written.ends_with("old+new") || Bounds::of(bar).width() < 150.0)
         && voters.len() > needed
-        && request.replicas.len() > view.primaries(&request.started.key).len();
+        && lists() > 1;
     let counts = if is_joint { needed + 1..=view.nodes.len() } else { needed..=needed };
     assert!(!is_stored || has(bar, "met") && counts.contains(&voters.len()), "{names:?}");
 }

@@ -113,6 +113,7 @@ fn judge_run(name: &str, script: Script, verdicts: &mut Verdicts) {
     ends.insert(Moment::end_of(run.horizon()));
     let mut moments = ends.clone();
     moments.extend(steps.cues().iter().map(|cue| cue.moment));
+    let _case = super::Case(text.clone());
     for moment in moments {
         verdicts.place = format!("{name}, at {moment} of\n{text}");
         let (shown, played) = (shown(&run, &tree, moment), run.get());

@@ -138,10 +138,15 @@ impl Still<'_> {
             assert!(!self.stored(nodes[0]).is_empty() && !self.stored(nodes[1]).is_empty());
             "anti-entropy"
         } else if has("counted toward W") {
-            assert!(
-                !view.primaries(self.key()).contains(&nodes[0])
-                    || !view.newest().history.is_empty()
-            );
+            let is_fallback = |node: &&NodeId| {
+                !view.primaries(self.key()).contains(node) || !view.newest().history.is_empty()
+            };
+            // Many are only counted.
+            let answered = &view.requests.get(&self.step.requests[0]).expect("a put").answered;
+            assert!(match self.words().find_map(|word| word.parse::<usize>().ok()) {
+                Some(count) => count <= answered.iter().filter(is_fallback).count(),
+                None => is_fallback(&&nodes[0]),
+            });
             assert_eq!(*self.ended(), Ended::Stored);
             "fallback"
         } else if has("succeeded: ") {

@@ -67,9 +67,10 @@ pub fn judge(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) {
             judge_line(line, result, id, facts, verdicts);
         }
         let by = request.coordinator.map_or(id.client.into(), Into::into);
+        let responders = facts.of_last_attempt(id, by).responders(id, Some(by));
         for (replica, word) in responses(shown, request) {
             let node = replica.node;
-            let has_responded = facts.responders(id, Some(by)).contains(&node);
+            let has_responded = responders.contains(&node);
             let text = format!("{id}, {node}: {word}");
             match word {
                 "responded" => verdicts.judge("request: responded", &text, has_responded),

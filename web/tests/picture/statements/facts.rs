@@ -6,12 +6,12 @@ use std::collections::BTreeSet;
 use dynamo_core::node::get::GetOutcome;
 use dynamo_core::node::put::{PutOutcome, PutReply};
 use dynamo_core::{
-    Endpoint, Fact, Key, Message, MessageName, NodeId, Operation, Outcome, RequestId, Versioning,
-    Versions,
+    Dot, Endpoint, Fact, Key, Message, MessageName, NodeId, Operation, Outcome, RequestId,
+    Versioning, Versions,
 };
 use dynamo_scene::steps::noted;
 use dynamo_sim::script::ContextChoice;
-use dynamo_sim::trace::{Access, Ended};
+use dynamo_sim::trace::{Access, DiskFault, Ended};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{EventId, Trace, TraceEvent, View};
 
@@ -44,19 +44,28 @@ pub struct Facts<'a> {
     pub trace: &'a Trace,
     pub view: &'a View,
     events: usize,
-    /// The messages of requests so far, and whether each has arrived.
-    messages: Vec<(EventId, &'a MessageName, &'a Message, bool)>,
+    /// Responses before this record are left out.
+    first: EventId,
+    /// The messages of requests so far, and the arrivals of each and of its duplicates.
+    messages: Vec<(EventId, &'a MessageName, &'a Message, Vec<EventId>)>,
     /// Each time that a disk took a write: the record, the node, the put if it was new, the result.
     writes: Vec<(EventId, NodeId, Option<RequestId>, &'a Versions)>,
 }
 
 impl<'a> Facts<'a> {
     pub fn new(trace: &'a Trace, view: &'a View, events: usize) -> Self {
-        let mut facts = Facts { trace, view, events, messages: Vec::new(), writes: Vec::new() };
+        let mut facts = Facts {
+            trace,
+            view,
+            events,
+            first: EventId(0),
+            messages: Vec::new(),
+            writes: Vec::new(),
+        };
         for (id, record) in trace.iter().take(events) {
             match &record.event {
                 TraceEvent::MessageSent { name, message, .. } if !message.is_background() => {
-                    facts.messages.push((id, name, message, false));
+                    facts.messages.push((id, name, message, Vec::new()));
                 }
                 TraceEvent::MessageArrived { sent } => {
                     let mut sent = *sent;
@@ -66,7 +75,16 @@ impl<'a> Facts<'a> {
                         sent = original;
                     }
                     if let Ok(at) = facts.messages.binary_search_by_key(&sent, |it| it.0) {
-                        facts.messages[at].3 = true;
+                        facts.messages[at].3.push(id);
+                    }
+                }
+                TraceEvent::DiskChanged { node, fault: DiskFault::Finished, slots } => {
+                    for versions in slots.iter().filter_map(|(_, versions)| versions.as_ref()) {
+                        let mut new = versions.siblings().filter(|new| {
+                            !facts.writes.iter().any(|it| it.3.siblings().any(|old| old == *new))
+                        });
+                        let put = new.next().map(|(_, sibling)| sibling.request);
+                        facts.writes.push((id, *node, put, versions));
                     }
                 }
                 TraceEvent::DiskCompleted { asked, node, outcome } => {
@@ -170,6 +188,14 @@ impl<'a> Facts<'a> {
         self.bases(put).iter().any(|base| *base == other || self.descends(*base, other))
     }
 
+    /// Whether a put, or one that it descends from, claimed to have seen more than it had.
+    pub fn has_forged_past(&self, put: RequestId) -> bool {
+        matches!(
+            self.request(put).started.access,
+            Access::Put { context: ContextChoice::Forged, .. }
+        ) || self.bases(put).iter().any(|base| self.has_forged_past(*base))
+    }
+
     /// Whether neither descends from the other. A put that was coordinated twice is a new version
     /// the second time, whoever had read the first.
     pub fn are_concurrent(&self, one: RequestId, other: RequestId) -> bool {
@@ -177,21 +203,29 @@ impl<'a> Facts<'a> {
         one != other && !is_before(one, other) && !is_before(other, one)
     }
 
-    /// The records in which coordinators stored a put, and their timestamps or counters.
-    pub fn births(&self, put: RequestId) -> impl Iterator<Item = (EventId, u64)> {
-        self.writes.iter().filter(move |it| it.2 == Some(put)).map(|it| {
+    /// The records in which coordinators stored a put, and its dots.
+    pub fn births(&self, put: RequestId) -> impl Iterator<Item = (EventId, Dot)> {
+        self.writes.iter().filter(move |it| it.2 == Some(put)).map(move |it| {
             match &self.trace.get(it.0).expect("a record").event {
                 TraceEvent::DiskCompleted { outcome: Outcome::Updated { dot, .. }, .. } => {
-                    (it.0, dot.counter)
+                    (it.0, *dot)
                 }
-                other => panic!("{other:?}"),
+                _ => (it.0, it.3.dot_of(put).expect("an intact append")),
             }
         })
     }
 
+    /// The other puts of its key that were given one of its dots.
+    pub fn with_dot_of(&self, put: RequestId) -> Puts {
+        let has_it =
+            |other| self.births(other).any(|new| self.births(put).any(|own| own.1 == new.1));
+        let all = self.view.minted[&self.request(put).started.key].iter().copied();
+        all.filter(|other| *other != put && has_it(*other)).collect()
+    }
+
     /// Whether last write wins prefers a put to another one.
     pub fn outranks(&self, put: RequestId, other: RequestId) -> bool {
-        let stamps = |put| self.births(put).map(|it| it.1);
+        let stamps = |put| self.births(put).map(|it| it.1.counter);
         self.scheme() == Versioning::Newest
             && put != other
             && stamps(put).max() >= stamps(other).min()
@@ -231,6 +265,22 @@ impl<'a> Facts<'a> {
         self.view.nodes.keys().filter(has).copied().collect()
     }
 
+    /// Whether a node has garbage-collected the tombstones that had replaced a put.
+    pub fn is_collected(&self, put: RequestId) -> bool {
+        let key = &self.request(put).started.key;
+        self.trace.iter().take(self.events).any(|(at, record)| {
+            let Some((by, Fact::TombstoneReaped { key: collected })) = noted(record) else {
+                return false;
+            };
+            let mut earlier = self.writes.iter().filter(|it| it.0 < at && by == it.1.into());
+            collected == key
+                && earlier.any(|(.., versions)| {
+                    puts_in(versions).iter().all(|it| self.is_delete(*it))
+                        && self.covers(versions, put)
+                })
+        })
+    }
+
     /// Whether a message in flight would store a put.
     pub fn is_in_flight(&self, put: RequestId) -> bool {
         let mut writes = self.view.flights.values().filter_map(|it| it.message.as_write());
@@ -246,7 +296,7 @@ impl<'a> Facts<'a> {
         self.messages
             .iter()
             .filter(move |it| it.1.subject == id.into())
-            .map(|it| (it.1, it.2, it.3))
+            .map(|it| (it.1, it.2, it.3.last() >= Some(&self.first)))
     }
 
     /// The nodes whose responses to a request have arrived, at any coordinator or at this one. A
@@ -262,28 +312,69 @@ impl<'a> Facts<'a> {
             let Endpoint::Node(from) = name.from else { return None };
             (is_response && has_arrived && at.is_none_or(|at| at == name.to)).then_some(from)
         });
-        let request = self.request(id);
-        let since = self.trace.iter().take(self.events).skip(request.event.0 as usize);
-        let own = since.filter_map(|(_, record)| {
-            let TraceEvent::DiskCompleted { asked, node, outcome } = &record.event else {
-                return None;
-            };
-            let is_own = match (self.trace.operation(*asked)?, &request.started.access) {
-                _ if *outcome == Outcome::NoRoom => false,
-                (Operation::Update { request, .. }, _) => *request == id,
-                (Operation::Read { key }, Access::Get { .. }) => {
-                    *key == request.started.key && request.coordinator == Some(*node)
+        let writers = self.writes.iter().filter(|it| it.2 == Some(id)).map(|it| it.1);
+        let own = writers.chain(self.own_readers(id));
+        arrived.chain(own.filter(|node| at.is_none_or(|at| at == (*node).into()))).collect()
+    }
+
+    /// The coordinators whose disks have answered a read for this request, and not for another one.
+    fn own_readers(&self, id: RequestId) -> Vec<NodeId> {
+        let (mut chain, mut readers) = (BTreeSet::new(), Vec::new());
+        let since = self.trace.iter_from(self.request(id).event.max(self.first).0 as usize);
+        for (at, record) in since.take_while(|it| (it.0.0 as usize) < self.events) {
+            match &record.event {
+                TraceEvent::Noted {
+                    fact: Fact::Coordinates { request, .. } | Fact::StandsIn { request, .. },
+                    ..
+                } if *request == id => chain.extend(record.cause),
+                TraceEvent::DiskAsked { operation: Operation::Read { .. }, .. } => {
+                    chain.extend(record.cause.filter(|it| chain.contains(it)).map(|_| at));
                 }
-                _ => false,
-            };
-            (is_own && at.is_none_or(|at| at == (*node).into())).then_some(*node)
-        });
-        arrived.chain(own).collect()
+                TraceEvent::DiskCompleted { asked, .. } if chain.contains(asked) => {
+                    _ = chain.insert(at)
+                }
+                TraceEvent::DiskAnswered { completed, node } if chain.contains(completed) => {
+                    match self.trace.get(*completed).expect("a record").event {
+                        TraceEvent::DiskCompleted { outcome: Outcome::Read(_), .. } => {
+                            readers.push(*node)
+                        }
+                        // The read of a damaged record is repeated.
+                        _ => _ = chain.insert(at),
+                    }
+                }
+                _ => {}
+            }
+        }
+        readers
     }
 
     /// The same facts just before a record. The view stays.
     pub fn before(&self, event: EventId) -> Facts<'a> {
         Facts::new(self.trace, self.view, event.0 as usize)
+    }
+
+    /// The same facts with only the responses since a coordinator last began a request anew.
+    pub fn of_last_attempt(&self, id: RequestId, by: Endpoint) -> Facts<'a> {
+        let (mut facts, mut is_open) = (Facts::new(self.trace, self.view, self.events), false);
+        for (at, record) in self.trace.iter().take(self.events) {
+            match (&record.event, noted(record).filter(|it| it.0 == by).map(|it| it.1)) {
+                (TraceEvent::NodeCrashed { node }, _) if by == (*node).into() => is_open = false,
+                (_, Some(Fact::Coordinates { request, .. })) if *request == id && !is_open => {
+                    (facts.first, is_open) = (at, true);
+                }
+                (
+                    _,
+                    Some(
+                        Fact::QuorumMet { request, .. }
+                        | Fact::NothingThere { request, .. }
+                        | Fact::QuorumMissed { request, .. }
+                        | Fact::OutOfReach { request, .. },
+                    ),
+                ) if *request == id => is_open = false,
+                _ => {}
+            }
+        }
+        facts
     }
 
     /// The puts that any get had returned when a request began.
@@ -296,13 +387,23 @@ impl<'a> Facts<'a> {
 
     /// The most acknowledgements that any coordinator of a failed put has reported.
     pub fn best_attempt(&self, put: RequestId) -> usize {
-        let counts = self.messages_of(put).filter_map(|(_, message, has_arrived)| match message {
-            Message::PutReply(PutReply {
-                outcome: PutOutcome::Unknown { answers, .. }, ..
-            }) if has_arrived => Some(*answers),
-            _ => None,
-        });
-        counts.max().unwrap_or(0).into()
+        let reports =
+            self.messages.iter().filter_map(|(sent, name, message, arrived)| match message {
+                Message::PutReply(PutReply {
+                    outcome: PutOutcome::Unknown { answers, .. },
+                    request,
+                    ..
+                }) if *request == put => {
+                    Some((*sent, *arrived.first()?, name.to == put.client.into(), *answers))
+                }
+                _ => None,
+            });
+        // A forwarder cannot pass on what reaches it after it has responded.
+        let response =
+            reports.clone().filter(|(.., is_response, _)| *is_response).map(|it| it.0).max();
+        let in_time = reports
+            .filter(|(_, arrived, is_response, _)| *is_response || Some(*arrived) < response);
+        in_time.map(|(.., answers)| answers).max().unwrap_or(0).into()
     }
 
     /// Whether the last verdict of a coordinator is that it has its result.
@@ -324,7 +425,9 @@ impl<'a> Facts<'a> {
     /// The coordinators that have responded with success, and those that have with a failure.
     pub fn verdicts(&self, id: RequestId) -> [BTreeSet<Endpoint>; 2] {
         let mut all = [BTreeSet::new(), BTreeSet::new()];
-        for (name, message, _) in self.messages_of(id) {
+        let sent =
+            self.messages.iter().filter(|it| it.0 >= self.first && it.1.subject == id.into());
+        for (_, name, message, _) in sent {
             let is_success = match message {
                 Message::PutReply(reply) => matches!(reply.outcome, PutOutcome::Stored(_)),
                 Message::GetReply(reply) => matches!(reply.outcome, GetOutcome::Found { .. }),

@@ -114,6 +114,28 @@ const CASES: [(&str, &str); 17] = [
     ),
 ];
 
+/// Seeds whose scripts once had a false statement, or one that was judged wrongly.
+const PINNED: [u64; 18] = [
+    42_770_038,  // A released write has several versions.
+    42_770_050,  // The giver of a range lacks a key.
+    66_430_026,  // A step comes between a release and its disk write.
+    66_430_036,  // A message is released to a paused node.
+    5_100_150,   // A coordinator reports after its forwarder has taken over.
+    5_201_231,   // A forwarder takes over with a full disk, and forwards again.
+    5_201_838,   // The same, with no node left to try.
+    5_201_878,   // A coordinator's append survives its crash.
+    5_500_925,   // An explanation names such a version.
+    5_201_568,   // Of a put's two versions, one is lost and one is replaced.
+    5_100_604,   // A crash comes before the end of a read repair.
+    5_100_704,   // A handoff does.
+    410_770_061, // Heartbeats surround a handoff.
+    410_770_015, // A coordinator reads its disk for two gets.
+    410_770_161, // A forged context covers a write.
+    5_301_614,   // The same, in dotted notation.
+    5_300_676,   // Two puts get one dot.
+    5_200_221,   // A node coordinates one get twice.
+];
+
 fn parse(text: &str) -> Script {
     text.parse().unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
@@ -128,7 +150,8 @@ pub fn cases() -> impl Iterator<Item = (String, Script)> {
 
 /// The known cases and this many short random runs about one key.
 pub fn all(seeds: u64) -> impl Iterator<Item = (String, Script)> {
-    cases().chain(dynamo_seeds::seeds(seeds).map(|seed| (format!("script {seed}"), drawn(seed))))
+    let seeds = PINNED.into_iter().chain(dynamo_seeds::seeds(seeds));
+    cases().chain(seeds.map(|seed| (format!("script {seed}"), drawn(seed))))
 }
 
 /// The script of a seed with some additions, and without most of its quiet end.

@@ -111,9 +111,10 @@ pub fn judge_one_key(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) 
 
 /// The bar tells what its coordinator has counted and decided, whatever became of the response.
 fn judge_bar(text: &str, id: RequestId, facts: &Facts<'_>, verdicts: &mut Verdicts) {
-    let (request, [successes, failures]) = (facts.request(id), facts.verdicts(id));
+    let request = facts.request(id);
     let node = request.coordinator.or(request.started.via);
     let at = node.map_or(id.client.into(), Endpoint::Node);
+    let [successes, failures] = facts.of_last_attempt(id, at).verdicts(id);
     let mut judge = |kind, is_true| verdicts.judge(kind, &format!("{id} at {at}: {text}"), is_true);
     let voters = nodes(text);
     judge("bar: voters", voters.is_subset(&facts.responders(id, Some(at))));
@@ -183,6 +184,7 @@ pub fn judge_all_keys(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts)
     let down = down.filter(|it| !it.is_empty() && running(it.clone()) == 0).count();
     // What one client reaches across a partition is judged by its requests, in `outage.rs`.
     let is_settled = view.links.cuts.is_empty()
+        && view.links.clogs.is_empty()
         && !view.flights.values().any(|it| it.message.as_write().is_some())
         && view.nodes.values().all(|it| it.disk_queue.is_empty());
 
@@ -201,8 +203,11 @@ pub fn judge_all_keys(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts)
     } else if headline.contains("reachable") && is_settled {
         judge(
             "headline: reachable",
-            keys_with(facts, &|put| !facts.is_delete(put) && running(facts.coverers(put)) == 0)
-                == 0,
+            keys_with(facts, &|put| {
+                !facts.is_delete(put)
+                    && running(facts.coverers(put)) == 0
+                    && !facts.is_collected(put)
+            }) == 0,
         );
     } else if headline.contains("one copy") && is_settled {
         judge(

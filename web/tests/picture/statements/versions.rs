@@ -15,6 +15,7 @@ pub const KINDS: &[&str] = &[
     "versions: siblings",
     "versions: descends",
     "versions: overwrites",
+    "versions: same dot",
     "versions: concurrent",
     "versions: stored on",
     "versions: later timestamp",
@@ -53,7 +54,8 @@ pub fn judge(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) {
     for new in all.iter().filter(|it| it.number + 2 >= all.len()) {
         for old in all.iter().filter(|it| it.number < new.number) {
             let text = read(&comparison::of_versions(&graph, [old, new]));
-            judge_relation(text.lines().nth(1).expect("a verdict"), facts, verdicts);
+            let verdict = text.lines().take(2).last().expect("a verdict");
+            judge_relation(verdict, facts, verdicts);
         }
     }
     for note in read(&graph.notes(shown.run.audit().discards(shown.events))).lines() {
@@ -97,8 +99,13 @@ fn judge_relation(text: &str, facts: &Facts<'_>, verdicts: &mut Verdicts) {
         judge("versions: descends", &|other| facts.descends(own, other));
     } else if claim.contains("overwrites") {
         judge("versions: overwrites", &|other| {
-            facts.scheme() == Versioning::Clocks && !facts.descends(own, other)
+            (facts.scheme() == Versioning::Clocks
+                || facts.has_forged_past(own)
+                || !facts.with_dot_of(other).is_empty())
+                && !facts.descends(own, other)
         });
+    } else if claim.contains("same dot") {
+        judge("versions: same dot", &|other| facts.with_dot_of(own).contains(&other));
     } else if claim.contains("concurrent") {
         judge("versions: concurrent", &|other| facts.are_concurrent(own, other));
     } else if claim.contains("later timestamp") {
