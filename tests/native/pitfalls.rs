@@ -7,6 +7,7 @@ use dynamo_core::{
     Endpoint, Fact, Key, Message, NodeId, Operation, Outcome, RequestId, Store, Subject,
     Versioning, Versions,
 };
+use dynamo_sim::trace::DiskFault;
 use dynamo_sim::{Moment, Run, Status, Time, TraceEvent, View, swarm};
 
 fn play(text: &str) -> (Run, View) {
@@ -142,14 +143,16 @@ fn inv_q3_every_operation_of_random_worlds_ends_exactly_once() {
 #[test]
 fn inv_c2_a_dot_is_minted_only_under_the_name_of_the_process_that_mints_it() {
     let mut minted = 0;
-    for seed in dynamo_seeds::seeds(200) {
+    // In this script, a put is repeated after its append has survived a crash.
+    for seed in dynamo_seeds::seeds(200).chain([836_420_211]) {
         let run = Run::new(swarm::script(seed));
         let is_dotted = run.script().setup.config.versions == Versioning::Dotted;
         let (mut running, mut known) = (BTreeMap::new(), BTreeSet::new());
         for (_, record) in run.trace().iter() {
-            match &record.event {
+            let (node, slot, dots) = match &record.event {
                 TraceEvent::NodeStarted { boot } => {
                     running.insert(boot.node, *boot);
+                    continue;
                 }
                 TraceEvent::DiskCompleted {
                     asked,
@@ -159,14 +162,19 @@ fn inv_c2_a_dot_is_minted_only_under_the_name_of_the_process_that_mints_it() {
                     let Some(Operation::Update { slot, .. }) = run.trace().operation(*asked) else {
                         panic!("seed {seed}: updated without being asked");
                     };
-                    if !known.insert((slot.key.clone(), *dot)) {
-                        continue;
-                    }
-                    assert_eq!(dot.actor.node(), *node, "seed {seed}");
-                    assert!(!is_dotted || dot.actor.boot == running[node], "seed {seed}");
-                    minted += 1;
+                    (node, slot, vec![dot])
                 }
-                _ => {}
+                TraceEvent::DiskChanged { node, fault: DiskFault::Finished, slots }
+                    if let [(slot, Some(versions))] = &slots[..] =>
+                {
+                    (node, slot, versions.siblings().map(|(dot, _)| dot).collect())
+                }
+                _ => continue,
+            };
+            for dot in dots.into_iter().filter(|dot| known.insert((slot.key.clone(), **dot))) {
+                assert_eq!(dot.actor.node(), *node, "seed {seed}");
+                assert!(!is_dotted || dot.actor.boot == running[node], "seed {seed}");
+                minted += 1;
             }
         }
     }
