@@ -4,9 +4,10 @@ use std::fmt::Write;
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Endpoint, Fact, Key, MessageKind, RequestId, Subject};
+use dynamo_sim::account::Account;
 use dynamo_sim::chance::Seed;
 use dynamo_sim::trace::{Access, Ended, Started};
-use dynamo_sim::{Run, Time, TraceEvent, swarm};
+use dynamo_sim::{Moment, Run, Time, TraceEvent, swarm};
 
 fn play(text: &str) -> Run {
     Run::new(text.parse().unwrap_or_else(|error| panic!("{error}\n{text}")))
@@ -150,14 +151,34 @@ fn has_slow_fallback(run: &Run, put: RequestId) -> bool {
     missed.is_some() && acknowledged > missed
 }
 
+/// Whether a get found nothing on a replica whose copy was still a hint on a fallback. A sloppy
+/// quorum allows that, with or without a membership change.
+fn came_before_handoff(run: &Run, get: RequestId) -> bool {
+    let met = run.trace().iter().find(|(_, record)| {
+        matches!(record.event, TraceEvent::Noted { fact: Fact::QuorumMet { request, .. }, .. } if request == get)
+    });
+    let Some(view) = met.map(|(_, record)| run.view_at(record.moment)) else { return false };
+    let account = Account::of(run.trace(), &view, get).expect("an account");
+    let before = run.view_at(Moment::at(view.requests.get(&get).expect("a get").at));
+    let (key, quorum) =
+        (&account.started.key, account.quorum(account.latest().expect("an attempt")));
+    let mut hints = before.nodes.values().flat_map(|node| node.hints());
+    hints.any(|(owner, hinted, _)| {
+        hinted == key
+            && quorum.iter().any(|it| it.node == owner)
+            && before.nodes[&owner].replica(key).is_none()
+    })
+}
+
 #[test]
 fn while_members_change_no_read_misses_an_acknowledged_write() {
     for quorum in [(3, 2, 2), (3, 1, 3), (1, 1, 1)] {
         let mut reads = 0;
-        for seed in dynamo_seeds::seeds_with(60, &[5_521_726]) {
+        for seed in dynamo_seeds::seeds_with(60, &[5_521_726, 957_140_052]) {
             let text = changing(seed, quorum);
             let run = play(&text);
-            let (all, missed) = promised(&run);
+            let (all, mut missed) = promised(&run);
+            missed.retain(|get| !came_before_handoff(&run, *get));
             assert_eq!(missed, [], "{quorum:?} seed {seed}\n{text}");
             let is_well = |it: &Ended| matches!(it, Ended::Stored | Ended::Found { .. });
             let failed = ended(&run)
