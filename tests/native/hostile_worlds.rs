@@ -9,7 +9,7 @@ use dynamo_check::unmet;
 use dynamo_core::{EngineKind, Versioning};
 use dynamo_lab::{Coverage, failure, failure_with, judge, judge_with};
 use dynamo_sim::script::SETTINGS;
-use dynamo_sim::{Script, Setup, Status, swarm};
+use dynamo_sim::{Finding, Script, Setup, Status, swarm};
 use dynamo_tests::planted::Wrapped;
 use dynamo_tests::planted::hints::ForgetsHints;
 use dynamo_tests::planted::trees::SeesNoDifference;
@@ -29,6 +29,10 @@ fn counterexamples() -> Vec<(String, Script)> {
     paths.into_iter().map(read).collect()
 }
 
+fn cites_disk_fault(finding: &Finding) -> bool {
+    ["`restore ", "`wipe ", "`rot ", "`misplace "].iter().any(|it| finding.to_string().contains(it))
+}
+
 #[test]
 fn no_check_is_broken_in_random_worlds() {
     for (name, script) in counterexamples() {
@@ -39,7 +43,7 @@ fn no_check_is_broken_in_random_worlds() {
     let (mut converged, mut counted) = (0, 0);
     let mut coverage = Coverage::default();
     let worlds = dynamo_seeds::seeds(1_600).count();
-    for seed in dynamo_seeds::seeds(1_600) {
+    for seed in dynamo_seeds::seeds_with(1_600, &[957_145_573]) {
         let script = swarm::script(seed);
         let config = &script.setup.config;
         let verdict = judge(&script);
@@ -66,6 +70,8 @@ fn no_check_is_broken_in_random_worlds() {
                 // An operator may wipe or give up any node, and leave it down.
                 ("durability" | "hints", Status::Excused) | (_, Status::NotYetDue(_))
                     if changes => {}
+                // A disk fault can take a handed-off write while its acknowledgement is in flight.
+                ("hints", Status::Excused) if cites_disk_fault(&finding) => {}
                 ("membership", Status::Counted(_)) if changes => {}
                 ("resurrection", Status::Counted(_)) if finding.detail.is_some() => {}
                 ("convergence" | "hints", Status::NotYetDue(_)) => {}
