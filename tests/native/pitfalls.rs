@@ -144,7 +144,7 @@ fn inv_q3_every_operation_of_random_worlds_ends_exactly_once() {
 fn inv_c2_a_dot_is_minted_only_under_the_name_of_the_process_that_mints_it() {
     let mut minted = 0;
     // In this script, a put is repeated after its append has survived a crash.
-    for seed in dynamo_seeds::seeds(200).chain([836_420_211]) {
+    for seed in dynamo_seeds::seeds_with(200, &[836_420_211]) {
         let run = Run::new(swarm::script(seed));
         let is_dotted = run.script().setup.config.versions == Versioning::Dotted;
         let (mut running, mut known) = (BTreeMap::new(), BTreeSet::new());

@@ -150,7 +150,7 @@ pub fn cases() -> impl Iterator<Item = (String, Script)> {
 
 /// The known cases and this many short random runs about one key.
 pub fn all(seeds: u64) -> impl Iterator<Item = (String, Script)> {
-    let seeds = PINNED.into_iter().chain(dynamo_seeds::seeds(seeds));
+    let seeds = dynamo_seeds::seeds_with(seeds, &PINNED);
     cases().chain(seeds.map(|seed| (format!("script {seed}"), drawn(seed))))
 }
 
