@@ -1,8 +1,10 @@
 //! What a result cites is its cause, by experiment: without that command the result is gone, and
 //! other faults do not change the citation.
 
+use std::collections::BTreeSet;
+
 use dynamo_check::confirmed_findings as findings;
-use dynamo_sim::{Finding, Moment, Run, Status, Time, swarm};
+use dynamo_sim::{Finding, Moment, Run, Script, Status, Time, swarm};
 
 use super::evidence::RING;
 use super::{finding, play, script};
@@ -114,14 +116,42 @@ fn an_irrelevant_fault_changes_no_citation() {
     }
 }
 
+/// Whether two findings differ only in commands without which the result goes away, but returns
+/// once another command is removed too. The search may step over such a cause.
+fn differ_in_conditional_causes(script: &Script, both: [&Finding; 2]) -> bool {
+    let result = |found: &Finding| {
+        Some(found.to_string().split_once(" because ")?.0.rsplit(": ").next()?.to_string())
+    };
+    let occurs_without = |commands: &[&str]| {
+        let mut script = script.clone();
+        script.lines.retain(|line| !commands.contains(&&*line.command.to_string()));
+        result(&finding(&Run::new(script), both[0].check)) == result(both[0])
+    };
+    let [one, other] = both.map(|found| -> BTreeSet<String> {
+        citation(found)
+            .unwrap_or_default()
+            .split('`')
+            .skip(1)
+            .step_by(2)
+            .map(String::from)
+            .collect()
+    });
+    let faults = || script.lines.iter().filter(|line| line.command.request().is_none());
+    one != other
+        && one.symmetric_difference(&other).all(|cause| {
+            !occurs_without(&[cause])
+                && faults().any(|line| occurs_without(&[cause, &line.command.to_string()]))
+        })
+}
+
 #[test]
 fn an_irrelevant_fault_changes_no_citation_in_random_runs() {
     let others = script("nodes=1 n=1; at 0s cut n1 from c60; at 0s heal n1 from c60").lines;
     let mut compared = 0;
-    for seed in dynamo_seeds::seeds(30) {
+    for seed in dynamo_seeds::seeds_with(30, &[957_130_040]) {
         let mut script = swarm::calm_script(seed);
         script.until = Some(Time(2_000_000));
-        let before = findings(&Run::new(script.clone()));
+        let (plain, before) = (script.clone(), findings(&Run::new(script.clone())));
         for time in (1..20).map(|it| Moment::at(Time(it * 99_999))) {
             for line in &others {
                 script.insert(time, line.command.clone());
@@ -130,7 +160,11 @@ fn an_irrelevant_fault_changes_no_citation_in_random_runs() {
         for (before, after) in before.iter().zip(findings(&Run::new(script))) {
             // Any command releases the requests in flight from having to succeed.
             if before.check != "liveness" && citation(before).is_some() {
-                assert_eq!(citation(before), citation(&after), "seed {seed}: {before}\n{after}");
+                let is_same = citation(before) == citation(&after);
+                assert!(
+                    is_same || differ_in_conditional_causes(&plain, [before, &after]),
+                    "seed {seed}: {before}\n{after}"
+                );
                 compared += 1;
             }
         }
