@@ -43,7 +43,7 @@ fn no_check_is_broken_in_random_worlds() {
     let (mut converged, mut counted) = (0, 0);
     let mut coverage = Coverage::default();
     let worlds = dynamo_seeds::seeds(1_600).count();
-    for seed in dynamo_seeds::seeds_with(1_600, &[957_145_573]) {
+    for seed in dynamo_seeds::seeds_with(1_600, &[410_770_947, 957_145_573]) {
         let script = swarm::script(seed);
         let config = &script.setup.config;
         let verdict = judge(&script);

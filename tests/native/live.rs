@@ -283,7 +283,7 @@ fn latency_between_zones_changes_for_what_is_sent_from_then_on() {
 fn knobs_that_are_turned_all_the_time_break_no_promise() {
     let worlds = dynamo_seeds::seeds(200).count() as u64;
     let mut turned = 0;
-    for seed in dynamo_seeds::seeds(200) {
+    for seed in dynamo_seeds::seeds_with(200, &[410_770_907]) {
         let mut script = dynamo_sim::swarm::script(seed);
         let until = script.until.expect("an end").as_micros();
         let mut bits = seed;
@@ -320,7 +320,7 @@ fn knobs_that_are_turned_all_the_time_break_no_promise() {
             assert_ne!(finding.status, Status::Violated, "seed {seed}: {finding}\n{script}");
         }
     }
-    assert_eq!(turned, worlds * 12);
+    assert_eq!(turned, (worlds + 1) * 12);
 }
 
 /// By which strategies nodes share the ring out, as each believes at the end.

@@ -17,7 +17,7 @@ mod policy;
 use alloc::vec::Vec;
 
 use dynamo_core::collections::Map;
-use dynamo_core::{Key, NodeId, Operation, Store, Versions};
+use dynamo_core::{Duration, Key, NodeId, Operation, Store, Versions};
 use dynamo_sim::{Finding, Status, Time, TraceEvent};
 
 use crate::causes::Evidence;
@@ -141,7 +141,9 @@ impl Property for Hints {
     fn eventually(&self, now: Time, known: &Known) -> Option<Verdict> {
         let (keeper, key) = left_over(known)?;
         let quiet = now.since(known.cluster.quiet_since());
-        let bound = known.cluster.handoff_bound();
+        let wait =
+            self.handoff.next_slice(keeper).unwrap_or_default().since(known.cluster.quiet_since());
+        let bound = Duration::micros(known.cluster.handoff_bound().as_micros() + wait.as_micros());
         let status = known.cluster.replicas_not_yet_due(quiet, bound).unwrap_or(Status::Violated);
         Some(Finding { key: Some(key), node: Some(keeper), ..Finding::plain(NAME, status) }.into())
     }

@@ -1,7 +1,7 @@
 //! A node offers its hints to every primary that it can reach, whatever happens to other nodes.
 
 use dynamo_core::collections::Map;
-use dynamo_core::{Fact, Key, NodeId, Store, Timer};
+use dynamo_core::{Config, Duration, Fact, Key, NodeId, Store, Timer};
 use dynamo_sim::{Command, EventId, Finding, Time, TraceEvent};
 
 use crate::by_request::insert_all;
@@ -10,15 +10,25 @@ use crate::check::property::Step;
 
 const NOT_OFFERED: &str = "a hint was not handed off, although its primary could be reached";
 
+/// A throttled node is sure of only one slice for its hints in this time.
+const SLICE_PERIOD: Duration = Duration::seconds(1);
+
 #[derive(Clone, Debug, Default)]
 pub(super) struct Handoff {
     /// Each hint by its holder and its primary, and since when nothing has kept them apart.
     hints: Map<(NodeId, NodeId, Key), (EventId, Time)>,
     /// When each node last offered a hint. A throttled node offers one at a time.
     offered: Map<NodeId, Time>,
+    /// The nodes that have throttled their background work, and when each last deleted a hint.
+    throttled: Map<NodeId, Option<Time>>,
 }
 
 impl Handoff {
+    /// When a throttled node can go on after its last completed handoff.
+    pub(super) fn next_slice(&self, node: NodeId) -> Option<Time> {
+        Some((*self.throttled.get(&node)?)? + SLICE_PERIOD)
+    }
+
     pub(super) fn see(&mut self, step: &mut Step) {
         let (now, known, cluster) = (step.record.moment.time, step.known, &step.known.cluster);
         for change in &known.changes {
@@ -32,6 +42,17 @@ impl Handoff {
             TraceEvent::Noted { node, fact: Fact::HintOffered { .. } } => {
                 return insert_all(&mut self.offered, [(node, now)]);
             }
+            TraceEvent::Noted { node, fact: Fact::BackgroundSlows { .. } } => {
+                self.throttled.entry(node).or_default();
+                return;
+            }
+            TraceEvent::Noted { node, fact: Fact::HintForgotten { .. } } => {
+                // A node that starts with few slices reports no slowdown.
+                let has_few =
+                    cluster.setup().config.background_slices < Config::default().background_slices;
+                let is_throttled = has_few || self.throttled.contains_key(&node);
+                return insert_all(&mut self.throttled, is_throttled.then_some((node, Some(now))));
+            }
             TraceEvent::TimerFired { node, timer: Timer::HintScan } if !self.hints.is_empty() => {
                 node
             }
@@ -39,7 +60,8 @@ impl Handoff {
         };
         let (offered, bound) =
             (self.offered.get(&node).copied().unwrap_or_default(), cluster.handoff_bound());
-        let is_overdue = |since: Time| now.since(since.max(offered)) > bound;
+        let ready = offered.max(self.next_slice(node).unwrap_or_default());
+        let is_overdue = |since: Time| now > since.max(ready) + bound;
         for ((_, primary, key), since) in
             self.hints.iter_mut().filter(|(it, since)| it.0 == node && is_overdue(since.1))
         {
