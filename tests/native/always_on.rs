@@ -151,9 +151,9 @@ fn has_slow_fallback(run: &Run, put: RequestId) -> bool {
     missed.is_some() && acknowledged > missed
 }
 
-/// Whether a get found nothing on a replica whose copy was still a hint on a fallback. A sloppy
+/// Whether a get counted only fallbacks, or a replica whose copy was still a hint. A sloppy
 /// quorum allows that, with or without a membership change.
-fn came_before_handoff(run: &Run, get: RequestId) -> bool {
+fn is_sloppy_miss(run: &Run, get: RequestId) -> bool {
     let met = run.trace().iter().find(|(_, record)| {
         matches!(record.event, TraceEvent::Noted { fact: Fact::QuorumMet { request, .. }, .. } if request == get)
     });
@@ -163,22 +163,24 @@ fn came_before_handoff(run: &Run, get: RequestId) -> bool {
     let (key, quorum) =
         (&account.started.key, account.quorum(account.latest().expect("an attempt")));
     let mut hints = before.nodes.values().flat_map(|node| node.hints());
-    hints.any(|(owner, hinted, _)| {
-        hinted == key
-            && quorum.iter().any(|it| it.node == owner)
-            && before.nodes[&owner].replica(key).is_none()
-    })
+    let has_no_primary = !quorum.is_empty() && quorum.iter().all(|it| it.hint().is_some());
+    has_no_primary
+        || hints.any(|(owner, hinted, _)| {
+            hinted == key
+                && quorum.iter().any(|it| it.node == owner)
+                && before.nodes[&owner].replica(key).is_none()
+        })
 }
 
 #[test]
 fn while_members_change_no_read_misses_an_acknowledged_write() {
     for quorum in [(3, 2, 2), (3, 1, 3), (1, 1, 1)] {
         let mut reads = 0;
-        for seed in dynamo_seeds::seeds_with(60, &[5_521_726, 957_140_052]) {
+        for seed in dynamo_seeds::seeds_with(60, &[5_521_726, 410_770_535, 957_140_052]) {
             let text = changing(seed, quorum);
             let run = play(&text);
             let (all, mut missed) = promised(&run);
-            missed.retain(|get| !came_before_handoff(&run, *get));
+            missed.retain(|get| !is_sloppy_miss(&run, *get));
             assert_eq!(missed, [], "{quorum:?} seed {seed}\n{text}");
             let is_well = |it: &Ended| matches!(it, Ended::Stored | Ended::Found { .. });
             let failed = ended(&run)
