@@ -61,7 +61,8 @@ fn after(session: &Session, action: Action) -> Session {
 /// Takes the suggested step. A merge needs a second press, which accepts the form.
 fn press(session: &Session) -> Session {
     // The chapters on one key also work on any cluster, as saved runs of earlier releases need.
-    match session.suggestion().map(|it| it.step) {
+    let step = session.suggestion().map(|it| it.step);
+    match step {
         Some(Step::Enter(Chapter::Quorums)) => {
             return session.reduce(Action::Guide(Chapter::Conflicts));
         }
@@ -70,7 +71,8 @@ fn press(session: &Session) -> Session {
         _ => {}
     }
     let pressed = session.reduce(Action::Predict(1));
-    if pressed.selection.merging.is_some() { pressed.reduce(Action::Next) } else { pressed }
+    let has_opened = matches!(step, Some(Step::Merge(_))) && pressed.selection.merging.is_some();
+    if has_opened { pressed.reduce(Action::Next) } else { pressed }
 }
 
 fn wait(session: &Session, millis: u64) -> Session {
@@ -245,7 +247,7 @@ fn follow(mut session: Session, seed: u64, mut detours: u32) -> BTreeSet<Mechani
 #[test]
 fn every_promised_mechanism_acts_after_random_pauses_and_detours() {
     let mut counts = [0; 8];
-    for seed in dynamo_seeds::seeds(200) {
+    for seed in dynamo_seeds::seeds_with(200, &[410_770_535]) {
         let seen = follow(free_play(seed, &[]), seed, seed as u32 % 8);
         seen.into_iter().for_each(|it| counts[it as usize] += 1);
     }
