@@ -250,9 +250,20 @@ impl<'a> Facts<'a> {
             Versioning::Newest => self.outranks(new, put),
             _ => self.descends(new, put),
         };
-        let has_dot = self.request(put).dot.is_some_and(|dot| versions.context().covers(&dot));
+        // Plain clocks can give two puts one dot, which then proves nothing.
+        let has_dot = self.request(put).dot.is_some_and(|dot| versions.context().covers(&dot))
+            && (self.with_dot_of(put).is_empty() || self.has_clock_within(put, versions));
         puts_in(versions).into_iter().any(|it| it == put || replaces(it))
             || self.scheme() != Versioning::Newest && has_dot
+    }
+
+    /// Whether merging what its coordinator stored would not add a put to some versions.
+    fn has_clock_within(&self, put: RequestId, versions: &Versions) -> bool {
+        self.writes.iter().filter(|it| it.2 == Some(put)).any(|(.., written)| {
+            let mut merged = versions.clone();
+            merged.merge(written);
+            merged.dot_of(put).is_none()
+        })
     }
 
     /// The nodes that have a key's put, or one that replaces it.

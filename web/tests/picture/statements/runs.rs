@@ -163,8 +163,6 @@ pub fn random(seed: u64) -> Script {
 fn drawn(seed: u64) -> Script {
     let (mut script, mut requests) = (swarm::script(seed), 0);
     script.setup.layout.names.clear();
-    // Truncated clocks are concurrent where the clients' histories are not.
-    script.setup.config.clock_pairs = dynamo_core::Config::default().clock_pairs;
     script.lines.retain_mut(|line| {
         match &mut line.command {
             Command::Workload(_) => return false,
@@ -179,6 +177,8 @@ fn drawn(seed: u64) -> Script {
         script.insert(Moment::default(), put.parse().expect("a put"));
     }
     script = extended(script, seed);
+    // Truncated clocks are concurrent where the clients' histories are not.
+    script.setup.config.clock_pairs = dynamo_core::Config::default().clock_pairs;
     // A flipped bit can turn a version into one that nobody wrote.
     script.lines.retain(|line| line.command != Command::Set(Setting::Checksums(false)));
     script

@@ -252,8 +252,10 @@ pub fn judge_all_keys(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts)
         && is_settled
     {
         let is_current = |key: &Key| {
-            let replicas =
-                view.primaries(key).into_iter().map(|it| view.nodes[&it].replica(key).map(puts_in));
+            let replicas = view
+                .primaries(key)
+                .into_iter()
+                .map(|it| view.nodes[&it].replica(key).map(puts_in).unwrap_or_default());
             replicas.collect::<BTreeSet<_>>().len() == 1
         };
         judge("caption: current", view.minted.keys().all(is_current));
