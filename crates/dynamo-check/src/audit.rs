@@ -103,6 +103,8 @@ pub struct Audit {
     /// The writes of each key that are currently lost.
     lost: Map<Key, Vec<RequestId>>,
     concurrent: Map<RequestId, Vec<Concurrent>>,
+    /// The events in which puts ended with an unknown outcome.
+    unconfirmed: Map<RequestId, EventId>,
     discards: discards::Discards,
     partitions: Vec<Partition>,
     records: usize,
@@ -122,6 +124,7 @@ impl Audit {
             flagged: Map::new(),
             lost: Map::new(),
             concurrent: Map::new(),
+            unconfirmed: Map::new(),
             discards: discards::Discards::default(),
             partitions: Vec::new(),
             records: 0,
@@ -225,7 +228,11 @@ impl Audit {
     fn end(&mut self, id: EventId, now: Time, request: RequestId, ended: &Ended) {
         let Some(started) = self.oracle.operation(request).cloned() else { return };
         let before = self.open.remove(&request).unwrap_or_default();
-        let concurrent = concurrency::of(&started, &before, &self.oracle, &self.links.cuts);
+        if let Ended::Unknown(_) = ended {
+            self.unconfirmed.insert(request, id);
+        }
+        let concurrent =
+            concurrency::of(&started, &before, &self.unconfirmed, &self.oracle, &self.links.cuts);
         if !concurrent.is_empty() {
             self.concurrent.insert(request, concurrent);
         }

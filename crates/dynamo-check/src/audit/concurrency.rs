@@ -2,8 +2,9 @@
 
 use alloc::string::String;
 use alloc::vec::Vec;
+use dynamo_sim::EventId;
 
-use dynamo_core::collections::{Set, sorted};
+use dynamo_core::collections::{Map, Set, sorted};
 use dynamo_core::{Endpoint, NodeId, RequestId};
 use dynamo_sim::links::Cuts;
 use dynamo_sim::script::ContextChoice;
@@ -79,6 +80,7 @@ pub(super) struct Before {
 pub(super) fn of(
     started: &Started,
     before: &Before,
+    unconfirmed: &Map<RequestId, EventId>,
     oracle: &Oracle,
     cuts: &Cuts,
 ) -> Vec<Concurrent> {
@@ -110,7 +112,11 @@ pub(super) fn of(
     };
     let is_overlapping = |other| match puts.acknowledged(other) {
         Some(acknowledged) => acknowledged > puts.began(put),
-        None => !before.live.contains(&other),
+        // A disk fault or a late message can bring back a version whose put ended long ago.
+        None => {
+            !before.live.contains(&other)
+                && unconfirmed.get(&other).is_none_or(|end| *end > puts.began(put))
+        }
     };
     // The response to an overlapping put can replace the context of a read that missed nothing.
     let was_missed = |other| {

@@ -115,7 +115,7 @@ const CASES: [(&str, &str); 17] = [
 ];
 
 /// Seeds whose scripts once had a false statement, or one that was judged wrongly.
-const PINNED: [u64; 18] = [
+const PINNED: [u64; 22] = [
     42_770_038,  // A released write has several versions.
     42_770_050,  // The giver of a range lacks a key.
     66_430_026,  // A step comes between a release and its disk write.
@@ -133,6 +133,10 @@ const PINNED: [u64; 18] = [
     410_770_161, // A forged context covers a write.
     5_301_614,   // The same, in dotted notation.
     5_300_676,   // Two puts get one dot.
+    74_602_842,  // A lost write buffer brings back an old version.
+    74_600_514,  // Plain clocks give a lost write the dot of another.
+    74_602_069,  // The added setting would truncate clocks.
+    74_603_233,  // One replica has an empty record, and another has none.
     5_200_221,   // A node coordinates one get twice.
 ];
 
