@@ -1,6 +1,7 @@
 //! Says what a long job is doing, in plain lines that suit a terminal and a log alike.
 
 use std::cell::RefCell;
+use std::mem;
 use std::sync::mpsc::{self, RecvTimeoutError};
 use std::sync::{Arc, Mutex};
 use std::thread;
@@ -23,6 +24,8 @@ struct State {
     building: Option<String>,
     tests: u64,
     failed: u64,
+    /// Failures not yet reported. Their details come only at the end of the job.
+    unreported: Vec<String>,
 }
 
 /// Runs a job and prints its state at regular intervals. Within another job, it counts as a part
@@ -41,6 +44,7 @@ fn watch_with<T>(interval: Duration, print: impl Fn(String) + Send, job: impl Fn
         let (_running, ended) = mpsc::channel::<()>();
         scope.spawn(move || {
             while ended.recv_timeout(interval) == Err(RecvTimeoutError::Timeout) {
+                progress.take_failures().into_iter().for_each(&print);
                 print(format!("{} s: {}", begin.elapsed().as_secs(), progress.describe()));
             }
         });
@@ -73,12 +77,17 @@ impl Progress {
         if failed || is_libtest(" ... ok") || text.starts_with("ok ") {
             state.tests += 1;
             state.failed += u64::from(failed);
+            state.unreported.extend(failed.then(|| text.to_owned()));
         } else if text.starts_with("Finished ") {
             state.building = None;
         }
         !["Compiling ", "Checking ", "Downloading ", "Downloaded "]
             .iter()
             .any(|start| text.starts_with(start))
+    }
+
+    fn take_failures(&self) -> Vec<String> {
+        self.0.lock().map(|mut it| mem::take(&mut it.unreported)).unwrap_or_default()
     }
 
     fn describe(&self) -> String {
@@ -116,6 +125,17 @@ mod tests {
             Progress::current().read("test a ... ok");
             let current = lines.iter().filter(|it| it.ends_with(" s: 1 tests done, 0 failed"));
             assert_eq!(current.take(2).count(), 2);
+        });
+    }
+
+    #[test]
+    fn a_failure_is_named_once_while_the_job_runs() {
+        let (sender, lines) = mpsc::channel();
+        let print = move |line| drop(sender.send(line));
+        watch_with(Duration::from_millis(1), print, || {
+            Progress::current().read("not ok 2 - get");
+            let later = lines.iter().filter(|it| !it.ends_with("running")).take(4);
+            assert_eq!(later.filter(|it| it == "not ok 2 - get").count(), 1);
         });
     }
 }
