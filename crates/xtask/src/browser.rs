@@ -25,8 +25,11 @@ fn require_node() -> Outcome {
 
 /// Installs Chromium from Debian's packages as root, or else through Playwright, which needs no root.
 pub fn install() -> Outcome {
-    // Without a font of its own a bare machine would show boxes for letters.
-    if apt_install(&["chromium-headless-shell", "fonts-dejavu-core"], "").is_ok() {
+    // Without a font of its own a bare machine would show boxes for letters. The layout tests use a
+    // wide font and a narrow one.
+    if apt_install(&["chromium-headless-shell", "fonts-dejavu-core", "fonts-liberation"], "")
+        .is_ok()
+    {
         return Ok(());
     }
     eprintln!("No browser was found, so Playwright will download one. Otherwise:\n{}", advice());
