@@ -176,7 +176,9 @@ fn is_sloppy_miss(run: &Run, get: RequestId) -> bool {
 fn while_members_change_no_read_misses_an_acknowledged_write() {
     for quorum in [(3, 2, 2), (3, 1, 3), (1, 1, 1)] {
         let mut reads = 0;
-        for seed in dynamo_seeds::seeds_with(60, &[5_521_726, 410_770_535, 957_140_052]) {
+        for seed in
+            dynamo_seeds::seeds_with(60, &[5_521_726, 410_770_535, 957_140_052, 583_270_186])
+        {
             let text = changing(seed, quorum);
             let run = play(&text);
             let (all, mut missed) = promised(&run);
@@ -190,6 +192,26 @@ fn while_members_change_no_read_misses_an_acknowledged_write() {
             reads += all;
         }
         assert!(reads > 10_000, "{reads}");
+    }
+}
+
+/// A node that is seen again gets its hints at once, which can be just before the periodic scan.
+#[test]
+fn a_scan_suspects_no_node_that_had_no_time_to_answer() {
+    for probe in (500..600).step_by(10) {
+        let text = format!(
+            "dynamo 1\nsetup nodes=4 positions=even latency=constant-10ms hint-scan-every=100ms \
+             probe-every={probe}ms\nat 0s crash n3\nat 10ms c1 put basket v via n1\n\
+             at 500ms restart n3\nuntil 2s\n"
+        );
+        let (run, mut delivered) = (play(&text), false);
+        for (_, record) in run.trace().iter() {
+            let TraceEvent::Noted { fact, .. } = &record.event else { continue };
+            let is_up = record.moment.time > Time(500_000);
+            assert!(!(is_up && matches!(fact, Fact::SeemsDown { .. })), "{record:?}\n{text}");
+            delivered |= matches!(fact, Fact::HintDelivered { .. });
+        }
+        assert!(delivered, "{text}");
     }
 }
 

@@ -19,7 +19,7 @@ use crate::node::admission::Work;
 use crate::node::buffer::Durability;
 use crate::node::disk::Continuation;
 use crate::storage::{Operation, Outcome, Removal};
-use crate::time::Duration;
+use crate::time::{Duration, LocalTime};
 use crate::wire::Hash;
 
 /// The scans for hints, and the hints that are being delivered.
@@ -38,8 +38,8 @@ struct Offer {
     /// The first scan that offered these versions. An answer to it counts however late it is, since
     /// the round trip may be longer than the time between two scans.
     first: u32,
-    /// The scan that made the last offer, until the next periodic scan.
-    open: Option<u32>,
+    /// The scan that made the last offer and when, until the next periodic scan.
+    open: Option<(u32, LocalTime)>,
     /// The hash of the versions that were sent.
     content: Hash,
 }
@@ -67,13 +67,28 @@ impl Node {
         let offers = self.handoff.offers.iter_mut();
         let silent: Vec<_> =
             offers.filter_map(|(at, it)| Some((at.clone(), it.open.take()?))).collect();
-        for ((owner, key), firing) in silent {
+        for ((owner, key), (firing, sent)) in silent {
             let task = Task { boot: self.boot, kind: TaskKind::Handoff { owner, key }, firing };
-            self.suspect(owner, Subject::Task(task), effects);
+            self.suspect_if_overdue(owner, task, sent, effects);
         }
         self.suspect_silent_owners(effects);
         self.start_hint_scan(effects);
         effects.arm(Timer::HintScan, self.config.hint_scan_every);
+    }
+
+    /// An extra scan can send a slot just before the periodic one, too recently for an answer.
+    pub(super) fn suspect_if_overdue(
+        &mut self,
+        node: NodeId,
+        task: Task,
+        sent: LocalTime,
+        effects: &mut Effects,
+    ) {
+        let waited = self.now.since(sent);
+        // A clock that has stopped or gone back must not hide a silent node.
+        if waited >= self.config.answer_within || waited == Duration::ZERO {
+            self.suspect(node, Subject::Task(task), effects);
+        }
     }
 
     pub(super) fn start_hint_scan(&mut self, effects: &mut Effects) {
@@ -129,9 +144,10 @@ impl Node {
                 return;
             }
             effects.note(Fact::HintOffered { owner, key: key.clone() });
-            self.handoff
-                .offers
-                .insert((owner, key.clone()), Offer { first, open: Some(firing), content });
+            self.handoff.offers.insert(
+                (owner, key.clone()),
+                Offer { first, open: Some((firing, self.now)), content },
+            );
             let kind = TaskKind::Handoff { owner, key: key.clone() };
             let subject = Subject::Task(Task { boot: self.boot, kind, firing });
             let slot = Slot { store: Store::Main, key };

@@ -21,6 +21,7 @@ use crate::node::Node;
 use crate::node::buffer::Durability;
 use crate::node::disk::Continuation;
 use crate::storage::{Operation, Outcome, Removal};
+use crate::time::LocalTime;
 use crate::versions::Versions;
 use crate::wire::Hash;
 
@@ -53,8 +54,8 @@ impl Misplaced {
 struct Returning {
     /// The first scan that sent these versions. An answer to it counts however late it is.
     first: u32,
-    /// The scan that sent them last, until the next periodic scan.
-    open: Option<u32>,
+    /// The scan that sent them last and when, until the next periodic scan.
+    open: Option<(u32, LocalTime)>,
     /// The hash of the versions that were sent.
     content: Hash,
     /// The owners that have not stored them yet.
@@ -155,7 +156,9 @@ impl Node {
             let write = Write { subject, slot: to.clone(), versions };
             effects.send(*node, self.write_message(Durability::Stored, write));
         }
-        self.misplaced.returns.insert(slot, Returning { first, open: Some(firing), content, left });
+        self.misplaced
+            .returns
+            .insert(slot, Returning { first, open: Some((firing, self.now)), content, left });
         true
     }
 
@@ -209,11 +212,11 @@ impl Node {
         let returns = self.misplaced.returns.iter_mut();
         let silent =
             returns.filter_map(|(slot, it)| Some((slot.clone(), it.open.take()?, it.left.clone())));
-        for (slot, firing, left) in silent.collect::<Vec<_>>() {
+        for (slot, (firing, sent), left) in silent.collect::<Vec<_>>() {
             for node in left {
                 let kind = TaskKind::Return { to: node, slot: slot.clone() };
                 let task = Task { boot: self.boot, kind, firing };
-                self.suspect(node, Subject::Task(task), effects);
+                self.suspect_if_overdue(node, task, sent, effects);
             }
         }
     }
