@@ -63,7 +63,7 @@ fn heard(get: &Started, known: &Known) -> usize {
                 _ => *at != round.began,
             };
             down.extend(replica.hint().filter(|_| is_suspected || is_replaced));
-            if transitions.is_gone(replica.node) {
+            if transitions.is_gone(replica.node) || round.gone.contains(&replica.node) {
                 gone.insert(replica.node);
             } else if transitions.is_removed(replica.node) {
                 down.insert(replica.node);

@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use dynamo_core::MessageKind::{BufferedAck, Get, GetAgain, Put, PutAgain, WriteAck};
+use dynamo_core::MessageKind::{BufferedAck, Get, GetAgain, Put, PutAgain, Read, WriteAck};
 use dynamo_core::collections::Set;
 use dynamo_core::{
     Endpoint, Fact, Message, NodeId, Replica, RequestId, Role, Shared, Store, Strictness, Subject,
@@ -40,6 +40,8 @@ pub(crate) struct Round {
     pub(crate) owners: Set<NodeId>,
     /// The primaries that have stored the put for it, even if their acknowledgement was lost.
     pub(crate) stored: Vec<(NodeId, EventId)>,
+    /// The nodes that were gone when the read reached them. They may have joined again since.
+    pub(crate) gone: Vec<NodeId>,
     /// When the coordinator concluded that it had a quorum.
     pub(crate) decided: Option<EventId>,
     pub(crate) has_timed_out: bool,
@@ -52,7 +54,7 @@ pub(crate) struct Round {
 
 impl Round {
     fn new(by: Endpoint, began: EventId) -> Self {
-        let (asked, responses, owners, stored, decided) = Default::default();
+        let (asked, responses, owners, stored, gone, decided) = Default::default();
         let (has_timed_out, is_overdue, is_outside, is_simple) = Default::default();
         Round {
             by,
@@ -61,6 +63,7 @@ impl Round {
             responses,
             owners,
             stored,
+            gone,
             decided,
             has_timed_out,
             is_overdue,
@@ -178,6 +181,12 @@ impl Requests {
             }
             TraceEvent::MessageArrived { .. } => {
                 let Flight { name, message, .. } = landed?;
+                if let (Read, Subject::Request(of), Endpoint::Node(to)) =
+                    (name.kind, &name.subject, name.to)
+                    && state.transitions.is_gone(to)
+                {
+                    self.edit(*of, name.from)?.gone.push(to);
+                }
                 let reply = match &**message {
                     Message::WriteAck(_) | Message::BufferedAck(_) => Reply::Stored,
                     Message::ReadReply(reply) => Reply::Read(reply.versions.clone()),
