@@ -145,7 +145,7 @@ fn a_review_while_playing_agrees_with_one_of_the_finished_trace() {
 #[test]
 fn every_result_of_a_random_run_is_a_sentence() {
     let mut kinds = BTreeSet::new();
-    for seed in dynamo_seeds::seeds(150) {
+    for seed in dynamo_seeds::seeds_with(150, &[583_270_324]) {
         let mut script = swarm::script(seed);
         // Half of the runs end while faults are active.
         if seed % 2 == 1 {

@@ -27,7 +27,6 @@ pub struct Ack {
 pub struct Read<'a> {
     oracle: &'a Oracle,
     request: RequestId,
-    key: &'a Key,
     returned: &'a [Sibling],
     /// The writes of its key that were acknowledged before it began, in that order.
     pub acks: &'a [Ack],
@@ -44,11 +43,10 @@ impl Read<'_> {
     pub(crate) fn missed_own_write(&self) -> Option<Ack> {
         let own = self.acks.iter().rfind(|it| it.write.client == self.request.client)?;
         let puts = &self.oracle.puts;
-        // With last write wins, any later write legitimately replaces it.
-        let is_missing_sibling = !puts.has_timestamps(self.key)
-            && !puts.is_erased(own.write)
-            && !puts.is_covered(own.write, &writers(self.returned));
-        (is_missing_sibling || self.oracle.misses(self.returned, own.write)).then_some(*own)
+        // A write that began later need not replace it: it may be a sibling, or have a lower timestamp.
+        let is_uncovered =
+            !puts.is_erased(own.write) && !puts.is_covered(own.write, &writers(self.returned));
+        (is_uncovered || self.oracle.misses(self.returned, own.write)).then_some(*own)
     }
 
     /// The resurrected values among those returned, each with the last delete that covered it.
@@ -74,7 +72,7 @@ impl Oracle {
     pub fn read<'a>(&'a self, returned: &'a [Sibling]) -> Option<Read<'a>> {
         let (request, acks) = self.ended_read?;
         let key = self.key_of_get(request)?;
-        Some(Read { oracle: self, request, key, returned, acks: &self.acks(key)[..acks] })
+        Some(Read { oracle: self, request, returned, acks: &self.acks(key)[..acks] })
     }
 
     /// The acknowledged writes of a key, in the order of their acknowledgements.

@@ -126,10 +126,6 @@ impl Puts {
         }
     }
 
-    pub(in crate::oracle) fn has_timestamps(&self, key: &Key) -> bool {
-        self.keys.get(key).is_some_and(|it| it.timestamps.is_some())
-    }
-
     /// Whether a put got a timestamp from a clock that the script has set.
     pub(crate) fn is_skewed(&self, put: RequestId) -> bool {
         let all = self.key_of(put).and_then(|key| self.keys.get(key)?.timestamps.as_ref());
