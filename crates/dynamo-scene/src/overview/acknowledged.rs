@@ -56,6 +56,8 @@ pub(super) struct Acknowledged<'a> {
     versions: Versions,
     /// What each attempt left, if any put of the key had several coordinators.
     attempts: Vec<(RequestId, &'a Versions)>,
+    /// The deletes that no disk has any more, and the puts that they replaced.
+    erased: Vec<RequestId>,
 }
 
 /// A place outside the cluster's disks from which a write can return.
@@ -71,27 +73,40 @@ fn is_acknowledged(view: &View, put: RequestId) -> bool {
     view.requests.get(&put).is_some_and(|it| matches!(it.ended, Some((_, Ended::Stored, _))))
 }
 
+/// Whether some versions replace a put, given what it left on its coordinator's disk.
+fn supersedes(versions: &Versions, put: RequestId, written: &Versions) -> bool {
+    let mut merged = versions.clone();
+    merged.merge(written);
+    merged.dot_of(put).is_none()
+}
+
 impl<'a> Acknowledged<'a> {
     /// Collects them from the latest puts. `stored` is the merge of all disks.
     pub fn of(trace: &'a Trace, puts: &'a Puts, view: &View, key: &Key, stored: &Versions) -> Self {
         let (mut all, mut count, mut attempts) = (Versions::default(), 0, Vec::new());
         let writes = view.dot_events.get(key).map_or(&[][..], |it| it);
         let has_repeats = view.minted.get(key).is_some_and(|puts| puts.len() < writes.len());
+        let (mut deleted, mut erased) = (Versions::default(), Vec::new());
         for id in writes.iter().rev() {
+            if count + erased.len() == MOST_PUTS {
+                break;
+            }
             let Some((request, versions)) = puts.get(trace, *id) else { continue };
             // A tombstone that has been garbage-collected is no loss, nor is what it deleted.
             let is_delete =
                 versions.siblings().any(|(_, it)| it.request == request && it.value.is_none());
-            if count == MOST_PUTS || is_delete && !stored.includes(versions) {
-                break;
-            }
-            if is_acknowledged(view, request) {
+            if is_delete && !stored.includes(versions)
+                || !erased.is_empty() && supersedes(&deleted, request, versions)
+            {
+                deleted.merge(versions);
+                erased.push(request);
+            } else if is_acknowledged(view, request) {
                 all.merge(versions);
                 attempts.extend(has_repeats.then_some((request, versions)));
                 count += 1;
             }
         }
-        Acknowledged { versions: all, attempts }
+        Acknowledged { versions: all, attempts, erased }
     }
 
     /// Adds a replica that only has acknowledged versions, however old they are.
@@ -122,13 +137,10 @@ impl<'a> Acknowledged<'a> {
         mask
     }
 
-    /// Whether a replica has superseded any attempt at a put. The others are only duplicates.
+    /// Whether any attempt at a put is erased, or superseded on a replica. The others are duplicates.
     fn is_replaced(&self, put: RequestId, replica: &Versions) -> bool {
-        self.attempts.iter().filter(|(request, _)| *request == put).any(|(_, written)| {
-            let mut merged = replica.clone();
-            merged.merge(written);
-            merged.dot_of(put).is_none()
-        })
+        self.erased.contains(&put)
+            || self.attempts.iter().any(|it| it.0 == put && supersedes(replica, put, it.1))
     }
 
     /// Where these versions of a key survive, which no disk of the cluster has, if they all do.

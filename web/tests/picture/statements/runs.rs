@@ -115,7 +115,8 @@ const CASES: [(&str, &str); 17] = [
 ];
 
 /// Seeds whose scripts once had a false statement, or one that was judged wrongly.
-const PINNED: [u64; 22] = [
+const PINNED: [u64; 23] = [
+    583_270_050, // A wipe takes a tombstone, and a value that it did not replace.
     42_770_038,  // A released write has several versions.
     42_770_050,  // The giver of a range lacks a key.
     66_430_026,  // A step comes between a release and its disk write.
