@@ -110,6 +110,21 @@ fn lowering_n_lowers_r_and_w_and_is_undone_as_a_whole() {
 }
 
 #[test]
+fn a_change_of_n_that_a_wipe_destroyed_is_not_shown_and_can_be_made_again() {
+    for n in [2, 4] {
+        let alone = after(&Session::default(), command("cut n1 from n2 n3 n4 n5"));
+        let ordered = after(&alone, command(&format!("replicas {n} via n1")));
+        assert_eq!(view(&ordered).quorum().n(), n);
+        let lines = ["wipe n1", "heal", "restart n1"];
+        let lost = lines.iter().fold(ordered, |it, line| after(&it, command(line)));
+        assert_eq!(view(&lost).quorum().n(), 3);
+        let again = after(&lost, Action::Preset(Preset::Replicas(n)));
+        let put = after(&again, command("c1 put basket milk"));
+        assert_eq!(statuses(&put), vec![Status::Current; n.into()]);
+    }
+}
+
+#[test]
 fn a_setting_can_be_changed_back_and_forth_while_paused() {
     let lines = ["set r=1", "set r=2", "set r=1"];
     let session = lines.iter().fold(Session::default(), |it, line| it.reduce(command(line)));

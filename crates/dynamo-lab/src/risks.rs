@@ -76,7 +76,7 @@ impl Answers {
     /// that is neither sloppy nor strict.
     pub fn of(setup: &Setup, view: &View) -> Option<Answers> {
         let (settings, config) = (&view.settings, &view.settings.config);
-        let (n, r, w) = settings.quorum.into();
+        let (n, r, w) = view.quorum().into();
         // A demonstration begins once membership changes are complete.
         let members = view.newest().final_ring().members();
         let spare = u8::try_from(members.len()).ok()?.checked_sub(n)?;

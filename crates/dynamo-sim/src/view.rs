@@ -12,8 +12,9 @@ use alloc::vec::Vec;
 
 use dynamo_core::collections::{self, Map, Set};
 use dynamo_core::{
-    Boot, ClientId, Dot, Duration, EngineKind, Key, Membership, Message, MessageName, NodeId,
-    Operation, Recovery, Replica, RequestId, Ring, Shared, Slot, Store, Ticket, Timer, Versions,
+    Boot, Change, ClientId, Dot, Duration, EngineKind, History, Key, Membership, Message,
+    MessageName, NodeId, Operation, Quorum, Recovery, Replica, RequestId, Ring, Shared, Slot,
+    Store, Ticket, Timer, Versions,
 };
 
 use crate::links::Links;
@@ -249,6 +250,28 @@ impl View {
     /// The first N nodes of a key, up or down.
     pub fn primaries(&self, key: &Key) -> Vec<NodeId> {
         self.ring.preference(key, self.founding.n()).primaries().to_vec()
+    }
+
+    /// N, R and W once membership changes are complete. Unlike [`Self::settings`], it leaves out a
+    /// change of N that the cluster rejected or lost in a crash.
+    pub fn quorum(&self) -> Quorum {
+        let ((ordered, r, w), newest) = (self.settings.quorum.into(), self.newest());
+        let n = newest.final_ring().replicas(newest.n());
+        let has_order = |history: &History| {
+            history.iter().any(|(stamp, entry)| {
+                entry.change == Change::Replicas(ordered) && newest.history.get(stamp).is_none()
+            })
+        };
+        let is_spreading = |node: &NodeView| {
+            node.membership.as_ref().is_some_and(|it| has_order(&it.history))
+                || node.disk_queue.values().any(
+                    |(_, it, _)| matches!(it, Operation::Keep { history } if has_order(history)),
+                )
+        };
+        if n == ordered || self.nodes.values().any(|it| is_spreading(it)) {
+            return self.settings.quorum;
+        }
+        Quorum::new(n, r, w).unwrap_or(self.settings.quorum)
     }
 
     /// What a node knows of the members.

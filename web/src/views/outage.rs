@@ -92,8 +92,7 @@ fn risks(view: &View, inventory: &Inventory, outage: &Outage, dispatch: &Dispatc
 
 fn working(view: &View, inventory: &Inventory, outage: &Outage, dispatch: &Dispatch) -> Html {
     let (all, mode) = (outage.availability(view, inventory), view.settings.strictness);
-    let ((requested, r, w), n) =
-        (view.settings.quorum.into(), view.ring.replicas(view.founding.n()));
+    let ((requested, r, w), n) = (view.quorum().into(), view.ring.replicas(view.founding.n()));
     let find = |of: &Predictions, wanted| {
         Some(&inventory.spokes[of.0.iter().position(|it| *it == wanted)?].key)
     };

@@ -47,7 +47,7 @@ fn random_state(seed: u64) -> Run {
 
 #[test]
 fn each_demonstration_has_its_result_from_random_states() {
-    for seed in dynamo_seeds::seeds_with(40, &[912_302, 7_340_145]) {
+    for seed in dynamo_seeds::seeds_with(40, &[912_302, 7_340_145, 583_270_356]) {
         let run = random_state(seed);
         check_demonstrations(run.script(), run.known_until());
     }

@@ -39,16 +39,15 @@ pub struct Settings {
 impl Settings {
     pub fn of(props: &ClusterProps, key: &Key, is_playing: bool) -> Settings {
         let (shown, view) = (&props.shown, &props.shown.view);
-        let settings = &view.settings;
+        let (settings, quorum) = (&view.settings, view.quorum());
         // A change back to the N in effect is the one most likely to be refused.
-        let other_n = [view.ring.replicas(view.founding.n()), 1]
-            .into_iter()
-            .find(|n| *n != settings.quorum.n());
+        let other_n =
+            [view.ring.replicas(view.founding.n()), 1].into_iter().find(|n| *n != quorum.n());
         // Under traffic, the quorum decides what clients experience in any mode.
         let has_quorum =
             shown.mode == Mode::Key || shown.run.index().loads.at(view.moment).is_some();
         Settings {
-            quorum: settings.quorum,
+            quorum,
             limits: offers::quorum_limits(view),
             fixed_n: obstacle(&shown.run, view, key, Preset::Replicas(other_n.unwrap_or(2))),
             is_sloppy: matches!(settings.strictness, Strictness::Sloppy | Strictness::Primaries(_)),

@@ -36,7 +36,7 @@ pub struct Meeting {
 impl Meeting {
     /// The latest put and the latest get after it, failed or not, unless the settings have changed.
     pub fn of(run: &Run, view: &View, key: &Key) -> Self {
-        let (n, r, w) = view.settings.quorum.into();
+        let (n, r, w) = view.quorum().into();
         let replicas = view.ring.preference(key, n).primaries().to_vec();
         let changed = last_change(run, view.moment.time);
         let is_current = |request: &RequestView, needed: u8| {
@@ -92,7 +92,7 @@ impl Meeting {
 
     /// The arithmetic, and what follows from it for these two quorums.
     pub fn verdict(&self, run: &Run, view: &View, key: &Key) -> (String, String) {
-        let (n, r, w) = view.settings.quorum.into();
+        let (n, r, w) = view.quorum().into();
         let names = |is_meant: &dyn Fn(&Replica) -> bool| {
             self.nodes.iter().filter(|it| is_meant(it)).map(|it| view.name(it.node)).join(", ")
         };

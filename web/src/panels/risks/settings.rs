@@ -18,7 +18,7 @@ pub fn controls(dispatch: &Dispatch, shown: &Shown) -> Html {
     let (dispatch, view) = (dispatch.clone(), &shown.view);
     let send = Callback::from(move |action| dispatch.dispatch(action));
     let set = send.reform(|setting| Action::Do(Command::Set(setting)));
-    let ((n, r, w), [most_n, most]) = (view.settings.quorum.into(), quorum_limits(view));
+    let ((n, r, w), [most_n, most]) = (view.quorum().into(), quorum_limits(view));
     let other_n = Preset::Replicas(if n == 1 { 2 } else { 1 });
     let obstacle = key_of(shown).and_then(|key| obstacle(&shown.run, view, &key, other_n));
     let is_sloppy =

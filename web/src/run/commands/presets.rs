@@ -45,7 +45,7 @@ impl Preset {
     /// Why the action is impossible in this state, and what to do about it.
     pub fn stages(self, view: &View, key: &Key) -> Result<Vec<Vec<Command>>, String> {
         let command = match self {
-            Preset::Replicas(n) if n == view.settings.quorum.n() => return Ok(Vec::new()),
+            Preset::Replicas(n) if n == view.quorum().n() => return Ok(Vec::new()),
             Preset::Replicas(n) => return Ok(vec![replicas(view, n)]),
             Preset::Conflict => {
                 return conflict(
@@ -82,7 +82,7 @@ fn reweigh(view: &View, node: NodeId, weight: u8) -> Result<Vec<Vec<Command>>, S
         return Ok(Vec::new());
     };
     let needs = format!("To change its weight, {} leaves and joins again.", view.name(node));
-    if view.ring.members().len() <= view.settings.quorum.n().into() {
+    if view.ring.members().len() <= view.quorum().n().into() {
         return Err(format!("{needs} That needs more than N nodes: add one, or lower N."));
     }
     if !unreachable(view).is_empty() {

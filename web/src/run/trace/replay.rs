@@ -42,7 +42,7 @@ impl Replay {
             _ => return None,
         };
         let view = run.view_at(record.moment);
-        let (state, (n, r, w)) = (view.requests.get(&request)?, view.settings.quorum.into());
+        let (state, (n, r, w)) = (view.requests.get(&request)?, view.quorum().into());
         let is_get = matches!(state.started.access, Access::Get { .. });
         let variants = match flag.map(|it| it.anomaly) {
             Some(Anomaly::LostWrite) => {

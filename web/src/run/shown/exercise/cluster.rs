@@ -55,7 +55,7 @@ impl Row<'_> {
             Command::Membership { change: Change::Join(member), .. } => self.join(member),
             Command::Membership { change: Change::Strategy(it), .. } => self.strategy(*it),
             Command::Membership { change: Change::Replicas(_), .. } => {
-                let n = self.count("N", quorum_limits(view)[0], view.settings.quorum.n());
+                let n = self.count("N", quorum_limits(view)[0], view.quorum().n());
                 self.button("Change N", Action::Preset(Preset::Replicas(n)));
             }
             _ => self.for_node(&command.to_string(), same),
@@ -122,7 +122,7 @@ impl Row<'_> {
         let view = self.view;
         let (spec, wanted) = setting.describe();
         let now = spec.current(&view.settings).map(|it| it.describe().1).unwrap_or_default();
-        let (n, members) = (view.settings.quorum.n(), view.nodes.len());
+        let (n, members) = (view.quorum().n(), view.nodes.len());
         let counts = || (1..=n).map(|it| it.to_string()).collect();
         let (label, mut values) = match setting {
             Setting::Mode(Strictness::Sloppy | Strictness::Strict) => {

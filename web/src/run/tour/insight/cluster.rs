@@ -22,7 +22,7 @@ pub(super) fn of(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
 
 fn scaling(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
     let Strategy::RandomRanges { tokens } = scene.view.ring.strategy() else { return None };
-    let is_plain = tokens == 1 && scene.view.settings.quorum.n() == 1;
+    let is_plain = tokens == 1 && scene.view.quorum().n() == 1;
     Some(match (step.subject, is_plain) {
         (Subject::Puts, true) => Insight::new(
             "A key belongs to the next node clockwise",

@@ -45,7 +45,7 @@ pub(super) fn get(scene: &Scene<'_>, get: &RequestView) -> Option<Insight> {
 
 fn stale(scene: &Scene<'_>, get: &RequestView, put: &RequestView) -> Option<Insight> {
     let (view, client) = (scene.view, get.started.request.client);
-    let (n, r, w) = (view.settings.quorum.n(), get.started.needed, put.started.needed);
+    let (n, r, w) = (view.quorum().n(), get.started.needed, put.started.needed);
     let version = scene.versions(&[put.started.request]);
     let standing = [fallbacks(scene, put), fallbacks(scene, get)].concat();
     // If the quorums did overlap, neither their sizes nor a fallback is the reason.
@@ -80,7 +80,7 @@ fn stale(scene: &Scene<'_>, get: &RequestView, put: &RequestView) -> Option<Insi
 fn fresh(scene: &Scene<'_>, get: &RequestView, put: &RequestView) -> Insight {
     let (view, reader, writer) =
         (scene.view, get.started.request.client, put.started.request.client);
-    let (n, r, w) = (view.settings.quorum.n(), get.started.needed, put.started.needed);
+    let (n, r, w) = (view.quorum().n(), get.started.needed, put.started.needed);
     let version = scene.versions(&[put.started.request]);
     if matches!(put.ended, Some((_, Ended::Unknown(_), _))) {
         let text = format!(

@@ -96,7 +96,7 @@ pub(super) fn put(scene: &Scene<'_>, put: &RequestView) -> Option<Insight> {
 
 fn replicated(scene: &Scene<'_>, put: &RequestView) -> Option<Insight> {
     let (id, view) = (put.started.request, scene.view);
-    let (n, r, w) = view.settings.quorum.into();
+    let (n, r, w) = view.quorum().into();
     let mut holders = view.primaries(scene.key);
     holders.retain(|it| scene.has(*it, id));
     let (version, nodes) = (scene.versions(&[id]), scene.names(&holders));

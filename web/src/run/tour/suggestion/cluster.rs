@@ -28,7 +28,7 @@ pub(super) fn scaling(facts: &Facts) -> Option<Suggestion> {
         return Some(Suggestion { mechanism: None, ..restart(facts, *node) });
     }
     let view = facts.view;
-    let (members, n) = (view.ring.members(), view.settings.quorum.n());
+    let (members, n) = (view.ring.members(), view.quorum().n());
     let departures = changes(facts, |it| matches!(it, Change::Leave(_) | Change::Remove(_)));
     // The newest member stays, since it has just taken its keys.
     let leaver =

@@ -13,7 +13,7 @@ use crate::run::trace::hold::overtaking_get;
 /// The next step, unless the chapter is over.
 pub(super) fn scene(facts: &Facts) -> Option<Suggestion> {
     let view = facts.view;
-    let (n, r, w) = view.settings.quorum.into();
+    let (n, r, w) = view.quorum().into();
     let held = hold::held(view).find_map(|(id, _)| Some((id, overtaking_get(view, id)?)));
     if let Some((_, (node, get))) = held.filter(|(id, _)| !facts.has_read_since(*id)) {
         let label = format!("get through {}", view.name(node));
