@@ -41,7 +41,7 @@ fn no_check_is_broken_in_random_worlds() {
         assert_eq!(unmet(&script, &verdict.findings), [], "{name}");
     }
     let (mut converged, mut counted) = (0, 0);
-    let mut coverage = Coverage::default();
+    let (mut coverage, mut failures) = (Coverage::default(), Vec::new());
     let worlds = dynamo_seeds::seeds(1_600).count();
     for seed in dynamo_seeds::seeds_with(1_600, &[410_770_947, 957_145_573]) {
         let script = swarm::script(seed);
@@ -80,10 +80,11 @@ fn no_check_is_broken_in_random_worlds() {
                     "sessions" | "register" | "overlap" | "answers" | "liveness",
                     Status::Counted(_),
                 ) => {}
-                _ => panic!("{finding}\ndynamo sweep --seed {seed}"),
+                _ => failures.push(format!("{finding}\ndynamo sweep --seed {seed}")),
             }
         }
     }
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
     // Every command, every fault, every decision of a node and what is easily missed came up.
     let told: String = coverage.counts().iter().map(|it| format!("{} {}\n", it.0, it.1)).collect();
     println!("{told}");
