@@ -39,15 +39,26 @@ export function journey(claim, optionsOrBody, maybeBody) {
   }, timeout);
 }
 
+// `evaluate` has no timeout, and the runner's does not say where a test was. Closing the tabs
+// fails the call that hangs, with its stack.
+async function interrupt(browser) {
+  await Promise.allSettled(browser.contexts().flatMap((it) => it.pages()).map(async (page) => {
+    const state = await page.locator("html").waitFor({ state: "attached", timeout: 5000 }).then(() => "responsive", () => "frozen");
+    await page.close({ reason: `The test ran out of time, and its tab was ${state}.` });
+  }));
+}
+
 // A test that opens its own tabs, usually on a site that embeds the page.
 export function hostJourney(claim, body, timeout = 600_000) {
-  test(claim, { timeout }, async () => {
+  test(claim, { timeout: timeout + 15_000 }, async () => {
     const { origin, url } = await (server ??= serve());
     const browser = idle.pop() ?? await launch(FLAGS);
     browsers.add(browser);
+    const watchdog = setTimeout(() => interrupt(browser), timeout).unref();
     try {
       await body({ browser, origin, url });
     } finally {
+      clearTimeout(watchdog);
       await Promise.all(browser.contexts().map((it) => it.close()));
       if (browser.isConnected()) idle.push(browser);
     }
