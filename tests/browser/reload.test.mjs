@@ -1,8 +1,9 @@
 // A run survives a reload of the page; a link wins over it; without storage all else works.
 import assert from "node:assert/strict";
+import { expect } from "./expect.mjs";
 import { journey } from "./journey.mjs";
 import { allSettings, answer, ask, branches, conflict, moment, notice, seek, text, tool } from "./page.mjs";
-import { begun } from "./support.mjs";
+import { BASE, begun, opened } from "./support.mjs";
 import { openLatest } from "./work.mjs";
 
 const value = (page) => page.getByLabel("Value", { exact: true });
@@ -136,4 +137,25 @@ journey("who comes back another day finds their run, and the example that they e
   await answer(later).getByText(/^Put succeeded in/).waitFor();
   await openLatest(later);
   assert.equal(await text(later), edited);
+});
+
+journey("Back shows the run's settings, not those that the browser remembers for the fields", { hash: "#free" }, async ({ page, context, origin, url }) => {
+  const r = (tab) => tab.getByLabel(/^R: /);
+  await r(page).selectOption("1");
+  await page.goto(`${origin}${BASE}licenses.txt`);
+  const other = await context.newPage();
+  await opened(other, url);
+  await r(other).selectOption("3");
+  await expect(r(other)).toHaveValue("3");
+  await other.close();
+
+  // Chromium restores fields just after parsing, and a cached module can be ready before that.
+  await page.route("**/page-*.js", async (route) => {
+    await page.waitForTimeout(1_500);
+    await route.continue();
+  });
+  await page.goBack();
+  await begun(page);
+  assert.equal((await text(page)).match(/\br=\d/g).at(-1), "r=3");
+  assert.equal(await r(page).inputValue(), "3");
 });

@@ -12,6 +12,8 @@
   // Then the module is usually cached too, and a picture or a count of its bytes would only delay it.
   const isCached = visit?.deliveryType === "cache";
   const parsed = new Promise((parsed) => addEventListener("DOMContentLoaded", parsed, { once: true }));
+  // Until `pageshow`, a browser may fill fields with the last visit's values, by position and without an event.
+  const restored = visit?.type === "navigate" ? parsed : new Promise((shown) => addEventListener("pageshow", shown, { once: true }));
 
   /** Whether the browser has what the style sheets need: `:has()` and the final syntax of nesting. */
   const isSupported = () => {
@@ -219,7 +221,7 @@
     // Whoever waits for the other script first has not left this one alone.
     wasm.catch(() => {});
     if (files.js) await script(files.js);
-    await parsed;
+    await restored;
     await wasm;
     // The module continues the opening put where its animation is.
     const film = document.querySelector(".is-drawn .stage");
