@@ -7,7 +7,7 @@ import { after, before, describe, test } from "node:test";
 import { Builder, By, Key, until } from "selenium-webdriver";
 import { waitForServer } from "selenium-webdriver/http/util.js";
 import { findFreePort } from "selenium-webdriver/net/portprober.js";
-import { serve, serveText } from "./support.mjs";
+import { serve, serveText } from "./helpers/support.mjs";
 
 // WebKit renders in software, which is slow on a busy machine.
 const PATIENCE = 120_000;

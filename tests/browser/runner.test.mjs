@@ -11,11 +11,11 @@ function node(source) {
 }
 
 test("a file ends when the suite selects none of its tests", async () => {
-  assert.deepEqual(await once(node('import "./journey.mjs";'), "exit"), [0, null]);
+  assert.deepEqual(await once(node('import "./helpers/journey.mjs";'), "exit"), [0, null]);
 });
 
 test("a file with an open browser and server ends when the runner stops it", async () => {
-  const child = node('import { launch, serve } from "./support.mjs"; await serve(); await launch(); console.log("up");');
+  const child = node('import { launch, serve } from "./helpers/support.mjs"; await serve(); await launch(); console.log("up");');
   const exit = once(child, "exit");
   await Promise.race([once(child.stdout, "data"), exit]);
   child.kill("SIGTERM");

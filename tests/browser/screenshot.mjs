@@ -1,11 +1,11 @@
 // Takes the manual's screenshots of the release build. `cargo xtask picture` runs this.
 // With the argument `guide`, it takes only those of the teacher's guide.
 import { join } from "node:path";
-import { FAST, fixFrames } from "./frame-clock.mjs";
-import { ask, button, rested, seek } from "./page.mjs";
-import { list, solve, teach } from "./step-list.mjs";
-import { launch, opened, openTab, serve } from "./support.mjs";
-import { perform, rendered } from "./views.mjs";
+import { FAST, fixFrames } from "./helpers/frame-clock.mjs";
+import { ask, button, rested, seek } from "./helpers/page.mjs";
+import { list, solve, teach } from "./helpers/step-list.mjs";
+import { launch, opened, openTab, serve } from "./helpers/support.mjs";
+import { perform, rendered } from "./helpers/views.mjs";
 
 async function follow(page, steps) {
   for (let step = 0; step < steps; step += 1) {

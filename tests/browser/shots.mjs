@@ -3,8 +3,8 @@
 // Arguments: the names of what to photograph; all without.
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { SCENES } from "./scenes.mjs";
-import { launch, openTab, serve } from "./support.mjs";
+import { SCENES } from "./helpers/scenes.mjs";
+import { launch, openTab, serve } from "./helpers/support.mjs";
 
 const SCREENS = {
   wide: { viewport: { width: 1280, height: 800 } },

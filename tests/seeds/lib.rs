@@ -1,5 +1,5 @@
 //! The seeds of all random tests. `DYNAMO_SEED` is the first one, and `DYNAMO_SCALE` multiplies
-//! their number. `tests/browser/seeds.mjs` is the same for browser tests.
+//! their number. `tests/browser/helpers/seeds.mjs` is the same for browser tests.
 
 use std::cell::Cell;
 use std::sync::Once;

@@ -1,5 +1,5 @@
 //! In random states, the simulator accepts whatever `run/commands/offers.rs` lets the page offer.
-//! `tests/browser/clicks.test.mjs` presses the real controls.
+//! `tests/browser/free-play/clicks.test.mjs` presses the real controls.
 
 use dynamo_core::{Duration, Key};
 use dynamo_sim::script::COMMANDS;

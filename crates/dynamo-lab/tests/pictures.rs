@@ -94,7 +94,7 @@ fn a_chart_of_what_succeeded_says_how_much_failed() {
     assert_eq!(failed.lines[0].marks.iter().map(|mark| mark.y).collect::<Vec<_>>(), [0.0, 1.0]);
 }
 
-/// The page is held to the same file by `tests/browser/laboratory.test.mjs`.
+/// The page is held to the same file by `tests/browser/analysis/laboratory.test.mjs`.
 #[test]
 fn the_numbers_are_the_same_here_and_in_a_browser() {
     let question = question("read-latency").expect("a question");

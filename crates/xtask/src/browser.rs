@@ -146,7 +146,7 @@ fn node_in(folder: PathBuf, args: &[&str]) -> Command {
 pub fn picture(_: &[String]) -> Outcome {
     tools::ensure(&[Tool::Browser])?;
     page::build()?;
-    capture(node(&["--test", "picture.test.mjs"]).env("WRITE", "yes"))?.ok()?;
+    capture(node(&["--test", "publishing/picture.test.mjs"]).env("WRITE", "yes"))?.ok()?;
     shell::run(&mut node(&["screenshot.mjs"]))
 }
 

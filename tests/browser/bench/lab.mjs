@@ -6,8 +6,8 @@ import { execFileSync } from "node:child_process";
 import { availableParallelism } from "node:os";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { launch, opened, serve } from "../support.mjs";
-import { tool } from "../page.mjs";
+import { launch, opened, serve } from "../helpers/support.mjs";
+import { tool } from "../helpers/page.mjs";
 import { quantile, ROUNDS } from "./rounds.mjs";
 
 const { positionals: [cli, baseline, baselineDist], values: { rounds = ROUNDS } } = parseArgs({

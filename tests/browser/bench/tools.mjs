@@ -1,6 +1,6 @@
 // The browser tab in which a measurement runs.
 import assert from "node:assert/strict";
-import { opened, openTab } from "../support.mjs";
+import { opened, openTab } from "../helpers/support.mjs";
 
 // Runs in the tab before the page's own scripts.
 function prepare() {

@@ -117,7 +117,7 @@ fn every_setting_but_the_seed_can_be_varied() {
     }
 }
 
-/// `tests/browser/settings.test.mjs` finds each of them in the page's forms.
+/// `tests/browser/free-play/settings.test.mjs` finds each of them in the page's forms.
 #[test]
 fn every_setting_has_its_own_label_and_help_with_the_true_default() {
     let (mut names, mut labels) = (BTreeSet::new(), BTreeSet::new());

@@ -26,10 +26,9 @@ pub fn all(effort: Effort) -> Report {
 /// The test files that share the process of `journeys.mjs`, and those that get their own.
 fn files(effort: Effort) -> Outcome<(Vec<String>, Vec<String>)> {
     let (mut shared, mut separate) = (Vec::new(), Vec::new());
-    for entry in fs::read_dir(browser_tests()).map_err(|error| error.to_string())?.flatten() {
-        let name = entry.file_name().to_string_lossy().into_owned();
+    for name in files_below(".")? {
         let is_test = name.ends_with(".test.mjs");
-        if is_test && !shell::read(&entry.path())?.contains("\"node:test\"") {
+        if is_test && !shell::read(&browser_tests().join(&name))?.contains("\"node:test\"") {
             shared.push(name);
         } else if is_test || effort == Effort::Full && name.ends_with(".full.mjs") {
             separate.push(name);
@@ -37,6 +36,20 @@ fn files(effort: Effort) -> Outcome<(Vec<String>, Vec<String>)> {
     }
     shared.sort();
     Ok((shared, separate))
+}
+
+/// The files in a folder and its subfolders. All paths are relative to `tests/browser`.
+fn files_below(folder: &str) -> Outcome<Vec<String>> {
+    let entries = fs::read_dir(browser_tests().join(folder)).map_err(|error| error.to_string())?;
+    let mut files = Vec::new();
+    for entry in entries.flatten() {
+        let path = format!("{folder}/{}", entry.file_name().to_string_lossy());
+        match entry.path().is_dir() {
+            true => files.extend(files_below(&path)?),
+            false => files.push(path),
+        }
+    }
+    Ok(files)
 }
 
 fn run(suite: &str, effort: Effort) -> Outcome<Finished> {

@@ -1,0 +1,129 @@
+// The keys of the page, and whoever hears it, wants less motion or takes it along on paper.
+import assert from "node:assert/strict";
+import { journey } from "../helpers/journey.mjs";
+import { answer, card, moment, onRing, rested, seek, tool } from "../helpers/page.mjs";
+import { begun } from "../helpers/support.mjs";
+
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+
+journey("arrows step from event to event, with Shift from step to step", async ({ page }) => {
+  await page.keyboard.press("ArrowRight");
+  const first = await moment(page);
+  assert.ok(first.micros >= 100_000);
+  await page.keyboard.press("ArrowRight");
+  const second = await moment(page);
+  assert.ok(second.micros > first.micros || second.after > first.after);
+  await page.keyboard.press("ArrowLeft");
+  assert.deepEqual(await moment(page), first);
+  await page.keyboard.press("Shift+ArrowRight");
+  await page.keyboard.press("Shift+ArrowRight");
+  assert.ok((await moment(page)).micros > second.micros);
+  await page.keyboard.press("Home");
+  assert.equal((await moment(page)).micros, 0);
+});
+
+journey("Space plays and pauses, but types a blank in a field", { frame: 0 }, async ({ page }) => {
+  await page.keyboard.press("Space");
+  await button(page, "Pause").waitFor();
+  await page.keyboard.press("Space");
+  await button(page, "Play").waitFor();
+  const value = page.getByLabel("Value", { exact: true });
+  await value.fill("");
+  await value.pressSequentially("a b");
+  assert.equal(await value.inputValue(), "a b");
+  await button(page, "Play").waitFor();
+});
+
+journey("Enter in a field puts, and the answer comes", async ({ page }) => {
+  await seek(page, 5_000_000);
+  await page.getByLabel("Value", { exact: true }).fill("tea");
+  await page.keyboard.press("Enter");
+  await answer(page).getByText(/^Put succeeded/).waitFor();
+  await rested(page);
+  await page.getByRole("tabpanel", { name: "Versions" }).getByText("tea").first().waitFor();
+});
+
+journey("? opens the help with every key, Escape closes it and gives the keyboard back", async ({ page }) => {
+  await button(page, "Examples").focus();
+  await page.keyboard.press("?");
+  const help = page.getByRole("dialog", { name: "Help" });
+  await help.getByText("play or pause").waitFor();
+  await page.keyboard.press("Escape");
+  await help.waitFor({ state: "detached" });
+  assert.ok(await button(page, "Examples").evaluate((it) => it === document.activeElement));
+});
+
+const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+
+journey("a phone's Back button closes the card, then the tool, and stays on the page", PHONE, async ({ page }) => {
+  // Nothing here can press that button. A browser answers it by closing the last watcher.
+  await page.addInitScript(() => {
+    globalThis.watchers = [];
+    globalThis.CloseWatcher = class extends CloseWatcher {
+      constructor() {
+        super();
+        watchers.push(this);
+      }
+    };
+  });
+  await page.reload();
+  await begun(page);
+  const back = () => page.evaluate(() => watchers.at(-1).close());
+  await tool(page, "Log");
+  await onRing(page, "n2").press("Enter");
+  await card(page).waitFor();
+  await back();
+  await card(page).waitFor({ state: "detached" });
+  await page.getByRole("heading", { name: "Log", exact: true }).waitFor();
+  await back();
+  await page.getByRole("heading", { name: "Log", exact: true }).waitFor({ state: "hidden" });
+});
+
+journey("whoever asked for less motion sees still frames", { reducedMotion: "reduce" }, async ({ page }) => {
+  await page.clock.install({ time: 0 });
+  await page.clock.pauseAt(3_600_000);
+  await page.keyboard.press("Space");
+  let took = 0;
+  for (const seen = new Set(); seen.add(JSON.stringify(await moment(page))).size <= 3; took += 200) {
+    assert.ok(took < 60_000, "playback does not advance");
+    await page.clock.runFor(200);
+  }
+  assert.ok(took > 1_000, `3 changes in ${took} ms are a motion`);
+});
+
+journey("on paper there are the title, the ring and the open view, in black on white", { colorScheme: "dark" }, async ({ page }) => {
+  await seek(page, 140_000);
+  await page.emulateMedia({ media: "print" });
+  for (const shown of [
+    page.getByRole("heading", { name: "The write that survives" }),
+    page.getByRole("group", { name: /^The ring/ }),
+    page.locator(".caption"),
+    page.getByRole("tabpanel").getByText("milk").first(),
+    page.locator(".clock").getByText("0.14 s"),
+  ]) assert.ok(await shown.isVisible(), `${shown}`);
+  for (const hidden of ["Play", "Put", "Share", "Tools", "Close"]) {
+    assert.ok(!await button(page, hidden).isVisible(), hidden);
+  }
+  const [ink, paper] = await page.evaluate(() => {
+    const { color, backgroundColor } = getComputedStyle(document.body);
+    return [color, backgroundColor];
+  });
+  assert.deepEqual([ink, paper], ["rgb(0, 0, 0)", "rgb(255, 255, 255)"]);
+  // Nothing is cut off: the page grows with what it says.
+  const cut = await page.evaluate(() => [...document.querySelectorAll("body, main, section, section > div")]
+    .filter((room) => getComputedStyle(room).overflowY !== "visible" && room.scrollHeight > room.clientHeight + 1)
+    .map((room) => room.className));
+  assert.deepEqual(cut, []);
+});
+
+journey("the keyboard is back where it was when a card or the tools close", async ({ page }) => {
+  await seek(page, 200_000);
+  for (const opener of [onRing(page, "n2"), button(page, "Why? c1.1"), button(page, "Tools")]) {
+    await opener.focus();
+    await page.keyboard.press("Enter");
+    await button(page, "Close").focus();
+    await page.keyboard.press("Escape");
+    await button(page, "Close").waitFor({ state: "detached" });
+    assert.ok(await opener.evaluate((it) => it === document.activeElement), `${opener}`);
+  }
+});

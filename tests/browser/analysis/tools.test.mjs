@@ -1,0 +1,95 @@
+// The list of tools, the merged tools, and the labels of their controls.
+import assert from "node:assert/strict";
+import { journey } from "../helpers/journey.mjs";
+import { button, card, menu, onRing, seek, text, tool } from "../helpers/page.mjs";
+import { FREE, openAt } from "../helpers/views.mjs";
+
+const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+const IN_HEADER = ["Lessons", "Examples", "Laboratory", "Share"];
+
+/** @param {import("playwright-core").Locator} part */
+const buttons = (part) => part.getByRole("button").allInnerTexts();
+
+for (const [screen, options] of [["a wide screen", {}], ["a phone", PHONE]]) {
+  journey(`on ${screen} Tools has ten entries, and the header's buttons appear once`, { ...FREE, ...options }, async ({ page }) => {
+    await menu(page).click();
+    const list = page.locator(".tool-list");
+    assert.equal(await list.getByRole("listitem").count(), 10);
+    const all = [...await buttons(page.getByRole("banner")), ...await buttons(list)].filter(Boolean);
+    assert.deepEqual(all, [...new Set(all)]);
+    for (const name of ["Free play", ...IN_HEADER]) assert.equal(await button(page, name).count(), 1, name);
+  });
+}
+
+journey("an embed has no header, so Tools offers its buttons, and dialogs open", { hash: "?embed#free" }, async ({ page }) => {
+  for (const name of ["More", "What can go wrong?"]) await button(page, name).click();
+  await page.getByText("With other faults").getByRole("button").click();
+  await button(page, "‹ Tools").click();
+  const all = await buttons(page.locator(".tool-list"));
+  for (const name of IN_HEADER) assert.ok(all.includes(name), name);
+  await button(page, "Script and files").click();
+  await page.getByRole("dialog").getByRole("button", { name: "Save as a file" }).waitFor();
+});
+
+journey("a tool gets the focus, and the arrow keys switch its tabs", FREE, async ({ page }) => {
+  await button(page, "Tools").press("Enter");
+  await button(page, "Log").press("Enter");
+  await page.locator("#tool-name:focus", { hasText: "Log" }).waitFor();
+  await button(page, "Lessons").press("Enter");
+  await page.getByRole("tab", { name: "Lessons" }).press("ArrowRight");
+  await page.getByRole("tabpanel", { name: "Practice" }).waitFor();
+});
+
+journey("the speed is chosen in the playback bar", { frame: 0 }, async ({ page }) => {
+  await page.getByRole("region", { name: "Time", exact: true }).getByRole("combobox", { name: "Speed" }).selectOption({ label: "1/20×" });
+  await tool(page, "Step and run until");
+  await button(page, "Play").click();
+  await page.getByText("time runs at 1:20").waitFor();
+});
+
+journey("a new cluster starts from the current settings, or from their defaults", FREE, async ({ page }) => {
+  await openAt(page, "setup nodes=5 read-repair=off\nat 0s set loss=0.1\nuntil 2s", 1_000_000);
+  await tool(page, "Settings");
+  await button(page, "Start new run").click();
+  assert.match(await text(page), /^setup .* loss=0.1 read-repair=off$/m);
+  await button(page, "Restore their defaults").click();
+  await button(page, "Start new run").click();
+  assert.doesNotMatch(await text(page), /read-repair/);
+});
+
+journey("a replay on a smaller cluster names the actions that no longer apply", FREE, async ({ page }) => {
+  await openAt(page, "setup nodes=5\nat 0s crash n5\nuntil 2s", 1_000_000);
+  await tool(page, "Settings");
+  await page.getByLabel("Nodes", { exact: true }).fill("3");
+  await button(page, "Replay the same actions").click();
+  await page.locator(".caption").getByText(/was rejected. There is no n5/).waitFor();
+  assert.match(await text(page), /nodes=3 .*\nat 0s crash n5\n/);
+});
+
+journey("no list or menu shows a script keyword as a label", async ({ page }) => {
+  await seek(page, 500_000);
+  for (const name of ["Settings", "Traffic", "Step and run until", "Find a counterexample", "Faults and partitions"]) {
+    await tool(page, name);
+  }
+  // Tools stay in the document once opened. Names of nodes and clients are their own labels.
+  const options = await page.locator(".tool option, .speed option").evaluateAll((all) => all.map((it) => [it.value, it.text]));
+  for (const keyword of ["rot", "clog", "contrary", "primaries-1", "lww"]) assert.ok(options.some(([value]) => value === keyword), keyword);
+  assert.deepEqual(options.filter(([value, label]) => value === label && /^(?![nc]\d+$)\S+$/.test(value)), []);
+
+  await onRing(page, "n1").press("Enter");
+  await card(page).getByRole("button", { name: "More for n1" }).click();
+  const items = await buttons(card(page).getByRole("group", { name: "Actions for n1" }));
+  assert.ok(items.length >= 10, `${items}`);
+  assert.deepEqual(items.filter((label) => /^\w+( [+-]?\d+s?)?$/.test(label)), []);
+});
+
+journey("the laboratory accepts repeated values", { timeout: 300_000 }, async ({ page }) => {
+  await tool(page, "Laboratory");
+  await page.getByRole("combobox", { name: "Question" }).selectOption({ label: "Experiment on the current run" });
+  await openAt(page, "setup nodes=3\nat 0s c1 put k v\nat 50ms c2 get k\nuntil 200ms", 0);
+  await page.getByLabel("Metric").selectOption({ label: "Stale reads" });
+  await page.getByLabel("Parameters to vary").fill("r=1,2,2");
+  await button(page, "Run experiment").click();
+  await page.getByText("Based on 400 runs.").waitFor({ timeout: 240_000 });
+  assert.deepEqual(await page.locator(".chart-lines li").allInnerTexts(), ["r=1", "r=2"]);
+});

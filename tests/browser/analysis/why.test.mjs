@@ -1,0 +1,127 @@
+// Why? From any outcome back to what caused it, lit in every face.
+import assert from "node:assert/strict";
+import { journey } from "../helpers/journey.mjs";
+import { answer, card, chooseClient, conflict, facts, moment, onRing, seek, tool, trace } from "../helpers/page.mjs";
+
+const why = (page, of) => page.getByRole("button", { name: `Why? ${of}`, exact: true });
+const sentences = async (page) => {
+  await card(page).getByRole("heading", { name: "Why?" }).waitFor();
+  return card(page).locator(".log-what").allTextContents();
+};
+
+journey("a stale read is explained back to the cut, in words, in the diagram and in the log",
+  { hash: "#open=the-read-that-missed" }, async ({ page }) => {
+    await seek(page, 1_030_000);
+    await page.getByRole("tab", { name: "Messages" }).click();
+    await chooseClient(page, "c2");
+    await answer(page).getByRole("button", { name: "Why?" }).click();
+    const told = await sentences(page);
+    assert.match(told[0], /network partition/);
+    assert.ok(told.some((it) => /c1\.2 \(version A\).*c2\.1 began, but the get did not return it/.test(it)), told.join("\n"));
+    assert.ok(told.some((it) => /n2 responds that it has no version/.test(it)), told.join("\n"));
+    assert.match(told.at(-1), /^c2: Not found/);
+    // Whoever is said to hold nothing has said so.
+    const replies = (await trace(page)).flatMap(({ event }) => event.MessageSent?.message.ReadReply ?? []);
+    assert.ok(replies.some(({ request }) => request.client === 2));
+
+    // Every sentence leads to its moment.
+    await card(page).getByText(`All ${told.length} events`).click();
+    const times = await card(page).locator(".log-time").allTextContents();
+    for (const place of [0, 5, told.length - 1]) {
+      const row = card(page).locator(".chain-row").nth(place);
+      await row.click();
+      await row.and(page.locator("[aria-current]")).waitFor();
+      const millis = Math.round((await moment(page)).micros / 1000);
+      assert.equal(times[place], millis < 1000 ? `${millis} ms` : `${millis / 1000} s`);
+    }
+
+    // The diagram and the log number the events.
+    const picture = page.getByRole("listbox", { name: /^Message diagram/ });
+    await picture.locator("text.because-number").first().waitFor();
+    await tool(page, "Log");
+    const numbers = await page.locator(".log-rows .step-number").allTextContents();
+    assert.ok(numbers.includes(String(told.length)), numbers.join());
+
+    // Nothing is left when it is closed.
+    await card(page).getByRole("button", { name: "Close" }).click();
+    await page.locator(".because, .because-badge, .step-number").first().waitFor({ state: "detached" });
+  });
+
+journey("what a check has counted can be asked", { hash: "#open=the-read-that-missed" }, async ({ page }) => {
+  await seek(page, 1_030_000);
+  await tool(page, "Checks");
+  // A replay confirms the cause.
+  await page.locator(".finding", { hasText: /linearizability.*\(see cut n1/i }).getByRole("button", { name: /^Why\?/ }).click();
+  assert.ok((await sentences(page)).some((it) => /c2\.1 began, but the get did not return it/.test(it)));
+});
+
+journey("answers, replicas and rows of the log can all be asked", async ({ page }) => {
+  await seek(page, 1_000_000);
+  await why(page, "c1.1").click();
+  assert.match((await sentences(page)).at(-1), /^c1: Put succeeded/);
+  await page.keyboard.press("Escape");
+  // What a replica lacks.
+  await page.getByRole("tab", { name: "Replicas" }).click();
+  await why(page, "n3, basket").click();
+  await card(page).getByText(/^Why is n3's replica of basket/).waitFor();
+  const lacks = await sentences(page);
+  assert.ok(lacks.some((it) => /never reaches n3/.test(it)), lacks.join("\n"));
+  assert.ok(lacks.some((it) => /n4 stores basket as a hint/.test(it)), lacks.join("\n"));
+  // A row of the log, by keyboard.
+  await seek(page, 1_500_000);
+  await tool(page, "Log");
+  const row = page.locator(".log-rows li", { hasText: "deletes the hint for n3: basket" });
+  await row.getByRole("button", { name: /^Why\?/ }).focus();
+  await page.keyboard.press("Enter");
+  await page.waitForFunction(() => document.activeElement.textContent === "Why?" && document.activeElement.tagName === "H2");
+  const home = await sentences(page);
+  assert.match(home[0], /n3 crashes/);
+  assert.ok((await facts(page, "HintDelivered")).length > 0);
+  assert.match(home.at(-1), /n4 deletes its hint/);
+  // An act makes another run: an explanation of the old one goes.
+  await page.evaluate(() => dynamo.act("crash n5"));
+  await card(page).waitFor({ state: "detached" });
+});
+
+journey("siblings are explained by clients who had not seen each other",
+  { hash: "#open=two-carts-merged-by-hand" }, async ({ page }) => {
+    await seek(page, 530_000);
+    await answer(page).getByRole("button", { name: "Why?" }).click();
+    const told = await sentences(page);
+    assert.match(told[0], /c1 writes basket = “milk”: version A/);
+    assert.match(told[1], /c2 writes B = “eggs” without having read A/);
+  });
+
+journey("an explanation shows the moment that it speaks of, and closing it leads back", async ({ page }) => {
+  await seek(page, 2_000_000);
+  for (const close of [() => page.keyboard.press("Escape"), () => card(page).getByRole("button", { name: "Close" }).click()]) {
+    await why(page, "c1.1").click();
+    await sentences(page);
+    assert.equal((await moment(page)).micros, 138_690);
+    await close();
+    assert.equal((await moment(page)).micros, 2_000_000);
+  }
+  // Whoever has gone to one of its causes stays there.
+  await why(page, "c1.1").click();
+  await card(page).getByText(/^All \d+ events/).click();
+  await card(page).locator(".chain-row", { hasText: /c1 writes basket/ }).click();
+  await page.keyboard.press("Escape");
+  assert.equal((await moment(page)).micros, 100_000);
+});
+
+journey("explanations, cards and tools say times without microseconds", async ({ page }) => {
+  const isForPeople = async () => assert.doesNotMatch(await page.locator("main").innerText(), /\d\.\d{3}(?! s|\d)/);
+  await conflict(page);
+  await page.getByRole("tab", { name: "Versions" }).click();
+  await isForPeople();
+  for (const name of ["Checks", "Branches"]) {
+    await tool(page, name);
+    await isForPeople();
+  }
+  await answer(page).getByRole("button", { name: "Why?" }).click();
+  await sentences(page);
+  await isForPeople();
+  await onRing(page, "n1").press("Enter");
+  await card(page).getByRole("heading", { name: /^Node n1/ }).waitFor();
+  await isForPeople();
+});

@@ -1,0 +1,155 @@
+// The list of steps: captions, changes, and the way from clicks to a graded exercise.
+import assert from "node:assert/strict";
+import { expect } from "../helpers/expect.mjs";
+import { journey } from "../helpers/journey.mjs";
+import { button, card, clean, fits, onRing, rested, seek, text, tool } from "../helpers/page.mjs";
+import { hosted } from "../helpers/released.mjs";
+import { field, list, reachExercise, row, solve, teach } from "../helpers/step-list.mjs";
+import { opened } from "../helpers/support.mjs";
+import { FREE, openAt, perform } from "../helpers/views.mjs";
+
+const caption = (page) => page.locator(".caption");
+const labels = (page) => list(page).locator(".step-label");
+
+journey("clicks become a lesson that a student solves in an iframe", FREE, async (visit) => {
+  const { page } = visit;
+  await teach(page);
+  const verdicts = list(page).getByRole("table", { name: "Trial attempts" }).getByRole("row");
+  await expect(field(page, "A client gets a stale read")).toBeChecked();
+  for (const [who, verdict] of [["only c2", "does not"], ["any client", "solves it"]]) {
+    await list(page).getByRole("combobox", { name: /stale read/ }).selectOption(who);
+    await expect(verdicts).toHaveText([/Your clicks.*solves it/, /Only waiting.*does not/, new RegExp(`By c1.*${verdict}`)]);
+  }
+  await clean(page, "the list", { part: ".tool" });
+
+  await button(page, "Try as a student").click();
+  await reachExercise(page);
+  await onRing(page, "Held").press("Enter");
+  await expect(button(card(page), "Release")).toBeVisible();
+  await expect(page.getByRole("button", { name: /^Get through/ })).toHaveCount(0);
+  await button(card(page), "Close").click();
+  for (const [node, verdict] of [["n1", "Goal not reached yet."], ["n2", "After these steps, the intended solution no longer works."]]) {
+    await page.getByLabel("Send to", { exact: true }).selectOption(node);
+    await perform(page, "Get");
+    await expect(page.locator(".lesson-feedback")).toContainText(verdict);
+  }
+  await button(page, "Start over").click();
+  await solve(page);
+  await button(page, "Back to the steps").click();
+  await page.reload();
+  await expect(field(page, "Task")).toHaveValue("Read the basket without tea.");
+
+  await button(list(page), "Share").click();
+  await expect(page.getByRole("dialog").getByRole("button", { name: /SCORM/ })).toBeEnabled();
+  await hosted(visit, { html: await page.getByLabel("Embed code", { exact: true }).inputValue() }, async (_, frame) => {
+    await solve(frame);
+    await frame.getByText("You earned 1 of 1 point.").waitFor();
+  });
+});
+
+journey("one key requires the action at which students take over", FREE, async ({ page }) => {
+  await openAt(page, "setup mode=strict positions=even\nat 0s crash n2\nat 0s crash n3\nat 1s set r=1\nat 2s c1 get basket via n1", 2_500_000);
+  await button(page, "Edit steps").click();
+  await list(page).getByRole("button", { name: /^\d c1 get/ }).click();
+  await list(page).getByRole("radio", { name: "Do it themselves" }).check();
+  const first = field(page, "Students take over at");
+  await first.selectOption(await first.getByRole("option", { name: /set R/ }).getAttribute("value"));
+  await expect(list(page).getByText("The goal does not require that R is set to 1")).toBeVisible();
+  await button(page, "Require it").press("Enter");
+  await expect(field(page, "R is set to 1")).toBeChecked();
+  await expect(button(page, "Require it")).toHaveCount(0);
+  await expect(field(page, "R is set to 1")).toBeFocused();
+});
+
+journey("Markdown returns to the list if that can show it, and an unfinished lesson is not shared", FREE, async ({ page }) => {
+  await perform(page, "Put");
+  await button(page.getByRole("banner"), "Share").click();
+  await button(page.getByRole("dialog"), "Edit steps").click();
+  await list(page).getByRole("radio", { name: "Do it themselves" }).check();
+  await button(list(page), "Share").click();
+  await page.getByRole("dialog").getByText("Step 1: Enter the task.").first().waitFor();
+  await page.keyboard.press("Escape");
+  const long = "Why? ".repeat(69) + "Tell!";
+  await field(page, "Task").fill(long);
+  await list(page).getByRole("radio", { name: "Do it themselves" }).focus();
+  for (const key of ["Left", "Left", "Right", "Right"]) await page.keyboard.press(`Arrow${key}`);
+  await expect(field(page, "Task")).toHaveValue(long);
+  await expect(field(page, "Task")).toHaveAccessibleDescription("350 of 1000 characters");
+  await field(page, "Task").fill("Write.");
+
+  const source = page.locator("#run-text-area");
+  const edit = async (from, to) => {
+    await button(page, "Edit as Markdown").click();
+    await source.fill((await source.inputValue()).replace(from, to));
+    await button(page.getByRole("dialog"), "Apply").click();
+  };
+  await edit("Write.", "Write a value.");
+  await expect(field(page, "Task")).toHaveValue("Write a value.");
+  await edit("a value", "a *value*");
+  await page.getByText("so it stays Markdown").first().waitFor();
+  await tool(page, "Edit lesson");
+  await expect(source).toHaveValue(/Write a \*value\*/);
+});
+
+journey("a title and a caption stay text, and reach a link, a reload, Present and print", FREE, async ({ page, url }) => {
+  const typed = "<b>n3</b> is “größer” # 1";
+  await perform(page, "Put");
+  await button(page, "Share").click();
+  await page.getByLabel("Title", { exact: true }).fill("Week 7");
+  await page.keyboard.press("Escape");
+  await button(page, "Edit steps").click();
+  await expect(field(page, "Title")).toHaveValue("Week 7");
+  await field(page, "Caption").pressSequentially(typed);
+  await expect(caption(page)).toHaveText(typed);
+  await button(page, "Undo").click();
+  await expect(field(page, "Caption")).toHaveValue("");
+  await button(page, "Redo").click();
+  await page.reload();
+  await expect(caption(page)).toHaveText(typed);
+  await button(page, "Present").click();
+  await expect(page.getByRole("heading", { name: "Week 7" })).toBeVisible();
+
+  const link = await page.evaluate(() => dynamo.link());
+  await opened(page, `${url.split("#")[0]}?print#${link}`);
+  await expect(page.getByRole("heading", { name: "Week 7" })).toBeVisible();
+  await expect(page.locator("figcaption")).toHaveText(typed);
+});
+
+journey("steps are changed, moved and deleted, and an impossible one says why", FREE, async ({ page }) => {
+  await openAt(page, "setup nodes=5\nat 1s c1 put basket milk\nat 2s crash n3\nat 3s restart n3", 1_900_000);
+  await button(page, "Edit steps").click();
+  await list(page).getByText("Change this step").click();
+  await field(page, "Value").fill("tea");
+  await button(page, "Change the client, key or options").click();
+  await field(page, "Commands").fill((await field(page, "Commands").inputValue()).replace("basket", "cart"));
+  await button(page, "Apply").click();
+  assert.match(await text(page), /put cart "tea"/);
+  await field(page, "View").selectOption("Replicas");
+  await expect(page.getByRole("tabpanel", { name: "Replicas" })).toBeVisible();
+
+  await row(page, 2).click();
+  await list(page).getByText("Change this step").click();
+  await field(page, "Commands").fill("crash n9");
+  await button(page, "Apply").click();
+  await expect(list(page).getByRole("alert")).toContainText("no n9");
+  await button(page, "Move down").press("Enter");
+  await expect(list(page).getByText("“restart n3” is impossible here: n3 is up.")).toBeVisible();
+  await expect(row(page, 3)).toBeFocused();
+  await button(page, "Move up").press("Enter");
+  await expect(button(page, "Move up")).toBeFocused();
+  await expect(labels(page)).toHaveText([/^put/, "crash n3", "restart n3"]);
+  await button(list(page), "Delete").press("Enter");
+  await expect(labels(page)).toHaveCount(2);
+  await page.keyboard.press("Control+z");
+  await expect(labels(page)).toHaveCount(3);
+});
+
+journey("an embed with all controls captions a step, also under traffic on a phone", { hash: "?embed&controls=all#free", viewport: { width: 360, height: 740 } }, async ({ page }) => {
+  await openAt(page, "setup nodes=5\nat 0s workload clients=2 rate=20 length=5s\nat 1s crash n3", 1_000_001);
+  await button(page, "Edit steps").click();
+  await field(page, "Caption").fill("Watch the hints.");
+  await fits(page);
+  await seek(page, 1_000_001);
+  await rested(page);
+  await expect(caption(page)).toHaveText("Watch the hints.");
+});

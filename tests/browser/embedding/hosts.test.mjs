@@ -1,0 +1,85 @@
+// Hosts that nobody can install: a page stands in for each, with the restrictions that its comment names.
+// `hosts.full.mjs` builds the others.
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { addressed, EXAMPLES, grow, inside, playFrames, POLL } from "../helpers/hosts.mjs";
+import { hostJourney } from "../helpers/journey.mjs";
+import { test } from "../suite.mjs";
+import { step } from "../helpers/page.mjs";
+import { openTab, serveText } from "../helpers/support.mjs";
+
+const isDrawn = (image) => image.complete && image.naturalWidth > 100 && image.checkVisibility();
+
+function standIn(name, claim, look) {
+  hostJourney(claim, async ({ browser, origin, url }) => {
+    const host = await serveText(addressed(join(EXAMPLES, `${name}.html`), url));
+    const tab = await openTab(browser, [origin, host.origin], { viewport: { width: 1000, height: 900 } });
+    try {
+      await tab.page.goto(host.origin);
+      await look(tab);
+      assert.deepEqual(tab.problems, []);
+    } finally {
+      await tab.context.close();
+      host.stop();
+    }
+  });
+}
+
+standIn("moodle", "Moodle plays a run, and shows its picture where the editor has locked the frame", async ({ page, problems }) => {
+  await playFrames(page, 1, ":not([sandbox=''])");
+  const locked = page.locator("iframe[sandbox='']");
+  await locked.scrollIntoViewIfNeeded();
+  const still = page.frameLocator("iframe[sandbox='']").locator(".stills img:target");
+  await still.waitFor();
+  assert.ok(await still.evaluate(isDrawn));
+  const said = problems.splice(0);
+  assert.ok(said.every((it) => /Blocked script execution/.test(it)), said.join("\n"));
+});
+
+standIn("canvas", "Canvas plays a run and gives its frame the height that it asks for", async ({ page }) => {
+  await playFrames(page, 1);
+  await grow(page, 560);
+});
+
+standIn("google-sites", "Google Sites plays a run in a frame within a frame", async ({ page }) => {
+  await playFrames(page.frameLocator("iframe"), 1);
+});
+
+standIn("notion", "Notion plays a run from its address alone", async ({ page }) => {
+  await playFrames(page, 1);
+});
+
+standIn("wordpress.com", "WordPress.com shows a run's picture, which leads to the run", async ({ page }) => {
+  const picture = page.getByRole("img", { name: "The write that survives" });
+  await picture.scrollIntoViewIfNeeded();
+  assert.ok(await picture.evaluate(isDrawn));
+  await picture.click();
+  await page.waitForFunction(() => globalThis.dynamo?.text().includes("# The write that survives"));
+});
+
+standIn("pretext", "PreTeXt gives a lesson its height and hears its score", async ({ page }) => {
+  const lesson = await inside(page.locator("iframe"));
+  await grow(page, 600);
+  await step(lesson);
+  await page.waitForFunction(() => scores.length > 0, null, POLL);
+});
+
+test("the table of hosts in docs/embedding.md says what the examples do", () => {
+  const docs = readFileSync(join(EXAMPLES, "..", "..", "docs", "embedding.md"), "utf8");
+  const rows = docs.split("\n").filter((line) => line.startsWith("| ")).map((row) => row.split("|").slice(1, -1).map((cell) => cell.trim()));
+  const told = rows.filter((cells) => cells.length === 7 && ["yes", ""].includes(cells[2]));
+  const text = (path) => statSync(path).isDirectory()
+    ? readdirSync(path).map((name) => text(join(path, name))).join("\n")
+    : readFileSync(path, "utf8");
+  const does = readdirSync(EXAMPLES).map((name) => {
+    const example = text(join(EXAMPLES, name));
+    const has = (what) => (what.test(example) ? "yes" : "");
+    // A slide has a fixed size.
+    const grows = has(/class="reveal"/) ? "" : has(/embed\.js|"lti\.frameResize"/);
+    return [name.replace(/\.html$/, ""), has(/<iframe [^>]*src=\\?"https:\/\/HOST/), has(/<dynamo-playground/), has(/```dynamo/), grows];
+  });
+  const folder = (host) => host.toLowerCase().replaceAll(" ", "-");
+  const sorted = (rows) => rows.sort(([one], [other]) => (one < other ? -1 : 1));
+  assert.deepEqual(sorted(told.map(([host, , ...what]) => [folder(host), ...what.slice(0, 4)])), sorted(does));
+});

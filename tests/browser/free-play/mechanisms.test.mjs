@@ -1,0 +1,61 @@
+// The mechanisms from Cassandra and Riak, used on the page.
+import assert from "node:assert/strict";
+import { journey } from "../helpers/journey.mjs";
+import { allSettings, button, card, facts, onRing, seek, text, tool } from "../helpers/page.mjs";
+
+const FAULTS = "Faults and partitions";
+
+journey("a replica that the hint window left stale is repaired from its menu", { hash: "#open=hint-window" }, async ({ page }) => {
+  await seek(page, 12_000_000);
+  assert.equal((await facts(page, "HintKept")).length, 1);
+  await tool(page, FAULTS);
+  await button(page, "More for n3").click();
+  await button(page, "Repair all keys: n3").click();
+  await seek(page, 14_000_000);
+  assert.equal((await facts(page, "RepairEnded")).length, 1);
+  assert.deepEqual((await facts(page, "KeyRepaired")).map(({ key }) => key), ["basket"]);
+});
+
+journey("the check says why deleted data returned", { hash: "#open=gc-grace" }, async ({ page }) => {
+  await seek(page, 11_000_000);
+  await tool(page, "Checks");
+  await page.getByText(/collected after gc-grace while n3 still stored the value/).waitFor();
+});
+
+journey("only a node that is down can be replaced", async ({ page }) => {
+  await seek(page, 500_000);
+  await tool(page, FAULTS);
+  assert.equal(await page.getByRole("button", { name: /^Replace with/ }).count(), 1);
+  await button(page, "Replace with n6: n3").click();
+  assert.match(await text(page), /replace n3 with n6/);
+  await seek(page, 520_000);
+  await page.getByText(/replacement of n3 by n6/).first().waitFor();
+  assert.equal(await page.getByText(/is waiting for n3/).count(), 0);
+  await seek(page, 8_000_000);
+  await button(page, "Leave n6").waitFor();
+  await button(page, "Join n3").waitFor();
+});
+
+journey("zones and the zone of a client are shown", { hash: "#open=two-data-centres" }, async ({ page }) => {
+  await seek(page, 900_000);
+  const names = await page.locator(".stage-field .region-name").allTextContents();
+  assert.deepEqual(names.sort(), ["Zone east", "Zone west"]);
+  await page.getByText(/^\d+ ms between zones$/).waitFor();
+  await onRing(page, "c2").click();
+  await card(page).getByText(/^This client is in zone west/).waitFor();
+  await button(page, "What can go wrong?").click();
+  await page.getByText("This cluster is not covered.").waitFor();
+});
+
+journey("a new cluster explains an invalid combination and keeps the input", async ({ page }) => {
+  await allSettings(page);
+  await page.getByRole("combobox", { name: "Hinted handoff" }).selectOption("off");
+  const window = page.getByRole("textbox", { name: "Hint window" });
+  await window.fill("5s");
+  await button(page, "Start new run").click();
+  await page.getByText(/because hinted-handoff is off/).first().waitFor();
+  assert.equal(await window.inputValue(), "5s");
+  await window.fill("never");
+  await button(page, "Start new run").click();
+  assert.match(await text(page), /hinted-handoff=off/);
+});

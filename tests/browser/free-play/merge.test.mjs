@@ -1,0 +1,162 @@
+// Merging siblings never corrupts a value.
+import assert from "node:assert/strict";
+import { expect } from "../helpers/expect.mjs";
+import { FAST } from "../helpers/frame-clock.mjs";
+import { journey } from "../helpers/journey.mjs";
+import { answer, ask, button, clean, fits, rested, seek, trace } from "../helpers/page.mjs";
+import { openAt, perform, rendered, view } from "../helpers/views.mjs";
+
+// Opens the merge table for two siblings; null is a tombstone.
+async function merge(page, values, ancestor = "old") {
+  const write = (value) => (value === null ? "delete cart" : `put cart ${JSON.stringify(value)}`);
+  await openAt(page, `setup nodes=3\nat 0s c1 ${write(ancestor)}\nat 100ms c2 get cart\n`
+    + `at 200ms c1 ${write(values[0])}\nat 300ms c2 ${write(values[1])}\nat 400ms c3 get cart`, 500_000);
+  await button(page, "Merge siblings").click();
+}
+
+// Submits the form and returns the value that the engine received.
+async function submit(page, siblings = 2) {
+  await button(page, "Put merged value").click();
+  const { value, replaces } = (await trace(page)).findLast(({ event }) => event.OperationStarted).event.OperationStarted.access.Put;
+  assert.equal(replaces.length, siblings);
+  return value;
+}
+
+const row = (page, name) => page.locator(".merge").getByRole("group", { name, exact: true });
+const checked = (page) => page.locator(".merge").getByRole("radio", { checked: true });
+const warnings = (page) => page.locator(".merge-warnings");
+const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true };
+const user = (changes) => JSON.stringify({ name: "Ada", email: "ada@old.example", plan: "free", visits: 10, cart: ["lamp", "rug"], ...changes });
+
+journey("JSON objects are merged row by row, and the table says what each choice loses", { hash: "#free", frame: FAST }, async ({ page }) => {
+  await ask(page, "Put", { key: "user:1042:profile", value: user() });
+  await rested(page);
+  await button(page, "Create a conflict").click();
+  await expect(page.getByLabel("The other puts")).toHaveValue(user({ cart: ["lamp", "rug (edit 2)"] }));
+  await page.getByLabel("One client puts").fill(user({ email: "ada@new.example", visits: 11, cart: ["rug"] }));
+  await page.getByLabel("The other puts").fill(user({ plan: "pro", visits: 11, cart: ["lamp", "rug", "mug"] }));
+  await perform(page, "Put both");
+  await button(page, "Merge siblings").click();
+  await expect(checked(page)).toHaveCount(0);
+  await button(page, "Put merged value").click();
+  await page.getByRole("alert").getByText("Choose what to keep for email.").waitFor();
+  await button(page, /^Union/).click();
+  await row(page, "email").getByRole("radio", { name: "ada@new" }).check();
+  await row(page, "plan").getByRole("radio", { name: "free" }).check();
+  await expect(warnings(page)).toHaveText(/c2’s change of plan to “pro” is lost.*lamp comes back, although c1 removed it/);
+  await clean(page);
+  await page.reload();
+  const ancestor = page.getByRole("switch", { name: "Show the common ancestor" });
+  await ancestor.click();
+  await expect(page.locator(".merge")).not.toContainText(/Ancestor|removed|Three-way|Add up/);
+  await ancestor.click();
+  for (const remedy of ["Use c2’s", "Leave it out"]) await button(page, remedy).click();
+  await expect(warnings(page)).toBeEmpty();
+  await button(page, /^Three-way/).click();
+  await expect(page.locator(".merge-status")).toHaveText("One row is open: both sides changed visits.");
+  await expect(page.locator(".merge")).not.toContainText("12");
+  await row(page, "visits").getByRole("textbox").fill("13");
+  await expect(page.locator(".merge .pane-foot")).toHaveText(/^“13” is your own value: no sibling has it.Edit/);
+  await button(page, "Add up the changes").press("Enter");
+  await expect(row(page, "visits").getByRole("textbox")).toBeFocused();
+  await expect(warnings(page)).toBeEmpty();
+  const merged = user({ email: "ada@new.example", plan: "pro", visits: 12, cart: ["rug", "mug"] });
+  assert.equal(await submit(page), merged);
+  await expect(button(page, "Put")).toBeFocused();
+  await perform(page, "Get");
+  await button(page, "Edit what was read").click();
+  await expect(page.locator("#put-value")).toHaveValue(merged);
+});
+
+journey("on a phone, single items are united into the version that the table showed", PHONE, async ({ page }) => {
+  await merge(page, ["tea", "coffee"]);
+  await button(page, /^Union/).tap();
+  await expect(checked(page)).toHaveCount(0);
+  await page.getByLabel("Compare as").selectOption("items");
+  const text = `D coffee, tea ${await page.locator(".is-clocks .merge-text").textContent()}`;
+  await clean(page, "the merge table", { part: ".merge" });
+  assert.equal(await submit(page), "coffee, tea");
+  await seek(page, 900_000);
+  await view(page, "Replicas");
+  await rendered(page);
+  assert.deepEqual(await page.locator(".replicas .stored").allTextContents(), [text, text, text]);
+});
+
+journey("records are matched as the user says, and a low window shows three rows", { viewport: { width: 750, height: 342 }, hasTouch: true }, async ({ page }) => {
+  const entries = [["open", 100], ["withdraw", 20], ["withdraw", 30]].map(([type, amount]) => ({ type, amount }));
+  const account = (balance, ...more) => JSON.stringify({ balance, log: [entries[0], ...more] });
+  await merge(page, [account(80, entries[1]), account(70, entries[2])], account(100));
+  await button(page, /^Three-way/).tap();
+  const matching = page.getByLabel("Match records by");
+  await expect(matching.getByRole("option")).toHaveText(["“type”", "“amount”", "the whole record", "position"]);
+  await expect(page.locator(".merge-status")).toHaveText("2 rows are open: both sides changed balance, log: withdraw.amount.");
+  await matching.selectOption("the whole record");
+  await expect(page.locator(".merge [role=group] > .merge-row")).toHaveCount(3);
+  for (const it of await page.locator(".merge [role=group] > .merge-row").all()) await expect(it).toBeInViewport({ ratio: 0.99 });
+  await clean(page, "the matching of records", { part: ".merge" });
+  await button(page, "Edit as text").tap();
+  await expect(page.getByLabel("Merged value")).toHaveValue("");
+  await button(page, "Show the table").tap();
+  await button(page, "Add up the changes").tap();
+  const { balance, log } = JSON.parse(await submit(page));
+  assert.deepEqual([balance, log.toSorted((a, b) => a.amount - b.amount)], [50, [entries[1], entries[2], entries[0]]]);
+});
+
+journey("a long result is whole without field-sizing, and dots are explained", async ({ page }) => {
+  const address = (number) => JSON.stringify(JSON.stringify({ to: `${number} Long Meadow Lane, Apartment 12, Springfield, Illinois 62704, United States` }));
+  const puts = [1, 2].map((client) => `at ${client}00ms c${client} put home ${address(client)} via n1`);
+  await openAt(page, ["setup nodes=3", ...puts, "at 300ms c3 get home"].join("\n"), 500_000);
+  await button(page, "Merge siblings").click();
+  await button(page, /^Keep A/).click();
+  const field = row(page, "to").getByRole("textbox");
+  await expect(field).toHaveValue(/^1 Long/);
+  assert.ok(await field.evaluate((it) => {
+    it.style.fieldSizing = "fixed";
+    return it.clientHeight > 40 && it.scrollHeight <= it.clientHeight + 1;
+  }));
+  await expect(page.locator(".merge")).toContainText("A dot names one write");
+});
+
+journey("six siblings of 4,096 bytes with a tombstone leave Put on a phone's screen", PHONE, async ({ page }) => {
+  const value = (client) => `<b>${client} ${"a word. ".repeat(511)}`.padEnd(4096, `${client}`);
+  const puts = [1, 2, 3, 4, 5].map((client) => `at ${client}00ms c${client} put cart "${value(client)}"`);
+  await openAt(page, ["setup nodes=3", "at 0s c6 put cart old", ...puts, "at 600ms c6 delete cart", "at 700ms c1 get cart"].join("\n"), 900_000);
+  await button(page, "Merge siblings").tap();
+  await button(page, /^Keep B/).tap();
+  await expect(page.locator(".merge-value")).toContainText(value(1));
+  await expect(button(page, "Put merged value")).toBeInViewport({ ratio: 1 });
+  await fits(page);
+  await button(page, "Edit as text").tap();
+  await page.getByLabel("Merged value").fill("x".repeat(4097));
+  await button(page, "Put merged value").tap();
+  await page.getByRole("alert").getByText(/4,?096/).waitFor();
+  await button(page, /^Keep G/).tap();
+  assert.equal(await submit(page, 6), undefined);
+});
+
+journey("in an exercise, the table does not give the answer away", { hash: "#lesson=a-busy-friday&step=4", frame: FAST }, async ({ page }) => {
+  await page.evaluate(() => ["c1 get family", "c2 get family", 'c1 put family "milk, eggs, tea"', 'c2 put family "milk, eggs, jam"'].forEach((line, index) => {
+    dynamo.act(line);
+    dynamo.seek(9_200_000 + index * 200_000);
+  }));
+  await perform(page, "Get");
+  await button(page, "Merge siblings").click();
+  await expect(page.locator(".merge .is-open")).toHaveCount(2);
+  await page.getByRole("button", { name: /^Keep/ }).first().click();
+  await expect(page.locator(".merge")).not.toContainText(/Union|Three-way|Ancestor|added|lost|dropped/);
+});
+
+journey("a value of the maximum size can be read and copied", { permissions: ["clipboard-read", "clipboard-write"] }, async ({ page }) => {
+  const value = `<b>  ${"x".repeat(4088)}end`;
+  await openAt(page, `setup nodes=3\nat 0s c1 put cart "${value}"\nat 100ms c1 get cart`, 500_000);
+  await view(page, "Replicas");
+  for (const place of [answer(page), page.getByRole("tabpanel")]) {
+    await button(place, "Show all").first().click();
+    const dialog = page.getByRole("dialog", { name: "Full value" });
+    assert.equal(await dialog.getByRole("textbox").inputValue(), value);
+    await button(dialog, "Copy").click();
+    await dialog.getByText(/^Copied/).waitFor();
+    assert.equal(await page.evaluate(() => navigator.clipboard.readText()), value);
+    await button(dialog, "Close").click();
+  }
+});

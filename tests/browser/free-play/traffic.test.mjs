@@ -1,0 +1,120 @@
+// Live traffic, the health chart, and the same run with another setting.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { journey } from "../helpers/journey.mjs";
+import { button, card, clean, fits, moment, seek, settled, text } from "../helpers/page.mjs";
+
+const OUTAGE = `dynamo 1
+# An outage
+setup nodes=5 seed=7
+at 0s workload clients=3 rate=50 reads=0.5 keys=20 length=30s
+at 5s crash n2
+at 10s cut n1 n3 from n4 n5
+at 15s heal
+at 20s restart n2
+until 60s
+`;
+const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
+
+const totals = (page) => page.getByRole("region", { name: "Totals" });
+const chart = (page) => page.getByRole("region", { name: "Health" }).getByRole("img");
+const cells = (page, name) => totals(page).getByRole("row", { name: new RegExp(`^${name}`) }).getByRole("cell").allTextContents();
+const cards = async (page) => (await page.locator(".stage .detail").allTextContents()).join(" | ");
+
+async function open(page, script) {
+  await page.evaluate((script) => dynamo.open(script), script);
+  await settled(page);
+}
+
+async function passes(page, seconds) {
+  const { micros } = await moment(page);
+  await page.waitForFunction((until) => dynamo.moment().micros > until, micros + seconds * 1e6);
+}
+
+// Clicks the first lane of the chart above a time on the slider.
+async function select(page, micros) {
+  const slider = page.locator(".timebar .range");
+  const [axis, area, end] = [await slider.boundingBox(), await chart(page).boundingBox(), await slider.getAttribute("max")];
+  await page.mouse.click(axis.x + 10 + (axis.width - 20) * micros / end, area.y + 55);
+}
+
+journey("traffic keeps playing through a crash, and shows all keys until one is picked", { frame: 0, hash: "#free" }, async ({ page }) => {
+  const traffic = page.getByRole("switch", { name: "Traffic" });
+  await traffic.click();
+  await passes(page, 1);
+  await button(page, "Crash a replica").click();
+  await page.locator(".stage").getByText(/^\d+ of \d+ keys/).first().waitFor();
+  await chart(page).getByText(/^n\d down$/).last().waitFor();
+  await button(page, "Pause").waitFor();
+  assert.match(await cards(page), /\d+ keys/);
+  await page.locator(".stage .note").getByText(/^\d+ hints?$/).waitFor();
+  await page.locator('[data-id="stop.key.k2"]').dispatchEvent("click");
+  await page.locator(".stage").getByText("1st replica").waitFor();
+  await traffic.click();
+  assert.match(await text(page), /workload .* length=unlimited\n# \[step mode=keys\]\n.* crash n\d\n.* workload off\n/);
+  assert.equal(await traffic.getAttribute("aria-checked"), "false");
+});
+
+journey("a frame under traffic restyles only a small part of the page", { hash: "#free" }, async ({ page, context }) => {
+  await page.getByRole("switch", { name: "Traffic" }).click();
+  await chart(page).waitFor();
+  const devtools = await context.newCDPSession(page);
+  const counts = [];
+  devtools.on("Tracing.dataCollected", ({ value }) => counts.push(...value.flatMap((it) => it.args?.elementCount ?? [])));
+  await devtools.send("Tracing.start", { traceConfig: { includedCategories: ["devtools.timeline"] } });
+  await passes(page, 1);
+  await Promise.all([new Promise((done) => devtools.once("Tracing.tracingComplete", done)), devtools.send("Tracing.end")]);
+  const usual = counts.toSorted((a, b) => a - b)[Math.floor(counts.length * 0.75)];
+  assert.ok(usual < await page.locator("*").count() / 5, `elements restyled: ${counts}`);
+});
+
+journey("the same run with a strict quorum shows what each mode costs", { hash: "#free" }, async ({ page }) => {
+  await open(page, OUTAGE);
+  await totals(page).getByRole("combobox", { name: "Same run with…" }).selectOption("strict quorum");
+  await totals(page).getByRole("columnheader", { name: "strict quorum" }).waitFor();
+  assert.match((await cells(page, "Stale reads")).join(), /^[78](\.\d)?\s?% \(\d+\),none$/);
+  assert.match((await cells(page, "Failed requests")).join(), /,12\s?% \(\d+\)$/);
+  await button(page, "More about the chart").click();
+  await totals(page).getByText("partition from 10 s to 15 s").waitFor();
+  await clean(page);
+  await totals(page).getByRole("table", { name: "strict quorum" }).getByRole("button", { name: /failed from 12 s: why\?$/ }).click();
+  await card(page).getByText(/partition/i).first().waitFor();
+  await page.getByText("The ring shows the run with strict quorum").waitFor();
+  await page.keyboard.press("Escape");
+  await totals(page).waitFor();
+  assert.doesNotMatch(await text(page), /strict/);
+});
+
+for (const [screen, options] of [["a wide screen", {}], ["a phone", PHONE]]) {
+  journey(`on ${screen}, a spike opens one of its requests with Why`, { hash: "#free", ...options }, async ({ page }) => {
+    await open(page, OUTAGE);
+    await seek(page, 30e6);
+    await fits(page);
+    await select(page, 13.5e6);
+    await card(page).getByText(/^Why did c\d.* miss/).waitFor();
+    assert.equal(Math.floor((await moment(page)).micros / 1e6), 13);
+  });
+}
+
+journey("the chart exports as SVG and as CSV with the same totals", { hash: "#free" }, async ({ page }) => {
+  await open(page, OUTAGE);
+  assert.deepEqual((await totals(page).getByRole("rowheader").allTextContents()).slice(0, 3), ["Failed requests", "Stale reads", "Lost writes"]);
+  assert.equal(await button(page, "Save CSV").count(), 0);
+  await button(page, "More about the chart").click();
+  const save = async (name) => {
+    const [download] = await Promise.all([page.waitForEvent("download"), button(page, name).click()]);
+    return readFileSync(await download.path(), "utf8");
+  };
+  const rows = (await save("Save CSV")).trim().split("\n").slice(1).map((line) => line.split(","));
+  const requests = rows.flatMap((row) => row.slice(2, 5)).reduce((sum, count) => sum + Number(count), 0);
+  assert.deepEqual(await cells(page, "Requests"), [String(requests)]);
+  const svg = await save("Save SVG");
+  const errors = await page.evaluate((svg) => new DOMParser().parseFromString(svg, "image/svg+xml").querySelectorAll("parsererror").length, svg);
+  assert.ok(errors === 0 && svg.includes(">partition</text>") && !/(fill|stroke)=""/.test(svg), svg);
+});
+
+journey("a lesson step with traffic has the chart, in an embed too", { hash: "#lesson=a-busy-friday&step=9" }, async ({ page, url }) => {
+  await chart(page).getByText("n2 down").last().waitFor();
+  await page.goto(url.replace("#", "?embed#"));
+  await page.locator(".is-embed").getByRole("region", { name: "Health" }).getByText("n2 down").last().waitFor();
+});

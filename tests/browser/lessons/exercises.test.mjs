@@ -1,0 +1,104 @@
+// An exercise has only the controls that it needs, and the clicks of its last tip solve it.
+import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { journey } from "../helpers/journey.mjs";
+import { button, clean, rested, tool } from "../helpers/page.mjs";
+
+const FOLDER = join(import.meta.dirname, "..", "..", "..", "crates", "dynamo-lessons", "lessons");
+const row = (page) => page.getByRole("region", { name: "Exercise", exact: true });
+const names = (page) => row(page).locator("select, textarea, button").evaluateAll((all) => all.map((it) => it.ariaLabel ?? it.textContent));
+
+// A name is quoted, or else one word.
+const NAME = String.raw`("[^"]+"|\w+)`;
+const CLICKS = new RegExp([
+  String.raw`choose (node|client) (\w+)`,
+  String.raw`(?:set|and) ${NAME} to (\w+)`,
+  String.raw`enter "([^"]+)"( as the key)?`,
+  String.raw`turn (on|off) "([^"]+)"`,
+  String.raw`click ${NAME}`,
+  String.raw`do the same with ([^.]+)`,
+].join("|"), "gi");
+
+// Does what a tip says, and nothing else.
+async function follow(page, hint) {
+  const field = (name) => row(page).getByLabel(name.replaceAll('"', ""), { exact: true });
+  let last;
+  const click = async (name) => {
+    await button(row(page), name).click();
+    await rested(page);
+    last = name;
+  };
+  for (const match of hint.replaceAll("`", "").matchAll(CLICKS)) {
+    const [, kind, chosen, list, option, text, isKey, state, toggle, name, others] = match;
+    if (kind) await field(kind === "node" ? "Node" : "Client").selectOption(chosen);
+    if (list) {
+      const options = await field(list).locator("option").allTextContents();
+      await field(list).selectOption(options.find((it) => it.split(" ")[0] === option) ?? option);
+    }
+    if (text) await field(isKey ? "Key" : "Value").fill(text);
+    if (toggle) await row(page).getByRole("switch", { name: toggle, checked: state === "off" }).click();
+    if (name) await click(name.replaceAll('"', ""));
+    for (const node of others?.match(/n\d+/g) ?? []) {
+      await field("Node").selectOption(node);
+      await click(last);
+    }
+  }
+}
+
+const EXERCISES = readdirSync(FOLDER).flatMap((file) => readFileSync(join(FOLDER, file), "utf8").split("\n## ")
+  .flatMap((text, step) => (/^goal /m.test(text) ? [{ hash: `lesson=${file.replace(".md", "")}&step=${step}`, title: text.split("\n")[0], hint: text.match(/^> .*/gm).at(-1) }] : [])));
+
+journey("every exercise is solved at the first attempt by the clicks of its last tip", { hash: "#free" }, async ({ page }) => {
+  assert.ok(EXERCISES.length >= 29, `${EXERCISES.length}`);
+  for (const { hash, title, hint } of EXERCISES) {
+    await page.evaluate((hash) => { location.hash = hash; }, hash);
+    await page.getByRole("heading", { name: title.replaceAll("`", "") }).waitFor();
+    const shown = await names(page);
+    assert.ok(shown.length <= 6, `${hash}: ${shown}`);
+    assert.equal(await page.getByRole("article").locator("input, select, textarea").count(), await row(page).locator("select, textarea").count(), hash);
+    try {
+      await follow(page, hint);
+      await page.getByText("Goal reached.").waitFor();
+    } catch (cause) {
+      throw new Error(`${hash} with ${shown}: ${cause}`, { cause });
+    }
+  }
+});
+
+// A teacher's clicks, the result that they produce, the controls, and a student's clicks.
+const OWN = [
+  [["1s set r=1", "1s c1.2 put basket tea via n1", "1.005s delay write c1.2 n1 n3 by 3600s", "1.02s c2 get basket via n3", "3s deliver write c1.2 n1 n3"],
+    "stale-read client=c2\nresult command deliver write c1.2 n1 n3", "R,Client,Send to,Value,Put,Get,Message,Hold,Release",
+    'Set R to 1 and "Send to" to n1. Click Put.', async (page) => {
+      await row(page).getByLabel("Message").selectOption("n1 → n3");
+      await follow(page, 'Click Hold. Choose client c2, set "Send to" to n3 and click Get. Click Release.');
+    }],
+  [["1s cut n3 from n1 n2 n4 n5", "1s c1 put basket tea via n1", "2s heal"], "hint-delivered for=n3", "Cut off,Partition,Heal,Send to,Value,Put",
+    'Set "Cut off" to n3 and click Partition. Set "Send to" to n1, click Put and click Heal.'],
+  [["1s join n6 weight=3"], "command join n6 weight=3", "Weight,Add node", 'Set Weight to 3 and click "Add node".'],
+  [["1s replicas 2"], "command replicas 2", "N,Change N", 'Set N to 2 and click "Change N".'],
+  [["1s slow n2 10"], "command slow n2 10", "Node,Make it 10× slower", 'Choose node n2 and click "Make it 10× slower".'],
+  [["1s c2 put basket tea", "2s c2 get basket", "3s c2 put basket both"], "merge", "Client,Value,Put,Get",
+    'Choose client c2, click Put, click Get and click "Merge siblings".', async (page) => {
+      await page.getByRole("button", { name: /^Keep/ }).first().click();
+      await button(page, "Put merged value").click();
+    }],
+];
+
+journey("a teacher's exercise has controls for the clicks of its solution", { hash: "#free" }, async ({ page }) => {
+  const steps = OWN.map(([solution, result], index) => `## Task ${index}\n\`\`\`dynamo\ngoal result\nfrom 1s\n${solution.map((it) => `solution at ${it}\n`).join("")}\`\`\`\n\`\`\`dynamo-require\nresult ${result}\n\`\`\`\n`);
+  await tool(page, "Script");
+  await page.getByLabel("Script of this run").fill(`# Own\n\`\`\`dynamo\ndynamo 1\nsetup positions=even latency=constant-4ms\nat 0s c1 put basket milk via n1\nuntil 20s\n\`\`\`\n${steps.join("")}`);
+  await button(page, "Apply").click();
+  for (const [index, [, , controls, clicks, more]] of OWN.entries()) {
+    await page.getByRole("heading", { name: `Task ${index}`, level: 2 }).waitFor();
+    await row(page).waitFor();
+    assert.equal(String(await names(page)), controls);
+    if (index === 0) await clean(page, "an exercise", { part: ".exercise" });
+    await follow(page, clicks);
+    await more?.(page);
+    await page.getByText("Goal reached.").waitFor();
+    await button(page, "Next").click();
+  }
+});
