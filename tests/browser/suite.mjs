@@ -1,8 +1,10 @@
-// Splits the browser tests in two suites: "smoke" has those in smoke.txt, and "remaining" the others.
+// Splits the browser tests into suites: basics.txt and smoke.txt each list one, and "remaining" has the others.
 // Tests outside the suite are not registered, so that "skipped" keeps its meaning.
 import { readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { test as register } from "node:test";
+
+const LISTED = ["basics", "smoke"];
 
 // A file that is run by itself registers all of its tests.
 let declare = register;
@@ -16,27 +18,32 @@ export function decorated(change, declareTests) {
   declare = plain;
 }
 
+// The lines of a suite's list. Each is the start of a test's name.
+const listOf = (suite) => readFileSync(new URL(`${suite}.txt`, import.meta.url), "utf8")
+  .split("\n")
+  .filter((line) => /^\w.*:/.test(line))
+  .map((line) => ({ suite, start: line.replace(/:\s*/, ": ").trim() }));
+
 // Imports test files, and returns the arguments of the tests of a suite, or of "all".
 export async function collect(suite, files) {
-  const unmatched = readFileSync(new URL("smoke.txt", import.meta.url), "utf8")
-    .split("\n")
-    .filter((line) => /^\w.*:/.test(line))
-    .map((line) => line.replace(/:\s*/, ": ").trim());
+  let unmatched = LISTED.flatMap(listOf);
+  const awaited = () => unmatched.filter((line) => line.suite === suite);
   const tests = [];
   for (const file of files) {
+    const prefix = `${basename(file, ".test.mjs")}:`;
     declare = (claim, ...rest) => {
-      const name = `${basename(file, ".test.mjs")}: ${claim}`;
-      const index = unmatched.findIndex((start) => name.startsWith(start));
-      if (index >= 0) unmatched.splice(index, 1);
-      if (suite !== (index >= 0 ? "remaining" : "smoke")) tests.push([name, ...rest]);
+      const name = `${prefix} ${claim}`;
+      const match = unmatched.find(({ start }) => name.startsWith(start));
+      unmatched = unmatched.filter((line) => line !== match);
+      if (suite === "all" || suite === (match?.suite ?? "remaining")) tests.push([name, ...rest]);
     };
     // The other files may read the release build when they are imported.
-    const isListed = unmatched.some((start) => start.startsWith(`${basename(file, ".test.mjs")}:`));
-    if (isListed || suite !== "smoke") await import(`./${file}`);
+    const isListed = awaited().some(({ start }) => start.startsWith(prefix));
+    if (isListed || !LISTED.includes(suite)) await import(`./${file}`);
   }
-  // Otherwise a renamed test would silently drop out of the default run.
-  const missing = unmatched.map((start) => [start, () => {
-    throw new Error("smoke.txt selects this, but no test name starts with it.");
+  // Otherwise a renamed test would silently stop running on the development build.
+  const missing = awaited().map(({ start }) => [start, () => {
+    throw new Error(`${suite}.txt selects this, but no test name starts with it.`);
   }]);
-  return suite === "smoke" ? [...tests, ...missing] : tests;
+  return [...tests, ...missing];
 }

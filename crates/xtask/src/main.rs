@@ -50,7 +50,7 @@ const VERBS: &[Verb] = &[
     Verb {
         name: "test",
         args: "[--rest] [--full] [--lint] [--browsers] [--from STEP] [STEP ...]",
-        help: "Run the native tests and one browser test per feature, or only the named steps.\n      \
+        help: "Run the native tests and a few browser tests, or only the named steps.\n      \
                --rest: everything else that CI runs, with the release page. --full: ten times the random \
                runs and all browser tests.\n      \
                --lint: also lint. --browsers: also Firefox and WebKit. --from: resume at a step.\n      \

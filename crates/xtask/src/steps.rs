@@ -51,14 +51,15 @@ pub const TEST: &[Step] = &[
         run: |_| page::build().and_then(|_| page::check_release()).into(),
     },
     Step { name: "dev", needs: None, run: |_| page::build_for_tests().into() },
+    Step { name: "basics", needs: Some("dev"), run: |_| chromium::basics() },
     Step { name: "smoke", needs: Some("dev"), run: |_| chromium::smoke() },
     Step { name: "remaining", needs: Some("dist"), run: |_| chromium::remaining() },
     Step { name: "journeys", needs: Some("dist"), run: chromium::all },
     Step { name: "browsers", needs: Some("dist"), run: |_| report::tap(browsers::run()) },
 ];
 
-/// The default test run. `--rest` runs the other steps.
-pub const DEFAULT: &[&str] = &["tools", "native", "dev", "smoke"];
+/// The default test run. `--rest` runs the other steps, and `dev`, which `smoke` needs.
+pub const DEFAULT: &[&str] = &["tools", "native", "dev", "basics"];
 
 /// Removed steps, and what replaces them.
 pub const GONE: &[(&str, &str)] = &[

@@ -102,12 +102,17 @@ fn parse(mut implied: BTreeSet<&'static str>, args: &[String]) -> Outcome<Chosen
             }
         }
     }
+    // Asked for by name, `smoke` tests every feature.
+    if named.contains("smoke") {
+        named.insert("basics");
+    }
     if rest {
         implied = &names(LINT) | &names(TEST);
         implied.retain(|name| *name != "journeys" && !DEFAULT.contains(name));
+        implied.insert("dev");
     }
-    if effort == Effort::Full && (rest || implied.contains("smoke")) {
-        implied.extend(["slow", "model", "dask", "dist", "journeys"]);
+    if effort == Effort::Full && (rest || implied.contains("basics")) {
+        implied.extend(["slow", "model", "dask", "dist", "smoke", "journeys"]);
     }
     if let Some(from) = from {
         implied.insert(from.name);
@@ -262,16 +267,17 @@ mod tests {
 
     #[test]
     fn steps_are_chosen_by_name_with_what_they_need_or_from_one_on() {
-        assert_eq!(chosen("").unwrap(), "tools native dev smoke");
-        assert_eq!(chosen("--lint").unwrap(), names(LINT) + " tools native dev smoke");
+        assert_eq!(chosen("").unwrap(), "tools native dev basics");
+        assert_eq!(chosen("--lint").unwrap(), names(LINT) + " tools native dev basics");
         assert_eq!(chosen("--from format"), chosen("--lint"));
-        assert_eq!(chosen("--lint --from dist").unwrap(), "dist dev smoke");
+        assert_eq!(chosen("--lint --from dist").unwrap(), "dist dev basics");
+        assert_eq!(chosen("smoke").unwrap(), "dev basics smoke");
         assert_eq!(chosen("--from journeys").unwrap(), "journeys");
         assert_eq!(chosen("journeys format").unwrap(), "format dist journeys");
-        assert_eq!(chosen("--browsers").unwrap(), "tools native dist dev smoke browsers");
+        assert_eq!(chosen("--browsers").unwrap(), "tools native dist dev basics browsers");
         assert_eq!(
             chosen("--full").unwrap(),
-            "tools native slow model dask dist dev smoke journeys"
+            "tools native slow model dask dist dev basics smoke journeys"
         );
     }
 
@@ -279,8 +285,10 @@ mod tests {
     fn the_default_run_and_the_rest_cover_every_step_once() {
         let mut both = [steps("").unwrap(), steps("--rest").unwrap()].concat();
         both.sort_by_key(|step| step.name);
-        // `journeys` repeats the tests of `smoke` and `remaining`.
+        // `journeys` repeats the tests of `basics`, `smoke` and `remaining`.
         let mut all: Lane = LINT.iter().chain(TEST).filter(|it| it.name != "journeys").collect();
+        // Each needs the development build, and can run without the other.
+        all.extend(steps("dev").unwrap());
         all.sort_by_key(|step| step.name);
         assert_eq!(names(both), names(all));
     }
@@ -288,7 +296,7 @@ mod tests {
     #[test]
     fn pages_are_built_after_the_tools_and_before_the_browser_tests() {
         let phases = phases(&steps("--browsers").unwrap()).map(|phase| phase.map(names));
-        assert_eq!(phases, [["tools", ""], ["native", "dist dev"], ["smoke browsers", ""]]);
+        assert_eq!(phases, [["tools", ""], ["native", "dist dev"], ["basics browsers", ""]]);
     }
 
     #[test]

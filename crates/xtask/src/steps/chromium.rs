@@ -1,4 +1,4 @@
-//! Browser tests in Chromium. `tests/browser/smoke.txt` splits them in two.
+//! Browser tests in Chromium. `tests/browser/suite.mjs` splits them into suites.
 
 use std::fs;
 
@@ -8,12 +8,17 @@ use crate::test::Effort;
 use crate::tools::{self, Tool};
 use crate::{Outcome, browser, page};
 
-/// One test per user-facing feature, on the development build.
+/// The main job, a lesson and an embed, on the development build.
+pub fn basics() -> Report {
+    report::tap(run("basics", Effort::Usual))
+}
+
+/// One test of each other user-facing feature, on the development build.
 pub fn smoke() -> Report {
     report::tap(run("smoke", Effort::Usual))
 }
 
-/// The tests that [`smoke`] leaves out, on the release build.
+/// The tests that [`basics`] and [`smoke`] leave out, on the release build.
 pub fn remaining() -> Report {
     report::tap(run("remaining", Effort::Usual))
 }
@@ -62,7 +67,7 @@ fn run(suite: &str, effort: Effort) -> Outcome<Finished> {
     }
     node.arg("journeys.mjs").envs(effort.variables());
     match suite {
-        "smoke" => node.env("PAGE", page::dev_folder()),
+        "basics" | "smoke" => node.env("PAGE", page::dev_folder()),
         _ => node.args(separate),
     };
     capture(node.env("SUITE", suite).env("FILES", shared.join(" ")))
