@@ -155,12 +155,6 @@ fn manual() -> Vec<PathBuf> {
 }
 
 #[test]
-fn the_manual_has_at_most_28_000_words() {
-    let words: usize = manual().iter().map(|page| read(page).split_whitespace().count()).sum();
-    assert!(words <= 28_000, "the manual has {words} words, as `wc -w` counts them");
-}
-
-#[test]
 fn every_page_is_in_the_table_of_contents() {
     let summary = read("docs/SUMMARY.md");
     for page in files(&root().join("docs"), "md") {

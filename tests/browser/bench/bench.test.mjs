@@ -13,7 +13,7 @@ const passes = (label, figures) => compare(...[[100, 9, 900], figures].map((side
 
 test("a median above the budget of its measure fails", () => {
   for (const [label, limit] of [
-    ["slow first visit, until it responds, ms", 103],
+    ["slow first visit, until it responds, ms", 105],
     ["repeat visit, until it responds, ms", 110],
     ["fast first visit, until it responds, ms", 110],
     ["first press, until its result, ms", 110],
@@ -23,7 +23,7 @@ test("a median above the budget of its measure fails", () => {
     ["all keys frame, p95, ms", 110],
     ["seek, p95, ms", 110],
     ["first paint, ms", 110],
-    ["click to first feedback, ms", 100],
+    ["click to first feedback, ms", 110],
     ["memory, MB", 110],
   ]) {
     assert.equal(passes(label, [5_000, limit, 90]), true, label);

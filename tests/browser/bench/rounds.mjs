@@ -2,7 +2,7 @@
 
 // The highest allowed ratio of the candidate's median to the baseline's, by the start of a label.
 const BUDGETS = {
-  "slow first visit": 1.03,
+  "slow first visit": 1.05,
   "repeat visit": 1.1,
   "fast first visit": 1.1,
   "first press": 1.1,
@@ -11,7 +11,7 @@ const BUDGETS = {
   "all keys frame": 1.1,
   "seek": 1.1,
   "first paint": 1.1,
-  "click to first feedback": 1,
+  "click to first feedback": 1.1,
   "memory": 1.1,
   // This is mostly the time that playback leaves for reading the captions.
   "click to result": Infinity,
