@@ -99,6 +99,7 @@ jobs:
           node-version: 24
       # No cache, so that the tools are installed as on a new machine.
       - run: cargo xtask test
+      - run: cargo xtask test --from smoke
 
   release:
     if: startsWith(github.ref, 'refs/tags/v')
