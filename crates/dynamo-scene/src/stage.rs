@@ -4,64 +4,30 @@
 //! view -> fixed places (crate::layout) -> what to show (scene.rs) -> tiles, arrows, labels (board.rs)
 //! ```
 //!
-//! | What | Files |
+//! | What | Where |
 //! |---|---|
-//! | what to show | `scene.rs`, `preference.rs`, `belief.rs`, `trail.rs` |
-//! | ranges, keys, the walk from the focused key | `ring.rs`, `keys.rs`, `walk.rs` |
-//! | what nodes and clients say | `nodes.rs`, `clients.rs`, `context.rs`, `quorum.rs` |
-//! | All keys and Gossip, and what they share | `all_keys.rs`, `spokes.rs`, `look.rs`, `outage.rs`, `legend.rs`, `gossip.rs`, `card.rs`, `arrows.rs` |
-//! | how that fits on a tile | `tiles.rs`, `tile.rs`, `footer.rs`, `chip.rs`, `text.rs` |
-//! | what is placed around the tiles | `board.rs`, `headline.rs`, `room.rs`, `labels.rs` |
-//! | messages; hundreds of them; the lines that they leave | `messages.rs`, `held.rs`, `crowd.rs`, `flight.rs`, `paths.rs` |
-//! | sides, blocked links and zones; a partition being drawn | `partition.rs`, `zones.rs`, `knife.rs`, `lasso.rs` |
-//! | membership changes and their transfers | `changes.rs`, `transfers.rs` |
+//! | what to show; text, chips and free room | `parts` |
+//! | ranges, keys, the walk from the focused key, sides and zones | `ring` |
+//! | messages, the lines that they leave, and transfers | `messages` |
+//! | what nodes and clients say, and how that fits on a tile | `tiles` |
+//! | All keys and Gossip | `overview` |
+//! | a partition being drawn | `gestures` |
+//! | what is placed around the tiles | `board.rs`, `headline.rs`, `labels.rs`, `changes.rs` |
 //! | what can be selected, and what a selection shows | `stops.rs`, `selection.rs`, `overlap.rs` |
-//! | the symbols of the legend | `symbols.rs` |
 
-mod all_keys;
-mod arrows;
-pub mod belief;
 mod board;
-mod card;
 mod changes;
-mod chip;
-mod clients;
-mod content;
-mod context;
-mod crowd;
-mod flight;
-mod footer;
-mod gossip;
+mod gestures;
 mod headline;
-mod held;
-mod keys;
-mod knife;
 mod labels;
-mod lasso;
-mod legend;
-mod look;
 mod messages;
-mod nodes;
-mod outage;
 mod overlap;
-mod partition;
-mod paths;
-mod preference;
-mod quorum;
+mod overview;
+mod parts;
 mod ring;
-mod room;
-mod scene;
 mod selection;
-mod spokes;
 mod stops;
-mod symbols;
-mod text;
-mod tile;
 mod tiles;
-mod trail;
-mod transfers;
-mod walk;
-mod zones;
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -75,26 +41,29 @@ use crate::overview::Overview;
 use crate::pick::Pick;
 use crate::shape::Item;
 use board::Board;
-use preference::Walk;
-use room::{Room, Taken};
-use scene::Scene;
-use spokes::Spokes;
+use overview::spokes::Spokes;
+use parts::preference::Walk;
+use parts::room::{Room, Taken};
+use parts::scene::Scene;
 
-pub use crowd::is_crowd;
+pub use gestures::knife::Knife;
+pub use gestures::lasso::{Lasso, NoCut, Stops, cut_off};
+pub use messages::crowd::is_crowd;
 #[doc(hidden)]
-pub use held::{GET_THROUGH, RELEASE, behind_held};
-pub use knife::Knife;
-pub use lasso::{Lasso, NoCut, Stops, cut_off};
+pub use messages::held::{GET_THROUGH, RELEASE, behind_held};
+pub use parts::belief;
 #[doc(hidden)]
-pub use quorum::{Counted, Quorums, counted};
+pub use parts::quorum::{Counted, Quorums, counted};
 #[doc(hidden)]
-pub use symbols::{SYMBOL, symbol};
+pub use parts::symbols::{SYMBOL, symbol};
 #[doc(hidden)]
-pub use text::{fitted, text_width};
+pub use parts::text::{fitted, text_width};
 #[doc(hidden)]
-pub use {crowd::in_crowd_at, knife::knife_at, stops::POWER, trail::Trail};
+pub use {
+    gestures::knife::knife_at, messages::crowd::in_crowd_at, parts::trail::Trail, stops::POWER,
+};
 #[doc(hidden)]
-pub use {lasso::lasso_at, lasso::marks_at};
+pub use {gestures::lasso::lasso_at, gestures::lasso::marks_at};
 
 #[allow(deprecated, reason = "released paths")]
 pub use crate::deprecated::stage::{in_crowd, knife, lasso, marks, on_the_ring};
@@ -144,7 +113,7 @@ pub fn is_same_ring(one: &View, other: &View) -> bool {
         && one.founding == other.founding
         && one.nodes.keys().eq(other.nodes.keys())
         && one.clients.keys().eq(other.clients.keys())
-        && keys::drawn(one).eq(keys::drawn(other))
+        && ring::keys::drawn(one).eq(ring::keys::drawn(other))
 }
 
 /// Some layers of what is [`seen`].
@@ -260,8 +229,9 @@ impl<'a> Drawing<'a> {
                 .collect();
         }
         let eyes = self.eyes.filter(|eyes| view.nodes.contains_key(eyes));
-        let differences = eyes.map(|it| belief::differences(view, it, focus)).unwrap_or_default();
-        let believed = eyes.map(|it| belief::believed(view, it));
+        let differences =
+            eyes.map(|it| parts::belief::differences(view, it, focus)).unwrap_or_default();
+        let believed = eyes.map(|it| parts::belief::believed(view, it));
         let view = believed.as_ref().unwrap_or(view);
         let kept = last.0.take().filter(|_| wanted == [Layer::Messages]);
         let (plan, taken) = match kept {
@@ -286,7 +256,7 @@ impl<'a> Drawing<'a> {
         };
         // In a crowd requests change too often to follow, unless one is selected.
         let is_followed =
-            matches!(pick, Some(Pick::Request(_))) || !(is_fast || crowd::is_busy(view));
+            matches!(pick, Some(Pick::Request(_))) || !(is_fast || messages::crowd::is_busy(view));
         let trail = match self.trail.filter(|_| eyes.is_none()) {
             _ if !is_followed || scene.compares_quorums() => &Trail::default(),
             Some(trail) if trail.is_overtaken(view) => &trail.repairs(),
@@ -324,9 +294,9 @@ fn paint_overview(
     let new = || Board::of_overview(scene, overview);
     match (which, overview) {
         (Layer::Ring, _) => {
-            partition::paint_regions(scene, &mut items);
+            ring::partition::paint_regions(scene, &mut items);
             let boundaries = items.split_off(scene.plan.regions.len());
-            zones::paint(scene, &mut items);
+            ring::zones::paint(scene, &mut items);
             ring::paint(scene, &mut items);
             items.extend(boundaries);
         }
@@ -336,22 +306,24 @@ fn paint_overview(
         (Layer::Waits, Overview::Gossip(_)) => {}
         (Layer::Nodes, _) => {
             ring::paint_pointers(scene, &mut items);
-            walk::paint_line(scene, &mut items);
+            ring::walk::paint_line(scene, &mut items);
             // The digit in a dot is a node, and a rank beside it would be misread.
             let keys = &scene.view.minted;
-            if keys.len() > spokes::MOST_NAMED
+            if keys.len() > overview::spokes::MOST_NAMED
                 || scene.focus.is_none_or(|it| !keys.contains_key(it))
             {
-                walk::paint_steps(scene, &mut items);
+                ring::walk::paint_steps(scene, &mut items);
             }
-            partition::paint_links(scene, &mut items);
+            ring::partition::paint_links(scene, &mut items);
             board.get_or_insert_with(new).paint_nodes(scene, &mut items);
         }
         (Layer::Holds, _) => board.get_or_insert_with(new).paint_rest(&mut items),
         (Layer::Stops, _) => stops::paint(scene, board.get_or_insert_with(new), &mut items),
-        (Layer::Messages, Overview::Keys(it)) => all_keys::paint_writes(scene, it, &mut items),
+        (Layer::Messages, Overview::Keys(it)) => {
+            overview::all_keys::paint_writes(scene, it, &mut items)
+        }
         (Layer::Messages, Overview::Gossip(rumour)) => {
-            gossip::paint_messages(scene, rumour, &mut items)
+            overview::gossip::paint_messages(scene, rumour, &mut items)
         }
     }
     items
@@ -361,13 +333,13 @@ fn paint(which: Layer, scene: &Scene<'_>, board: &mut Board, room: &Room<'_>) ->
     let mut items = Vec::new();
     match which {
         Layer::Ring => {
-            partition::paint_regions(scene, &mut items);
+            ring::partition::paint_regions(scene, &mut items);
             let boundaries = items.split_off(scene.plan.regions.len());
-            zones::paint(scene, &mut items);
+            ring::zones::paint(scene, &mut items);
             ring::paint(scene, &mut items);
-            walk::paint_line(scene, &mut items);
+            ring::walk::paint_line(scene, &mut items);
             items.extend(boundaries);
-            keys::paint_dots(scene, &mut items);
+            ring::keys::paint_dots(scene, &mut items);
         }
         Layer::Waits => items.append(&mut board.waits),
         Layer::Nodes => {

@@ -6,19 +6,19 @@ use alloc::vec::Vec;
 use dynamo_core::{Endpoint, Key};
 use dynamo_words as say;
 
-use super::arrows::Arrow;
-use super::crowd::is_crowd;
-use super::quorum::Quorum;
-use super::room::{Room, Taken, edges};
-use super::scene::Scene;
-use super::spokes::Spokes;
-use super::text::{SMALLEST, text_width};
-use super::tile::Tile;
-use super::trail::Trail;
-use super::{
-    all_keys, gossip, headline, held, keys, labels, messages, outage, overlap, partition, paths,
-    ring, selection, tiles, transfers, walk,
-};
+use super::messages::crowd::is_crowd;
+use super::messages::{held, paths, transfers};
+use super::overview::arrows::Arrow;
+use super::overview::spokes::Spokes;
+use super::overview::{all_keys, gossip, outage};
+use super::parts::quorum::Quorum;
+use super::parts::room::{Room, Taken, edges};
+use super::parts::scene::Scene;
+use super::parts::text::{SMALLEST, text_width};
+use super::parts::trail::Trail;
+use super::ring::{keys, partition, walk};
+use super::tiles::tile::Tile;
+use super::{headline, labels, messages, overlap, ring, selection, tiles};
 use crate::layout::area::Area;
 use crate::layout::plan::Drawn;
 use crate::layout::way::mix;

@@ -5,8 +5,8 @@ use alloc::vec::Vec;
 
 use dynamo_core::NodeId;
 
-use super::scene::Scene;
-use super::tile::Tile;
+use super::parts::scene::Scene;
+use super::tiles::tile::Tile;
 use crate::mark::{question, tick};
 use crate::pick::Pick;
 use crate::shape::{Item, Point, Shape};

@@ -9,10 +9,10 @@ use alloc::vec::Vec;
 use dynamo_core::RequestId;
 use dynamo_sim::trace::Access;
 
-use super::chip::{Chip, row_items, row_width, shortened_row};
-use super::keys;
-use super::scene::Scene;
-use super::text::{REGULAR, SMALLEST, centred, fitted, starting, text_width};
+use super::parts::chip::{Chip, row_items, row_width, shortened_row};
+use super::parts::scene::Scene;
+use super::parts::text::{REGULAR, SMALLEST, centred, fitted, starting, text_width};
+use super::ring::keys;
 use crate::layout::area::Area;
 use crate::phrases::isolated;
 use crate::pick::Pick;

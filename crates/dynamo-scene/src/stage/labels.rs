@@ -7,12 +7,12 @@ use alloc::vec::Vec;
 use dynamo_core::{Ring, Strategy};
 use dynamo_words as say;
 
-use super::belief::Difference;
-use super::room::{Room, beside, edges, inward, touching};
-use super::scene::Scene;
-use super::text::{REGULAR, SMALLEST, centred, text_width};
-use super::tile::Tile;
-use super::{walk, zones};
+use super::parts::belief::Difference;
+use super::parts::room::{Room, beside, edges, inward, touching};
+use super::parts::scene::Scene;
+use super::parts::text::{REGULAR, SMALLEST, centred, text_width};
+use super::ring::{walk, zones};
+use super::tiles::tile::Tile;
 use crate::layout::Size;
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;

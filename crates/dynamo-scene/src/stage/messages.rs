@@ -1,6 +1,12 @@
 //! Messages in flight. One that carries versions is their chips. A message is at
 //! (now - sent) / (due - sent) of its way, which ends early where a partition blocks it.
 
+pub(super) mod crowd;
+pub(super) mod flight;
+pub(super) mod held;
+pub(super) mod paths;
+pub(super) mod transfers;
+
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -11,14 +17,14 @@ use dynamo_sim::view::{Flight, LostFlight};
 use dynamo_sim::{EventId, hold};
 use dynamo_words as say;
 
-use super::chip::{self, Chip};
-use super::crowd::{Crowd, is_countless, is_crowd, paint_counts};
-use super::flight::{direction, part};
-use super::partition::barrier;
-use super::paths::lost_at;
-use super::room::{Room, beside};
-use super::scene::Scene;
-use super::text::{SMALLEST, centred, text_width};
+use self::crowd::{Crowd, is_countless, is_crowd, paint_counts};
+use self::flight::{direction, part};
+use self::paths::lost_at;
+use super::parts::chip::{self, Chip};
+use super::parts::room::{Room, beside};
+use super::parts::scene::Scene;
+use super::parts::text::{SMALLEST, centred, text_width};
+use super::ring::partition::barrier;
 use crate::layout::Way;
 use crate::layout::area::Area;
 use crate::mark::{cross, drawn_hint, outline, sign};

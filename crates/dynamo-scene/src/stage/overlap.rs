@@ -6,11 +6,11 @@ use alloc::vec::Vec;
 
 use dynamo_core::NodeId;
 
-use super::quorum::Quorums;
-use super::room::{Room, beside, inward};
-use super::scene::Scene;
-use super::text::{SMALLEST, centred, text_width};
-use super::tile::Tile;
+use super::parts::quorum::Quorums;
+use super::parts::room::{Room, beside, inward};
+use super::parts::scene::Scene;
+use super::parts::text::{SMALLEST, centred, text_width};
+use super::tiles::tile::Tile;
 use crate::layout::area::Area;
 use crate::pick::Pick;
 use crate::shape::{Item, Point, Shape, number, place};

@@ -1,6 +1,10 @@
 //! The ring and its ranges, which have their owners' colours if there are virtual nodes (4.2, 6.2).
 
+pub(super) mod keys;
+pub(super) mod partition;
 pub(super) mod tokens;
+pub(super) mod walk;
+pub(super) mod zones;
 
 use alloc::format;
 use alloc::string::String;
@@ -12,8 +16,8 @@ use dynamo_core::{NodeId, Position, Range, Ring, Strategy};
 use dynamo_sim::View;
 use dynamo_words as say;
 
-use super::scene::Scene;
-use super::text::{SMALLEST, centred, fitted_name};
+use super::parts::scene::Scene;
+use super::parts::text::{SMALLEST, centred, fitted_name};
 use crate::layout::plan::{Form, Plan};
 use crate::layout::{angle_of, clockwise};
 use crate::node_class;

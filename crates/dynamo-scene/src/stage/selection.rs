@@ -8,10 +8,10 @@ use core::f64::consts::TAU;
 use dynamo_core::{NodeId, Timer};
 use dynamo_words as say;
 
-use super::room::{Room, beside, inward};
-use super::scene::Scene;
-use super::text::{SMALLEST, starting, text_width};
-use super::tile::Tile;
+use super::parts::room::{Room, beside, inward};
+use super::parts::scene::Scene;
+use super::parts::text::{SMALLEST, starting, text_width};
+use super::tiles::tile::Tile;
 use crate::layout::arc;
 use crate::pick::Pick;
 use crate::shape::{Item, Point, Shape};

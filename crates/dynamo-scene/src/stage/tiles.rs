@@ -1,15 +1,22 @@
 //! The tiles of One key. Each fits its seat, and grows beyond it where there is room.
 
+pub(super) mod card;
+pub(super) mod clients;
+pub(super) mod content;
+pub(super) mod context;
+pub(super) mod nodes;
+pub(super) mod tile;
+
 use alloc::vec::Vec;
 
 use dynamo_core::{ClientId, Endpoint};
 
-use super::footer::Footer;
-use super::quorum::Quorum;
-use super::scene::Scene;
-use super::tile::Tile;
-use super::trail::Trail;
-use super::{clients, context, nodes};
+use self::tile::Tile;
+use super::parts::footer::Footer;
+use super::parts::quorum::Quorum;
+use super::parts::scene::Scene;
+use super::parts::trail::Trail;
+
 use crate::layout::area::Area;
 use crate::layout::plan::{Form, Place, Plan};
 use crate::pick::Pick;

@@ -12,8 +12,8 @@ use crate::layout::area::Area;
 use crate::layout::plan::Form;
 use crate::pick::Pick;
 use crate::shape::{Item, Point};
-use crate::stage::scene::Scene;
-use crate::stage::text::{centred, text_width};
+use crate::stage::parts::scene::Scene;
+use crate::stage::parts::text::{centred, text_width};
 
 /// The font size and the height of a label.
 const SIZE: f64 = 12.0;

@@ -1,0 +1,9 @@
+//! The modes All keys and Gossip.
+
+pub(super) mod all_keys;
+pub(super) mod arrows;
+pub(super) mod gossip;
+pub(super) mod legend;
+pub(super) mod look;
+pub(super) mod outage;
+pub(super) mod spokes;

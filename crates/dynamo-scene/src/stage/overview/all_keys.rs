@@ -1,0 +1,324 @@
+//! What All keys draws besides its spokes: the load on each tile, the moves of a membership change,
+//! the writes in flight, and a legend.
+
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+use dynamo_core::collections::Map;
+use dynamo_core::{Change, Endpoint, Message, NodeId, Store, Subject};
+use dynamo_sim::view::NodeView;
+use dynamo_words::{self as say, number};
+
+use super::arrows::Arrow;
+use super::legend::{self, Line};
+use super::look::{self, Look};
+use super::outage;
+use super::spokes::Spokes;
+use crate::layout::area::Area;
+use crate::node_class;
+use crate::overview::{Placement, Rebalance, Risk, State, share};
+use crate::phrases::members;
+use crate::phrases::overview::{counted, unit};
+use crate::pick::Pick;
+use crate::shape::{Item, Shape};
+use crate::stage::messages::flight::part;
+use crate::stage::parts::room::{Room, beside};
+use crate::stage::parts::scene::Scene;
+use crate::stage::parts::text::{SMALLEST, centred, text_width};
+use crate::stage::ring::keys;
+use crate::stage::ring::partition::barrier;
+use crate::stage::tiles::content::{Content, Note};
+use crate::stage::tiles::nodes;
+
+/// The most writes in flight that are drawn.
+const MOST_WRITES: usize = 300;
+/// The height of a line of the legend.
+const LINE: f64 = 16.0;
+
+/// The tile of a node: how many keys it stores, and how many it has gained or lost.
+pub(in crate::stage) fn content(
+    scene: &Scene<'_>,
+    placement: &Placement,
+    node: NodeId,
+    state: &NodeView,
+) -> Content {
+    let mut tile = nodes::card(scene, node, state);
+    let load = placement.inventory.load(node);
+    let gain = placement.shown_rebalance().map_or(0, |it| it.gain(node));
+    let weight = scene.view.ring.member(node).map_or(1, |it| it.weight);
+    let role = |text| Note::new("role", "role", text);
+    tile.roles.extend((gain != 0).then(|| role(format!("{gain:+}").replace('-', "−"))));
+    tile.roles.extend((weight > 1).then(|| role(format!("×{weight}"))));
+    let standing = members::standing(scene.view, node);
+    let keys = number::keys(load.keys);
+    let hints = counted(load.hints, "hint");
+    let outage = placement.outage.as_ref();
+    let is_apart = outage.is_some_and(|it| !it.reaches(node)) && state.is_up();
+    if is_apart {
+        tile.class += " apart";
+        tile.notes.push(Note::new("reach", "remark", "out of reach").or("cut off"));
+    }
+    tile.notes.push(match standing.filter(|_| load.keys == 0) {
+        Some(standing) => Note::new("standing", "remark", standing).or("–"),
+        None if load.hints > 0 => Note::new("hints", "load", format!("{} + {hints}", load.keys))
+            .or(hints.clone())
+            .or(format!("■ {}", load.hints)),
+        None => Note::new("keys", "load", keys.clone()).or(load.keys.to_string()),
+    });
+    if outage.is_none() && state.is_up() && standing != Some(say::members::HAS_LEFT) {
+        tile.tint = Some(node_class(node));
+        tile.class += &format!(" {}{}", node_class(node), if gain > 0 { " gains" } else { "" });
+    }
+    if load.behind > 0 && outage.is_none() {
+        tile.class += " behind";
+    }
+    let mut parts = Vec::new();
+    parts.extend(outage.filter(|_| is_apart).map(|it| format!("out of reach for {}", it.client)));
+    parts.extend((standing.is_none() || load.keys > 0).then_some(keys));
+    parts.extend((load.behind > 0).then(|| format!("behind on {}", number::keys(load.behind))));
+    parts.extend((load.hints > 0).then_some(hints));
+    tile.summary = parts.join("; ");
+    tile
+}
+
+/// An arrow from each node to each that it has given keys, unless they would be a tangle.
+pub(in crate::stage) fn arrows(scene: &Scene<'_>, placement: &Placement) -> Vec<Arrow> {
+    let moves =
+        placement.shown_rebalance().filter(|it| it.flows.len() < scene.view.nodes.len() + 2);
+    let arrow = |(&(from, to), &count): (&(NodeId, NodeId), &u32)| {
+        let ([giver, taker], keys) =
+            ([from, to].map(|it| scene.view.name(it)), number::keys(count));
+        let title = format!("{giver} sent {keys} to {taker}");
+        let (class, texts) = (format!("move {}", node_class(to)), [keys, count.to_string()].into());
+        let message = moves.and_then(|it| it.last_transfer(from, to));
+        Arrow { from, to, class, texts, title, is_lost: false, message }
+    };
+    moves.iter().flat_map(|it| it.flows.iter()).map(arrow).collect()
+}
+
+/// Draws the writes that bring a node something new, as the dots that they will become.
+pub(in crate::stage) fn paint_writes(
+    scene: &Scene<'_>,
+    placement: &Placement,
+    items: &mut Vec<Item>,
+) {
+    let (view, plan) = (scene.view, scene.plan);
+    let mut paths: Map<(Look, NodeId), String> = Map::new();
+    let writes = view.flights.values().filter(|it| Message::as_write(&it.message).is_some());
+    for flight in writes.take(MOST_WRITES) {
+        let (from, to) = (flight.name.from, flight.name.to);
+        let (Some(write), Endpoint::Node(node)) = (flight.message.as_write(), to) else { continue };
+        let stored = view.nodes.get(&node).and_then(|it| it.disk.get(&write.slot));
+        let is_new = stored.is_none_or(|it| !it.includes(&write.versions));
+        let Some(way) = is_new.then(|| plan.way(from, to)).flatten() else { continue };
+        let end = if scene.is_fast { None } else { barrier(scene, from, to, &way) };
+        let at = way.at(part(flight, view.moment.time) * end.unwrap_or(1.0));
+        let state = if write.slot.store == Store::Main { State::Current } else { State::Hint };
+        // Transfers and repairs stand out from the writes of clients.
+        let is_strong = matches!(write.subject, Subject::Task(_));
+        let radius = if is_strong && plan.detail.has_body() { 6.5 } else { 4.5 };
+        let risk = placement.outage.as_ref().map(|_| Risk::Reduced);
+        let look = Look { is_strong, risk, ..Look::of(state) };
+        paths.entry((look, node)).or_default().push_str(&look.outline(at, radius));
+    }
+    for ((look, node), d) in paths {
+        let class = format!("{} flying {}", look.class(), node_class(node));
+        items.push(Item::new(format!("writes.{node}.{}", look.id()), class, Shape::Path { d }));
+    }
+}
+
+/// Draws the number of hints beside each tile that is too small to state it.
+pub(in crate::stage) fn paint_hints(
+    scene: &Scene<'_>,
+    placement: &Placement,
+    room: &mut Room<'_>,
+    items: &mut Vec<Item>,
+) {
+    let plan = scene.plan;
+    for (node, spot) in plan.nodes.iter().filter(|_| !plan.detail.has_body()) {
+        let hints = placement.inventory.load(*node).hints;
+        let (tile, text) = (Area::new(spot.at, plan.detail.size()), counted(hints, "hint"));
+        let places = beside(tile, (text_width(&text, SMALLEST * 0.9), 12.0), 2.5);
+        if hints > 0
+            && scene.view.nodes[node].is_up()
+            && let Some(area) = room.take_clear(places)
+        {
+            items.push(Item::new(
+                format!("node.{node}.hints"),
+                "note",
+                centred(area.at, text, SMALLEST),
+            ));
+        }
+    }
+}
+
+/// The point of a membership change: the spread of the load after new tokens, the share of a larger
+/// node, and otherwise how little has moved.
+fn headline(
+    scene: &Scene<'_>,
+    placement: &Placement,
+    it: &Rebalance,
+    moved: Look,
+) -> Vec<Line<'static>> {
+    let (view, is_roomy) = (scene.view, scene.plan.size.width > 500.0);
+    let percent = |count: u32| (200 * count + it.replicas) / (2 * it.replicas);
+    let all = if is_roomy { counted(it.replicas, unit(view)) } else { it.replicas.to_string() };
+    let mut count = format!("{} of {all}", it.moved());
+    let (mut lines, mut modulo) = (Vec::new(), None);
+    let title = match &it.change {
+        Change::Strategy(_) => {
+            let [before, now] = it.load_ranges(&placement.inventory).map(|[least, most]| {
+                if least == most { most.to_string() } else { format!("{least}–{most}") }
+            });
+            lines.push(Line::new("moved.before", "note", format!("before: {before}")));
+            count += " moved";
+            format!("{now} keys{}", if is_roomy { " per node" } else { "" })
+        }
+        Change::Join(member) if member.weight > 1 && it.is_done => {
+            count += " moved";
+            format!("{} owns {}%", view.name(member.node), share(&it.rings[1], member.node))
+        }
+        Change::Replicas(n) => {
+            count += " new";
+            format!("{n} {} each", if *n == 1 { "copy" } else { "copies" })
+        }
+        _ => {
+            modulo = it.modulo.map(percent);
+            format!("{}% moved", percent(it.moved()))
+        }
+    };
+    let font = legend::headline_font(scene.plan);
+    lines.insert(0, Line { font, ..Line::new("moved", "headline", title) });
+    lines.push(Line::new("moved.count", "note", count).marked(moved));
+    let hash = if is_roomy { "hash " } else { "" };
+    lines.extend(
+        modulo.map(|it| Line::new("moved.modulo", "note plain", format!("{hash}mod nodes: {it}%"))),
+    );
+    lines
+}
+
+/// Draws the headline, the legend and the hash of the followed key.
+pub(in crate::stage) fn paint_notes(
+    scene: &Scene<'_>,
+    placement: &Placement,
+    spokes: &Spokes<'_>,
+    room: &mut Room<'_>,
+    items: &mut Vec<Item>,
+) {
+    let (view, plan, inventory) = (scene.view, scene.plan, &placement.inventory);
+    let (is_roomy, outage) = (plan.size.width > 500.0, placement.outage.as_ref());
+    let look = |state| Look {
+        is_lane: spokes.are_ranges(),
+        risk: outage.map(|_| Risk::Reduced),
+        ..Look::of(state)
+    };
+    let change = placement
+        .shown_rebalance()
+        .filter(|it| it.is_agreed && it.replicas > 0 && outage.is_none());
+    if let Some(it) = change {
+        let lines =
+            headline(scene, placement, it, Look { is_strong: true, ..look(State::Current) });
+        legend::paint(plan, &lines, [0.0, 0.0], room, items);
+    }
+
+    if let Some(outage) = outage {
+        outage::paint_availability(scene, inventory, outage, room, items);
+    }
+
+    // A replica that is out of reach is a cross, whatever its state.
+    let dots = inventory.spokes.iter().flat_map(|it| &it.dots);
+    let mut counts = [0; State::Hint as usize + 1];
+    for dot in dots.filter(|dot| outage.is_none_or(|it| it.reaches(dot.node))) {
+        counts[dot.state as usize] += 1;
+    }
+    counts[State::Sibling as usize] = inventory.damage.conflicts;
+    let mut lines = Vec::new();
+    for state in [State::Stale, State::Missing, State::Hint, State::Sibling] {
+        let text = match (state, counts[state as usize]) {
+            (_, 0) => continue,
+            // Small tiles have their hints beside them, and an outage needs the corners.
+            (State::Hint, _)
+                if !plan.detail.has_body() && outage.is_some_and(|it| it.worst() < Risk::One) =>
+            {
+                continue;
+            }
+            (State::Hint, count) => counted(count, "hint"),
+            (State::Sibling, count) => counted(count, "conflict"),
+            (_, count) => format!("{count} {}", look::name(state)),
+        };
+        lines.push(Line::new(look::name(state), "note", text).marked(look(state)));
+    }
+    legend::paint(plan, &lines, [1.0, 0.0], room, items);
+
+    let (count, n) = (inventory.spokes.len(), view.ring.replicas(view.founding.n()));
+    let plain = |id, text: &str| Line::new(id, "note plain", text.into());
+    let [key, replica] = match spokes.are_ranges() {
+        true => [plain("arc", "arc: keys"), plain("lane", "lane: a replica")],
+        false => [plain("spoke", "spoke: a key"), plain("dot", "circle: a replica")],
+    };
+    lines.clear();
+    if let Some(outage) = outage {
+        let subject = if plan.size.width > 640.0 { "a replica that is " } else { "" };
+        let down = if outage.is_partition { "out of reach" } else { "down" };
+        for (id, word, is_down) in [("up", outage.up(), false), ("down", down, true)] {
+            lines.push(
+                plain(id, &format!("{subject}{word}"))
+                    .marked(Look { is_down, ..look(State::Current) }),
+            );
+        }
+        if outage.count(Risk::Full) > 0 {
+            let full = Look { risk: Some(Risk::Full), ..look(State::Current) };
+            let copies = if n == 1 { "its only copy".into() } else { format!("all {n} copies") };
+            lines.push(plain("full", &format!("{copies} {}", outage.up())).marked(full));
+        }
+        lines.push(key);
+    } else if count > 0 {
+        let each = if is_roomy { counted(n.into(), "replica") } else { n.to_string() };
+        lines.push(Line::new("total", "note", format!("{} × {each}", number::keys(count))));
+        if plan.size.width > 350.0 {
+            lines.extend([key, replica]);
+            if crate::stage::ring::marks_tokens(scene) {
+                lines.push(plain("token", "tick: a token"));
+            }
+        }
+        if is_roomy && change.is_some() {
+            lines.push(plain(
+                "strong",
+                if spokes.are_ranges() { "wide: moved" } else { "solid: moved" },
+            ));
+        }
+    }
+    if let Some(it) = view.ring.members().iter().find(|it| it.weight > 1 && plan.detail.has_body())
+    {
+        lines.push(plain("weight", &format!("×{}: weight", it.weight)));
+    }
+    // On a small stage, the counts of an outage take the corners.
+    if outage.is_none()
+        || legend::fits(plan, &lines, [0.0, 1.0], room)
+        || !legend::paint_inside(plan, &lines[..2], room, items)
+    {
+        legend::paint(plan, &lines, [0.0, 1.0], room, items);
+    }
+
+    let lines = match scene.pick {
+        Some(Pick::Node(node)) if change.is_none() => {
+            let next = crate::stage::ring::ring_after_join(view, *node);
+            let (ring, verb) = next.map_or((&*view.ring, "has"), |it| (it, "will have"));
+            let tokens = counted(ring.marks_of(*node).count() as u32, "token");
+            let share = share(ring, *node);
+            [format!("{} {verb} {tokens}", view.name(*node)), format!("{share}% of the ring")]
+        }
+        _ => match scene.focus.filter(|_| scene.walk.is_some()) {
+            Some(key) => keys::hash_lines(view, key),
+            None => return,
+        },
+    };
+    let size = (text_width(&lines[0], 13.0 * 0.9), 2.0 * LINE);
+    if let Some(area) = room.take_clear([Area::new(plan.centre, size)]) {
+        let [first, second] = lines;
+        items.push(Item::new("centre", "note", centred(area.at.shifted(0.0, -9.0), first, 13.0)));
+        let second = centred(area.at.shifted(0.0, 9.0), second, SMALLEST);
+        items.push(Item::new("centre.more", "note plain", second));
+    }
+}

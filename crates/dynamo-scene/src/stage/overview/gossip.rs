@@ -1,0 +1,172 @@
+//! What Gossip draws: who told whom of a membership change, or what each node believes about one
+//! of them and why (4.8).
+
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use dynamo_core::{Endpoint, Message, NodeId};
+use dynamo_sim::view::NodeView;
+
+use super::arrows::Arrow;
+use crate::layout::area::Area;
+use crate::overview::{Belief, Reason, Rumour, Telling};
+use crate::phrases::length;
+use crate::phrases::overview::news;
+use crate::shape::{Item, Shape};
+use crate::stage::messages::flight::part;
+use crate::stage::parts::room::{Room, edges};
+use crate::stage::parts::scene::Scene;
+use crate::stage::parts::text::{SMALLEST, centred, text_width};
+use crate::stage::ring::partition::barrier;
+use crate::stage::tiles::content::{Content, Note};
+use crate::stage::tiles::nodes;
+
+/// With more informed nodes than this, times would hide the arrows.
+const MOST_TIMED: usize = 8;
+
+/// The tile of a node: what it knows or believes.
+pub(in crate::stage) fn content(
+    scene: &Scene<'_>,
+    rumour: &Rumour,
+    node: NodeId,
+    state: &NodeView,
+) -> Content {
+    let mut tile = nodes::card(scene, node, state);
+    let note = |text: &str| Note::new("state", "remark", text);
+    let (class, note) = match rumour {
+        Rumour::Nothing => ("", note("running")),
+        Rumour::Change(spread, tellings) => match tellings.iter().find(|it| it.node == node) {
+            Some(Telling { from: None, .. }) => (" knows", note("started it").or("first")),
+            Some(_) => (" knows", note("knows")),
+            None if spread.uninformed.contains(&node) => (" unaware", note("not yet")),
+            None => (" unaware", note(dynamo_words::members::HAS_LEFT).or("left")),
+        },
+        Rumour::Health(about, _) if *about == node => (" subject", note("is running").or("up")),
+        Rumour::Health(about, beliefs) => {
+            let is_down = beliefs.iter().any(|it| it.by == node && it.is_down);
+            let word = if is_down { "down" } else { "up" };
+            let name = scene.view.name(*about);
+            tile.roles.extend(state.is_up().then(|| Note::new("role", "role", "thinks")));
+            let note = note(&format!("{name} is {word}")).or(format!("{name} {word}")).or(word);
+            (if is_down { " suspects" } else { "" }, note)
+        }
+    };
+    if state.is_up() {
+        let verb = if tile.roles.is_empty() { "" } else { "thinks " };
+        tile.summary = format!("{verb}{}", note.texts[0]);
+    }
+    tile.class += class;
+    tile.notes.push(note);
+    tile
+}
+
+/// The messages that have changed what a node knows or believes.
+pub(in crate::stage) fn arrows(scene: &Scene<'_>, rumour: &Rumour) -> Vec<Arrow> {
+    let name = |node| scene.view.name(node);
+    let arrow = |from, to, class: &str, texts: Vec<String>, title, message| Arrow {
+        from,
+        to,
+        class: class.into(),
+        texts,
+        title,
+        is_lost: class == "timeout",
+        message,
+    };
+    match rumour {
+        Rumour::Nothing => Vec::new(),
+        Rumour::Change(_, tellings) => {
+            let told = |it: &Telling| {
+                let (from, after) = (it.from?, length(it.at.since(tellings[0].at)));
+                let title = format!("{} told {} after {after}", name(from), name(it.node));
+                let texts =
+                    (scene.plan.detail.has_body() && tellings.len() <= MOST_TIMED).then_some(after);
+                Some(arrow(from, it.node, "told", texts.into_iter().collect(), title, it.message))
+            };
+            tellings.iter().filter_map(told).collect()
+        }
+        Rumour::Health(about, beliefs) => {
+            let evidence = |&Belief { by, reason, message, .. }: &Belief| match reason {
+                Reason::None => None,
+                Reason::Reply => {
+                    let title = format!("{} replied to {}", name(*about), name(by));
+                    Some(arrow(*about, by, "reply", ["replied".into()].into(), title, message))
+                }
+                Reason::Timeout(waited) => {
+                    let long = waited.map(|it| format!("no reply in {}", length(it)));
+                    let texts: Vec<String> = long.into_iter().chain(["no reply".into()]).collect();
+                    let title = format!("{} got {} from {}", name(by), texts[0], name(*about));
+                    Some(arrow(by, *about, "timeout", texts, title, message))
+                }
+            };
+            beliefs.iter().filter_map(evidence).collect()
+        }
+    }
+}
+
+/// Draws the change and how many know it, outside the ring if there is room.
+pub(in crate::stage) fn paint_count(
+    scene: &Scene<'_>,
+    rumour: &Rumour,
+    arrows: &[Arrow],
+    room: &mut Room<'_>,
+    items: &mut Vec<Item>,
+) {
+    let (Rumour::Change(spread, _), plan) = (rumour, scene.plan) else { return };
+    let (known, all) = (spread.informed.len(), spread.informed.len() + spread.uninformed.len());
+    let (news, count) =
+        (format!("“{}”", news(scene.view, &spread.change)), format!("{known} of {all} know"));
+    let is_crossed = |area: &Area| {
+        let mut ways = arrows.iter().filter_map(|it| plan.way(it.from.into(), it.to.into()));
+        ways.any(|way| (0..=16).any(|step| area.distance(way.at(f64::from(step) / 16.0)) < 8.0))
+    };
+    for (small, large) in [(14.0, 24.0), (SMALLEST, 15.0)] {
+        let size =
+            (text_width(&news, small * 0.9).max(text_width(&count, large)), small + large + 8.0);
+        // A corner stays free as arrows appear, so the count does not jump.
+        let corner = Area::from_corner(small - 8.0, small - 8.0, size);
+        let outside = [corner].into_iter().chain(edges(plan, size));
+        let middle =
+            [0.0, -1.0, 1.0].map(|it| Area::new(plan.centre.shifted(0.0, it * size.1), size));
+        let inside = middle.into_iter().filter(|it| !is_crossed(it));
+        let last = middle.into_iter().filter(|_| small == SMALLEST);
+        let area = room.take_clear(outside.chain(inside).chain(last));
+        let Some(area) = area else { continue };
+        let [above, below] =
+            [-large / 2.0 - 2.0, small / 2.0 + 2.0].map(|y| area.at.shifted(0.0, y));
+        items.push(Item::new(
+            "gossip.news",
+            "note plain message-name",
+            centred(above, news, small),
+        ));
+        items.push(Item::new(
+            "gossip.count",
+            "headline message-name",
+            centred(below, count, large),
+        ));
+        return;
+    }
+}
+
+/// Draws the messages that bear on the subject: gossip, or those to and from the node.
+pub(in crate::stage) fn paint_messages(scene: &Scene<'_>, rumour: &Rumour, items: &mut Vec<Item>) {
+    // Gossip goes on for ever, and says nothing once all nodes know.
+    if matches!(rumour, Rumour::Change(spread, _) if spread.uninformed.is_empty()) {
+        return;
+    }
+    let mut d = String::new();
+    // What waits at a paused node is no longer on its way.
+    let is_paused = |to| matches!(to, Endpoint::Node(it) if scene.view.nodes.get(&it).is_some_and(|it| it.machine.paused));
+    for flight in scene.view.flights.values().filter(|it| !is_paused(it.name.to)) {
+        let (from, to) = (flight.name.from, flight.name.to);
+        let is_relevant = match rumour {
+            Rumour::Health(about, _) => [from, to].contains(&(*about).into()),
+            _ => matches!(*flight.message, Message::Gossip(_) | Message::History(_)),
+        };
+        let Some(way) = is_relevant.then(|| scene.plan.way(from, to)).flatten() else { continue };
+        let end = barrier(scene, from, to, &way).unwrap_or(1.0);
+        d += &Shape::Circle { at: way.at(part(flight, scene.view.moment.time) * end), radius: 5.0 }
+            .path();
+    }
+    items.push(Item::new("gossip.messages", "bead flying current strong", Shape::Path { d }));
+}

@@ -1,0 +1,216 @@
+//! The world through the eyes of one node: the ring it believes in, whom it takes for dead, the
+//! hints it keeps, the messages that it knows of; and in what that differs from how things stand
+//! (4.6, 4.8).
+//!
+//! What the node believes is a view like any other, so it is drawn like any other.
+
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use dynamo_core::collections::Map;
+use dynamo_core::{Change, Endpoint, Key, NodeId, RequestId, Versions};
+use dynamo_sim::View;
+use dynamo_sim::view::NodeView;
+use dynamo_words as say;
+
+use crate::phrases::{Names, members};
+
+#[allow(deprecated, reason = "released paths")]
+pub use crate::deprecated::words::said;
+
+/// In what the belief of a node differs from how things stand.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Difference {
+    /// It takes a node for dead that runs.
+    TakenForDead(NodeId),
+    /// It takes a node for alive that is down.
+    TakenForAlive(NodeId),
+    /// It has not heard of a change of the members.
+    NotHeard(Change),
+    /// It does not know how far a change has come.
+    Behind(Change),
+    /// It should have these versions of the key in focus and has not heard of them.
+    Lacks(Vec<RequestId>),
+    /// Links are cut; nobody tells a node.
+    Cut,
+}
+
+impl Difference {
+    /// The node that it is about, if it is about one.
+    pub fn node(&self) -> Option<NodeId> {
+        match self {
+            Difference::TakenForDead(node) | Difference::TakenForAlive(node) => Some(*node),
+            Difference::NotHeard(change) | Difference::Behind(change) => change.node(),
+            Difference::Lacks(_) | Difference::Cut => None,
+        }
+    }
+
+    /// How things stand, in two words for the picture.
+    pub(in crate::stage) fn truth(&self) -> Option<&'static str> {
+        match self {
+            Difference::TakenForDead(_) => Some(say::eyes::IS_UP),
+            Difference::TakenForAlive(_) => Some(say::eyes::IS_DOWN),
+            Difference::NotHeard(Change::Join(_) | Change::Replace { .. }) => {
+                Some(say::eyes::JOINS)
+            }
+            Difference::NotHeard(_) => Some(say::eyes::LEAVES),
+            Difference::Behind(_) => Some(say::eyes::GOES_ON),
+            Difference::Lacks(_) | Difference::Cut => None,
+        }
+    }
+}
+
+/// In what the belief of a node differs from how things stand, as far as they bear on the key in
+/// focus. Empty if it has heard of everything, and if there is no such node.
+pub fn differences(view: &View, eyes: NodeId, focus: Option<&Key>) -> Vec<Difference> {
+    let Some(own) = view.nodes.get(&eyes) else { return Vec::new() };
+    let mut all = Vec::new();
+    for (node, it) in view.nodes.iter().filter(|(node, _)| **node != eyes) {
+        match (own.suspects.contains_key(node), it.is_up()) {
+            (true, true) => all.push(Difference::TakenForDead(*node)),
+            // Of those that were never members nobody has an opinion.
+            (false, false) if view.membership(eyes).ring.member(*node).is_some() => {
+                all.push(Difference::TakenForAlive(*node));
+            }
+            _ => {}
+        }
+    }
+    let known = view.membership(eyes);
+    for (stamp, entry) in view.newest().history.iter() {
+        match known.history.get(stamp) {
+            None => all.push(Difference::NotHeard(entry.change.clone())),
+            Some(mine) if mine.stage != entry.stage => {
+                all.push(Difference::Behind(entry.change.clone()));
+            }
+            Some(_) => {}
+        }
+    }
+    if let Some(key) = focus.filter(|key| view.primaries(key).contains(&eyes)) {
+        let missing = missing(view, own, key);
+        if !missing.is_empty() {
+            all.push(Difference::Lacks(missing));
+        }
+    }
+    if !view.links.cuts.is_empty() {
+        all.push(Difference::Cut);
+    }
+    all
+}
+
+/// The versions that stand when all disks are taken together and that a node does not hold.
+fn missing(view: &View, own: &NodeView, key: &Key) -> Vec<RequestId> {
+    let mut all = Versions::default();
+    for node in view.nodes.values() {
+        let held = node.disk.iter().filter(|(slot, _)| slot.key == *key);
+        held.for_each(|(_, versions)| all.merge(versions));
+    }
+    let has = |put| own.replica(key).is_some_and(|held| held.dot_of(put).is_some());
+    all.siblings().map(|(_, sibling)| sibling.request).filter(|put| !has(*put)).collect()
+}
+
+/// The world as a node believes it to be.
+pub fn believed(view: &View, eyes: NodeId) -> View {
+    let Some(own) = view.nodes.get(&eyes) else { return view.clone() };
+    let known = view.membership(eyes).clone();
+    let alive = own.process.or_else(|| view.nodes.values().find_map(|node| node.process));
+    let mut nodes = Map::new();
+    for node in view.nodes.keys() {
+        let other = NodeView {
+            process: alive.filter(|_| !own.suspects.contains_key(node)),
+            ..NodeView::default()
+        };
+        nodes.insert(*node, if *node == eyes { own.clone() } else { other.into() });
+    }
+    let here = Endpoint::Node(eyes);
+    let mut believed = View { nodes, ring: known.ring.clone(), age: known.age(), ..view.clone() };
+    believed.flights.retain(|_, it| it.name.from == here || it.name.to == here);
+    believed.losses.clear();
+    believed.links = view.links.without_faults();
+    believed.requests.retain(|it| it.coordinator == Some(eyes));
+    for (_, client) in believed.clients.iter_mut() {
+        *client = Default::default();
+    }
+    believed
+}
+
+/// A difference in a sentence; `letters` spells versions.
+pub fn said_named(
+    difference: &Difference,
+    eyes: NodeId,
+    letters: &dyn Fn(&[RequestId]) -> String,
+    names: Names<'_>,
+) -> String {
+    let eyes = names.node(eyes);
+    match difference {
+        Difference::TakenForDead(node) => say::eyes::takes_for_dead(eyes, names.node(*node)),
+        Difference::TakenForAlive(node) => say::eyes::takes_for_alive(eyes, names.node(*node)),
+        Difference::NotHeard(it) => {
+            say::eyes::has_not_heard_of(eyes, members::change_named(it, names))
+        }
+        Difference::Behind(it) => say::eyes::behind(eyes, members::change_named(it, names)),
+        Difference::Lacks(puts) => say::eyes::has_not_heard_of_puts(eyes, letters(puts)),
+        Difference::Cut => say::eyes::LINKS_CUT.into(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use dynamo_sim::{Moment, Run, Time};
+
+    use super::*;
+
+    fn run(script: &str) -> Run {
+        Run::new(script.parse().expect("a script"))
+    }
+
+    fn at(run: &Run, millis: u64) -> View {
+        run.view_at(Moment::at(Time(millis * 1_000)))
+    }
+
+    const N: fn(u16) -> NodeId = NodeId;
+
+    #[test]
+    fn a_dead_node_is_taken_for_alive_until_somebody_asks_it_in_vain() {
+        let run = run("dynamo 1\nsetup nodes=5 n=3 r=2 w=2 seed=7\nat 0s crash n5\n\
+            at 100ms c1.1 put cart \"a\" via n1\nat 2s restart n5\nuntil 8s\n");
+        let key = Key::new("cart").expect("short");
+        let differ = |millis| differences(&at(&run, millis), N(1), Some(&key));
+        assert_eq!(differ(50), [Difference::TakenForAlive(N(5))]);
+        assert_eq!(differ(300), []);
+        assert_eq!(differ(2_001), [Difference::TakenForDead(N(5))]);
+        assert_eq!(differ(7_900), []);
+        let believed = believed(&at(&run, 300), N(1));
+        assert!(!believed.nodes[&N(5)].is_up() && believed.nodes[&N(4)].is_up());
+        let lacking = differences(&at(&run, 2_001), N(5), Some(&key));
+        assert!(matches!(lacking.last(), Some(Difference::Lacks(puts)) if puts.len() == 1));
+    }
+
+    #[test]
+    fn whoever_has_not_heard_of_a_change_believes_in_the_old_ring_until_gossip_arrives() {
+        let run = run("dynamo 1\nsetup nodes=6 n=3 r=2 w=2 seed=7 gossip-every=300ms seeds=n1\n\
+            at 1s join n9 via n2\nuntil 30s\n");
+        let mut counts = Vec::new();
+        for millis in [900, 1_010, 30_000] {
+            let view = at(&run, millis);
+            let others = view.nodes.keys().filter(|node| **node != N(9));
+            counts.push(others.map(|node| differences(&view, *node, None).len()).sum::<usize>());
+        }
+        assert_eq!((counts[0], counts[2]), (0, 0), "{counts:?}");
+        assert!(counts[1] >= 4, "all but one or two have not heard: {counts:?}");
+        let mut before = usize::MAX;
+        // From the announcement on until all have seen it the number of those who have not falls.
+        for millis in (1_010..1_600).step_by(10) {
+            let view = at(&run, millis);
+            let not_heard = |node: &&NodeId| {
+                let all = differences(&view, **node, None);
+                all.iter().any(|it| matches!(it, Difference::NotHeard(_)))
+            };
+            let now = view.nodes.keys().filter(|node| **node != N(9)).filter(not_heard).count();
+            assert!(now <= before, "{now} after {before} at {millis}");
+            before = now;
+        }
+        let late = believed(&at(&run, 1_010), N(4));
+        assert!(late.ring.member(N(9)).is_none());
+        assert!(believed(&at(&run, 30_000), N(4)).ring.member(N(9)).is_some());
+    }
+}

@@ -1,0 +1,108 @@
+//! The nodes that the clockwise walk from the focused key meets: its preference list (4.3, 4.6).
+
+use alloc::vec::Vec;
+
+use dynamo_core::{Key, NodeId, Position, PreferenceList};
+use dynamo_sim::View;
+use dynamo_sim::view::RequestView;
+
+use crate::replicas::{self, Role};
+
+/// How many possible fallbacks the walk reaches while the key is selected.
+pub(in crate::stage) const OTHERS: usize = 2;
+
+/// What the walk makes of a node.
+#[derive(Clone, Copy, PartialEq)]
+pub(in crate::stage) enum Choice {
+    Primary,
+    /// It replaces this primary, or would in the next request.
+    Fallback(NodeId),
+    /// Passed before the last primary, because its zone has a replica already.
+    SameZone,
+    Unused,
+}
+
+/// A node on the walk.
+pub(in crate::stage) struct Step {
+    pub node: NodeId,
+    /// Its position in the preference list, from 1.
+    pub rank: usize,
+    pub choice: Choice,
+    /// The token at which it is met.
+    pub token: Position,
+}
+
+pub(in crate::stage) struct Walk {
+    pub list: PreferenceList,
+    /// The position of the key.
+    pub position: Position,
+    /// The nodes up to the last one that matters.
+    pub steps: Vec<Step>,
+}
+
+impl Walk {
+    pub fn of(view: &View, key: &Key, request: Option<&RequestView>, is_selected: bool) -> Self {
+        let (ring, position) = (&view.ring, view.ring.position(key));
+        let list = ring.preference(key, view.founding.n());
+        let n = list.primaries().len();
+        let fallbacks = fallbacks(view, key, &list, request, is_selected);
+        let is_shown = |node: &NodeId| {
+            fallbacks.iter().any(|(it, _)| it == node)
+                || is_selected && list.others().iter().take(OTHERS).any(|it| it == node)
+        };
+        let shown = list.others().iter().rposition(is_shown).map_or(0, |last| last + 1);
+        let (mut steps, mut primaries, mut others) = (Vec::new(), 0, 0);
+        for (token, node) in ring.met_from(key) {
+            let (rank, choice) = if list.primaries().contains(&node) {
+                primaries += 1;
+                (primaries, Choice::Primary)
+            } else if primaries < n || others < shown {
+                others += 1;
+                let passed = if primaries < n { Choice::SameZone } else { Choice::Unused };
+                let owner = fallbacks.iter().find(|(it, _)| *it == node);
+                (n + others, owner.map_or(passed, |(_, owner)| Choice::Fallback(*owner)))
+            } else {
+                break;
+            };
+            steps.push(Step { node, rank, choice, token });
+        }
+        Walk { list, position, steps }
+    }
+
+    /// The rank of a primary, from 1.
+    pub fn rank(&self, node: NodeId) -> Option<usize> {
+        self.list.primaries().iter().position(|it| *it == node).map(|index| index + 1)
+    }
+
+    pub fn step(&self, node: NodeId) -> Option<&Step> {
+        self.steps.iter().find(|step| step.node == node)
+    }
+}
+
+/// Fallbacks with the primaries that they replace: those in use, and while the key is selected also
+/// those that the next request would need.
+fn fallbacks(
+    view: &View,
+    key: &Key,
+    list: &PreferenceList,
+    request: Option<&RequestView>,
+    is_selected: bool,
+) -> Vec<(NodeId, NodeId)> {
+    let used = view.nodes.iter().filter_map(|(node, state)| {
+        match replicas::role(*node, state, key, list, request)? {
+            Role::Fallback { owner } => Some((*node, owner)),
+            Role::Primary { .. } | Role::NotReplica => None,
+        }
+    });
+    // A strict request on the screen must not seem to have a fallback.
+    let strict =
+        request.map(|it| it.started.strictness).filter(|it| *it == dynamo_core::Strictness::Strict);
+    let needed =
+        list.replicas(strict.unwrap_or(view.settings.strictness), |node| is_down(view, node));
+    let needed = needed.iter().filter(|_| is_selected);
+    used.chain(needed.filter_map(|it| Some((it.node, it.hint()?)))).collect()
+}
+
+pub(in crate::stage) fn is_down(view: &View, node: NodeId) -> bool {
+    view.nodes.get(&node).is_some_and(|it| !it.is_up())
+}

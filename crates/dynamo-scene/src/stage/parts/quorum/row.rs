@@ -1,0 +1,53 @@
+//! The wordings of a quorum in the last row of its coordinator's tile.
+
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use super::Quorum;
+use crate::pick::Pick;
+use crate::stage::parts::footer::Tally;
+
+impl Quorum {
+    pub fn tally(&self) -> Tally {
+        let Quorum { letter, needed, state, voters, .. } = self;
+        let count = voters.len().max(usize::from(*needed));
+        let strict = if self.is_strict { "strict " } else { "" };
+        let both = if count > usize::from(*needed) { " old+new" } else { "" };
+        let [long, tight] = [" = ", "="].map(|is| format!("{strict}{letter}{is}{needed}{both}"));
+        let bare = format!("{letter}={needed}");
+        let sign = match *state {
+            "met" => "✓",
+            "failed" => "✗",
+            _ => "…",
+        };
+        let names = voters.join(" ");
+        let [each, all, number] = match &self.reason {
+            Some(reason) => [reason.clone(), reason.clone(), String::new()],
+            None => {
+                let number = format!("{} of {count}", voters.len());
+                match *state {
+                    _ if voters.is_empty() => [number.clone(), number.clone(), number],
+                    "met" => [voters.join(" ✓\u{2002}"), names, number],
+                    "failed" => [format!("only {names}"), format!("only {names}"), number],
+                    _ => [format!("{names} ✓"), names, number],
+                }
+            }
+        };
+        let signed =
+            |label: &str, text: &str| (label.into(), format!("{text} {sign}").trim().into());
+        // Colour alone must not tell that it failed.
+        let last = if *state == "failed" { format!("{letter} ✗") } else { bare.clone() };
+        let wordings = Vec::from([
+            signed(&long, &each),
+            signed(&long, &all),
+            signed(&tight, &all),
+            signed(&tight, &number),
+            signed(&tight, ""),
+            signed(&bare, &number),
+            signed(&bare, ""),
+            (last, String::new()),
+        ]);
+        Tally { state, wordings, title: self.words(), pick: Pick::Request(self.request) }
+    }
+}

@@ -1,0 +1,256 @@
+//! What there is to show, and where. Every painter reads this and nothing reads a painter.
+
+use alloc::string::String;
+use alloc::vec::Vec;
+use core::cell::RefCell;
+
+use dynamo_check::audit::Discard;
+use dynamo_core::node::get::GetOutcome;
+use dynamo_core::{
+    Duration, Key, Message, MessageName, NodeId, RequestId, Shared, Subject, TaskKind, Value,
+    Versions,
+};
+use dynamo_sim::trace::Access;
+use dynamo_sim::{Time, View};
+use dynamo_words as say;
+
+use super::belief::Difference;
+use super::chip::Chip;
+use super::preference::Walk;
+use super::quorum::Quorums;
+use crate::excerpt;
+use crate::gossip::{self, Phase, Spread};
+use crate::layout::plan::Plan;
+use crate::letters::{Letters, hue};
+use crate::overview::Overview;
+use crate::phrases::{Names, listed, message_title};
+use crate::pick::Pick;
+use crate::replicas::{self, Status};
+
+/// In how many steps something fades.
+const FADES: u64 = 20;
+
+pub(in crate::stage) struct Scene<'a> {
+    pub view: &'a View,
+    pub focus: Option<&'a Key>,
+    pub pick: Option<&'a Pick>,
+    pub plan: &'a Plan,
+    pub letters: Letters,
+    /// The walk from the focused key, and the merge of its replicas.
+    pub walk: Option<Walk>,
+    pub latest: Versions,
+    /// The membership change that is not complete yet.
+    pub spread: Option<Spread>,
+    /// Whose view it is; nobody's is how things stand.
+    pub eyes: Option<NodeId>,
+    /// In what that view is wrong.
+    pub differences: Vec<Difference>,
+    /// What was wrong with the results of requests.
+    pub flags: &'a [(RequestId, String)],
+    /// The writes that last write wins has discarded.
+    pub discards: &'a [Discard],
+    /// The puts of the focused key in the order in which the run stores them, later ones included.
+    pub puts: &'a [RequestId],
+    /// Whether nodes have a button that crashes or restarts them.
+    pub has_power: bool,
+    /// Whether a held write offers a get through its receiver.
+    pub has_shortcuts: bool,
+    /// Whether clients and puts show their contexts.
+    pub has_contexts: bool,
+    /// What All keys or Gossip is drawn from.
+    pub overview: Option<Overview<'a>>,
+    /// The quorums that an explanation outlines.
+    pub quorums: Option<&'a Quorums>,
+    /// The latest values of the focused key.
+    pub values: Shared<[Value]>,
+    /// Whether messages pass too quickly to be followed.
+    pub is_fast: bool,
+    /// Whether it is a frame of an animation.
+    pub is_animated: bool,
+    /// The chips so far. Comparing documents is slow, and many tiles show the same ones.
+    pub chips: RefCell<Vec<(RequestId, Chip)>>,
+}
+
+impl<'a> Scene<'a> {
+    pub fn of(
+        view: &'a View,
+        plan: &'a Plan,
+        eyes: Option<NodeId>,
+        focus: Option<&'a Key>,
+        pick: Option<&'a Pick>,
+    ) -> Self {
+        let request = focus.and_then(|key| replicas::latest_request(view, key));
+        let is_selected = matches!(pick, Some(Pick::Key(key)) if focus == Some(key));
+        Scene {
+            view,
+            focus,
+            pick,
+            plan,
+            letters: Letters::of(view, focus),
+            walk: focus.map(|key| Walk::of(view, key, request, is_selected)),
+            latest: focus.map(|key| replicas::merged(view, key)).unwrap_or_default(),
+            // One node cannot see what the others know.
+            spread: gossip::latest(view).filter(|it| eyes.is_none() && it.phase != Phase::Complete),
+            eyes,
+            differences: Vec::new(),
+            flags: &[],
+            discards: &[],
+            puts: &[],
+            has_power: false,
+            has_shortcuts: false,
+            has_contexts: false,
+            overview: None,
+            quorums: None,
+            values: focus.map(|key| excerpt::values(view, key)).unwrap_or_default().into(),
+            is_fast: false,
+            is_animated: false,
+            chips: RefCell::default(),
+        }
+    }
+
+    /// Whether the picture is about the quorums of a get and a put, and not about messages.
+    pub fn compares_quorums(&self) -> bool {
+        self.quorums.is_some_and(|it| it.write.is_some() && it.read.is_some())
+    }
+
+    /// The chip of a put of the focused key. It has its name and colour before a disk stores it.
+    pub fn chip(&self, put: RequestId, value: Option<&Value>) -> Chip {
+        let mut chips = self.chips.borrow_mut();
+        let is_same =
+            |it: &(RequestId, Chip)| it.0 == put && it.1.value.is_some() == value.is_some();
+        let index = chips.iter().position(is_same).unwrap_or_else(|| {
+            chips.push((put, self.new_chip(put, value)));
+            chips.len() - 1
+        });
+        chips[index].1.clone()
+    }
+
+    fn new_chip(&self, put: RequestId, value: Option<&Value>) -> Chip {
+        let stored = self.letters.index(put);
+        let number = stored.or_else(|| self.puts.iter().position(|it| *it == put));
+        let (fields, fits) = (excerpt::Fields::of(self.view, put), excerpt::within_characters(200));
+        Chip {
+            name: number.map(|it| Names::of(self.view).version(it)).unwrap_or_default(),
+            hue: number.map_or("plain", hue),
+            value: value.map(|it| match &fields {
+                Some(fields) => fields.fitted(&fits),
+                None => excerpt::of(it.as_str(), &self.values, &fits),
+            }),
+            fields,
+            others: self.values.clone(),
+            // One node cannot see what has been superseded elsewhere.
+            is_superseded: stored.is_some()
+                && self.eyes.is_none()
+                && self.latest.dot_of(put).is_none()
+                // A tombstone that was garbage-collected is gone, but nothing has replaced it.
+                && (value.is_some() || self.letters.versions(&self.latest).last() > stored.as_ref()),
+            is_unflushed: false,
+            padding: None,
+            is_newest: self.focus.and_then(|key| self.view.minted.get(key)?.last()) == Some(&put),
+        }
+    }
+
+    /// The chips of some versions, oldest first. A put that two coordinators stored is one version.
+    pub fn chips<'v>(&self, siblings: impl Iterator<Item = &'v dynamo_core::Sibling>) -> Vec<Chip> {
+        let numbered = siblings.map(|it| ((self.letters.index(it.request), it.request), it));
+        let ordered = dynamo_core::collections::map(numbered);
+        ordered.values().map(|it| self.chip(it.request, it.value.as_ref())).collect()
+    }
+
+    /// The versions of the focused key that a message carries.
+    pub fn carried(&self, message: &Message) -> Vec<Chip> {
+        let of = |versions: &Versions| self.chips(versions.siblings().map(|(_, it)| it));
+        match message {
+            _ if self.focus.is_none() || message.key() != self.focus => Vec::new(),
+            Message::Put(put) | Message::PutAgain(put) => {
+                Vec::from([self.chip(put.request, put.value.as_ref())])
+            }
+            Message::ReadReply(reply) => of(&reply.versions),
+            Message::GetReply(reply) => match &reply.outcome {
+                GetOutcome::Found { siblings, .. } => self.chips(siblings.iter()),
+                GetOutcome::Failed(_) => Vec::new(),
+            },
+            _ => message.as_write().map(|it| of(&it.versions)).unwrap_or_default(),
+        }
+    }
+
+    /// The names of some versions in a row: `A B`.
+    pub fn spelled(&self, numbers: &[usize]) -> String {
+        let names: Vec<String> =
+            numbers.iter().map(|it| Names::of(self.view).version(*it)).collect();
+        names.join(" ")
+    }
+
+    /// A message in a few words.
+    pub fn title(&self, name: &MessageName, message: &Message, is_copy: bool) -> String {
+        message_title(name, message, is_copy, &self.letters.carried(message), Names::of(self.view))
+    }
+
+    /// Whether a message belongs to a client's get.
+    pub fn is_of_get(&self, name: &MessageName) -> bool {
+        let Subject::Request(id) = &name.subject else { return false };
+        self.view.requests.get(id).is_some_and(|it| matches!(it.started.access, Access::Get { .. }))
+    }
+
+    /// The mechanism that sends a write, unless that is a client's put.
+    pub fn mechanism(&self, name: &MessageName, message: &Message) -> Option<&'static str> {
+        Some(match &message.as_write()?.subject {
+            Subject::Task(task) => match task.kind {
+                TaskKind::Handoff { .. } => "hinted handoff",
+                TaskKind::Repair { .. } | TaskKind::Exchange(_) => "anti-entropy",
+                _ => say::narration::TRANSFER,
+            },
+            _ => self.is_of_get(name).then_some(say::narration::READ_REPAIR)?,
+        })
+    }
+
+    /// The running nodes that suspect a node.
+    pub fn suspecting(&self, node: NodeId) -> Vec<NodeId> {
+        let all = self.view.nodes.iter();
+        all.filter(|(_, it)| it.is_up() && it.suspects.contains_key(&node))
+            .map(|it| *it.0)
+            .collect()
+    }
+
+    /// Whether what a node holds can be seen.
+    pub fn sees_into(&self, node: NodeId) -> bool {
+        self.eyes.is_none_or(|eyes| eyes == node)
+    }
+
+    /// The rank of a primary of the focused key, from 1.
+    pub fn rank(&self, node: NodeId) -> Option<usize> {
+        self.walk.as_ref()?.rank(node)
+    }
+
+    /// The status of a node's replica of the focused key, once any node stores that key.
+    pub fn status(&self, node: NodeId) -> Option<Status> {
+        let key = self.focus.filter(|_| self.sees_into(node) && !self.latest.is_empty())?;
+        Some(replicas::status(self.view.nodes.get(&node)?, key, &self.latest))
+    }
+
+    /// Display names as part of a sentence.
+    pub fn names(&self, nodes: &[NodeId]) -> String {
+        listed(&nodes.iter().map(|node| self.view.name(*node)).collect::<Vec<_>>())
+    }
+
+    /// What was wrong with the result of a request.
+    pub fn flag(&self, request: RequestId) -> Option<&'a str> {
+        self.flags.iter().find(|(it, _)| *it == request).map(|(_, text)| text.as_str())
+    }
+
+    pub fn is_picked(&self, pick: &Pick) -> bool {
+        self.pick == Some(pick)
+    }
+
+    /// How much of something has faded that began at a time and is gone after a while, in percent;
+    /// none if all. By steps that nobody sees, so that it need not be drawn anew with every frame.
+    pub fn faded(&self, since: Time, length: Duration) -> Option<u8> {
+        let (age, length) = (self.view.moment.time.since(since).as_micros(), length.as_micros());
+        (age < length).then(|| (age * FADES / length * (100 / FADES)) as u8)
+    }
+
+    /// The class that marks what is picked.
+    pub fn mark(&self, pick: &Pick) -> &'static str {
+        if self.is_picked(pick) { " picked" } else { "" }
+    }
+}

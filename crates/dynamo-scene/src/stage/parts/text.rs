@@ -1,0 +1,108 @@
+//! Text on the stage. Scenes are computed without fonts, so widths are estimates for a wide
+//! sans-serif face.
+
+use alloc::string::String;
+
+use crate::shape::{Anchor, Point, Shape};
+
+/// Widths are for bold text; this factor gives those of regular text.
+pub(in crate::stage) const REGULAR: f64 = 0.9;
+/// The smallest font size. Where text does not fit, less of it is shown.
+pub(in crate::stage) const SMALLEST: f64 = 12.0;
+
+/// The width of a character as a fraction of the font size.
+fn advance(c: char) -> f64 {
+    match c {
+        ' ' | ',' | '.' | '\'' | 'i' | 'j' | 'l' | 'I' => 0.34,
+        ':' | ';' | '[' | ']' | '(' | ')' | '-' | '·' | 'f' | 'r' | 't' => 0.47,
+        '"' | '\u{2002}' => 0.53,
+        'm' | 'w' | 'M' | 'W' | '%' | '@' | '…' => 1.04,
+        'a'..='z' | '0'..='9' | 'à'..='ÿ' | '{' | '}' | '–' => 0.7,
+        '\u{300}'..='\u{36f}' | '\u{200b}'..='\u{200f}' | '\u{2066}'..='\u{2069}' => 0.0,
+        '\0'..='\u{7ff}' | '✓' | '✗' | '−' => 0.82,
+        // Symbols and emoji.
+        '\u{2190}'..='\u{2bff}' | '\u{10000}'.. => 1.4,
+        _ => 1.12,
+    }
+}
+
+/// The width of a bold text at a font size.
+pub fn text_width(text: &str, size: f64) -> f64 {
+    text.chars().map(advance).sum::<f64>() * size
+}
+
+/// As much of a text as fits a width, on one line, with an ellipsis if it is cut.
+pub fn fitted(text: &str, size: f64, width: f64) -> String {
+    let (mut line, mut left, mut cut) = (String::new(), width / size + 1e-9, 0);
+    for c in text.chars().map(|c| if c.is_control() { ' ' } else { c }) {
+        left -= advance(c);
+        if left < 0.0 {
+            line.truncate(cut);
+            line.push('…');
+            break;
+        }
+        line.push(c);
+        if left >= advance('…') {
+            cut = line.len();
+        }
+    }
+    line
+}
+
+/// A text as a first line that fits a width, broken between words if possible, and the rest.
+pub(in crate::stage) fn wrapped(text: &str, size: f64, width: f64) -> (&str, &str) {
+    let (mut left, mut word) = (width / size, 0);
+    for (at, c) in text.char_indices() {
+        left -= advance(c);
+        if left < 0.0 && c != ' ' {
+            let (first, rest) = text.split_at(if word > 0 { word } else { at });
+            return (first.trim_end(), rest.trim_start());
+        }
+        if matches!(c, ' ' | ',') || word == 0 && c == ':' && text[..at].ends_with('"') {
+            word = at + 1;
+        }
+    }
+    (text, "")
+}
+
+/// A name within a width. Where `n12` or `c12` is too long it becomes `12`.
+pub(in crate::stage) fn fitted_name(name: &str, size: f64, width: f64) -> String {
+    let number = name.strip_prefix(['n', 'c']).filter(|rest| rest.parse::<u16>().is_ok());
+    match (number, fitted(name, size, width)) {
+        (Some(number), text) if text != name || width < 2.0 * size => number.into(),
+        // An initial says more than an ellipsis.
+        (_, text) if text.chars().count() <= 2 && text != name => name.chars().take(1).collect(),
+        (_, text) => text,
+    }
+}
+
+pub(in crate::stage) fn starting(at: Point, text: String, size: f64) -> Shape {
+    Shape::Text { at, text, size, anchor: Anchor::Start }
+}
+
+pub(in crate::stage) fn ending(at: Point, text: String, size: f64) -> Shape {
+    Shape::Text { at, text, size, anchor: Anchor::End }
+}
+
+pub(in crate::stage) fn centred(at: Point, text: String, size: f64) -> Shape {
+    Shape::Text { at, text, size, anchor: Anchor::Middle }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn text_is_cut_by_width_and_not_by_length() {
+        assert_eq!(fitted("cart", 10.0, 40.0), "cart");
+        assert_eq!(fitted("🛒购物车", 10.0, 40.0), "🛒购…");
+        assert_eq!(fitted("a\nb", 10.0, 40.0), "a b");
+    }
+
+    #[test]
+    fn a_line_breaks_between_words_if_it_can() {
+        assert_eq!(wrapped("milk, tea", 10.0, 70.0), ("milk, tea", ""));
+        assert_eq!(wrapped("milk, tea, jam, ham", 10.0, 70.0), ("milk, tea,", "jam, ham"));
+        assert_eq!(wrapped("unpronounceable", 10.0, 40.0), ("unpron", "ounceable"));
+    }
+}

@@ -1,0 +1,177 @@
+//! Keys at their positions on the ring: the focused one with a marker and a label, the others as
+//! dots (4.2).
+
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use dynamo_core::{Key, Position};
+use dynamo_sim::View;
+use dynamo_words as say;
+
+use super::tokens;
+use crate::layout::area::Area;
+use crate::layout::detail::Detail;
+use crate::layout::plan::{Form, Plan};
+use crate::layout::{angle_of, around, turn};
+use crate::phrases::{isolated, shortened};
+use crate::pick::Pick;
+use crate::shape::{Item, Point, Shape, place};
+use crate::stage::parts::room::{Room, touching};
+use crate::stage::parts::scene::Scene;
+use crate::stage::parts::text::{REGULAR, SMALLEST, centred, fitted, text_width};
+
+/// The most keys that are drawn. Positions are hashes, so the first keys by name are a fair sample.
+const MOST: usize = 100;
+/// The most unfocused keys that get a label.
+const LABELLED: usize = 12;
+/// The greatest width of an unfocused key's name, if the whole name has no room.
+const SHORT: f64 = 70.0;
+/// The room of the focused key's marker.
+const MARKER: (f64, f64) = (14.0, 14.0);
+
+/// The keys that are drawn as dots: those with chosen positions, then those that were written.
+pub(in crate::stage) fn drawn(view: &View) -> impl Iterator<Item = &Key> {
+    let placed = view.ring.layout().keys.iter().map(|(key, _)| key);
+    placed.chain(view.minted.keys().filter(|key| !view.ring.is_key_placed(key))).take(MOST)
+}
+
+fn dot(plan: &Plan, angle: f64) -> Point {
+    // The middle of a coloured range is for its owner's name.
+    plan.polar(angle, plan.band + if plan.form == Form::Virtual { plan.half } else { 0.0 })
+}
+
+/// Draws the keys that are not in focus.
+pub(in crate::stage) fn paint_dots(scene: &Scene<'_>, items: &mut Vec<Item>) {
+    for key in drawn(scene.view).filter(|key| scene.focus != Some(key)) {
+        let position = scene.view.ring.position(key);
+        let at = dot(scene.plan, angle_of(position));
+        let name = with_position(scene.view, key, shortened(key.as_str(), 40));
+        let is_named = scene.view.minted.len() <= LABELLED || scene.view.ring.is_key_placed(key);
+        let (class, radius) =
+            if is_named { ("key-mark named", 4.5) } else { ("key-mark other", 3.0) };
+        let item = Item::new(format!("key.dot.{key}"), class, Shape::Circle { at, radius });
+        items.push(item.titled(say::ring_label::other_key(name)).picking(Pick::Key(key.clone())));
+    }
+}
+
+pub(in crate::stage) fn with_position(view: &View, key: &Key, name: String) -> String {
+    match view.ring.number(view.ring.position(key)) {
+        Some(number) => say::ring_label::at(name, tokens::short(number)),
+        None => name,
+    }
+}
+
+/// How a key gets its position, in two lines.
+pub(in crate::stage) fn hash_lines(view: &View, key: &Key) -> [String; 2] {
+    let (position, name) = (view.ring.position(key), fitted(key.as_str(), SMALLEST, 70.0));
+    // The cut-off bits must not turn position 83 of 100 into 82%.
+    let percent = ((((position.0 >> 112) + 1) * 100) >> 16).min(99);
+    let percent = format!("{percent}% round the ring");
+    match view.ring.is_key_placed(key) {
+        true => [with_position(view, key, name), percent],
+        false => [format!("MD5({name}) = {}…", hash(key)), percent],
+    }
+}
+
+/// The first digits of a key's hash.
+fn hash(key: &Key) -> String {
+    format!("{:04x}", Position::of(key).0 >> 112)
+}
+
+/// Draws the focused key's marker, which points clockwise, and returns its area. If a tile covers
+/// the key's position, the marker stands beside that tile, on the side of its token that the key is on.
+pub(in crate::stage) fn paint_marker(
+    scene: &Scene<'_>,
+    room: &mut Room<'_>,
+    items: &mut Vec<Item>,
+) -> Area {
+    let (Some(key), plan) = (scene.focus, scene.plan) else { return Area::default() };
+    let exact = angle_of(scene.view.ring.position(key));
+    let (mut angle, mut radius) = (exact, plan.walk());
+    if plan.form == Form::OnRing {
+        let turns = || plan.nodes.values().map(|it| turn(it.angle, exact));
+        let nearest = turns().min_by_key(|it| it.abs().to_bits());
+        let step = if nearest.is_some_and(|it| it > 0.0) { 3.0 } else { -3.0 } / plan.band;
+        // It must not pass the next token.
+        let ahead = turns().filter(|it| it * step < 0.0).map(f64::abs).fold(1.0, f64::min);
+        let along = (0..40)
+            .map(|it| step * f64::from(it))
+            .take_while(|it| it.abs() < ahead)
+            .map(|it| (exact + it, radius));
+        let across =
+            (1..28).flat_map(|it| [4.0, -4.0].map(|step| (exact, radius + step * f64::from(it))));
+        let is_free = |(angle, radius): &(f64, f64)| {
+            room.is_free(&Area::new(plan.polar(*angle, *radius), (10.0, 10.0)))
+        };
+        (angle, radius) = along.chain(across).find(is_free).unwrap_or((angle, radius));
+    }
+    let area = Area::new(plan.polar(angle, radius), MARKER);
+    room.reserve(area.grown(2.0));
+    let corner = |turn: f64, length: f64| place(around(area.at, angle + turn, length));
+    let size = if plan.detail == Detail::Large && plan.form != Form::Virtual { 12.0 } else { 9.5 };
+    let quarter = core::f64::consts::FRAC_PI_2;
+    let d = format!(
+        "M{}L{}L{}Z",
+        corner(quarter, size),
+        corner(quarter + 2.1, size),
+        corner(quarter - 2.1, size)
+    );
+    let pick = Pick::Key(key.clone());
+    let mark = Item::new("key.mark", format!("key-mark{}", scene.mark(&pick)), Shape::Path { d });
+    items.push(mark.picking(pick));
+    area
+}
+
+/// Says what the marker is, and names the other keys while they are few. Returns the areas of
+/// those names.
+pub(in crate::stage) fn paint_labels(
+    scene: &Scene<'_>,
+    marker: Point,
+    room: &mut Room<'_>,
+    items: &mut Vec<Item>,
+) -> Vec<(Key, Area)> {
+    let (view, plan) = (scene.view, scene.plan);
+    let mut place = |at: Point, texts: &[String], font: f64| {
+        let (angle, radius) = (plan.bearing(at), at.distance(plan.centre));
+        let sides = [
+            (radius.max(plan.walk()) + 11.0, 1.0),
+            (radius.min(plan.band - plan.half) - 9.0, -1.0),
+        ];
+        sides.into_iter().find_map(|(radius, side)| {
+            texts.iter().find_map(|text| {
+                let size = (text_width(text, font), 14.0);
+                let shifts = [0.0, -8.0, 8.0, -16.0, 16.0, -26.0, 26.0];
+                let places =
+                    shifts.map(|it| touching(plan, angle + it / plan.band, radius, side, size));
+                let area =
+                    room.take_clear(places.into_iter().filter(|it| it.distance(at) < 42.0))?;
+                Some((area, centred(area.at, text.clone(), SMALLEST)))
+            })
+        })
+    };
+    if let Some(key) = scene.focus {
+        let name = isolated(key.as_str());
+        let texts = match view.ring.is_key_placed(key) {
+            true => Vec::from([with_position(view, key, name.clone()), name, "key".into()]),
+            false => Vec::from([format!("MD5({name})"), "key".into()]),
+        };
+        let is_roomy = plan.band > 140.0 && key.as_str().len() <= 24;
+        let label =
+            place(marker, &texts[if is_roomy { 0 } else { texts.len() - 1 }..], SMALLEST * REGULAR);
+        items.extend(label.map(|(_, text)| Item::new("key.hash", "note plain", text)));
+    }
+    let is_named = |key: &&Key| view.minted.len() <= LABELLED || view.ring.is_key_placed(key);
+    let others = drawn(view).filter(|key| scene.focus != Some(key)).filter(is_named).take(LABELLED);
+    let mut areas = Vec::new();
+    for key in others {
+        let name =
+            |width| with_position(view, key, isolated(&fitted(key.as_str(), SMALLEST, width)));
+        let at = dot(plan, angle_of(view.ring.position(key)));
+        if let Some((area, text)) = place(at, &[3.0 * SHORT, SHORT].map(name), SMALLEST * 0.95) {
+            items.push(Item::new(format!("key.label.{key}"), "key-name other", text));
+            areas.push((key.clone(), area));
+        }
+    }
+    areas
+}

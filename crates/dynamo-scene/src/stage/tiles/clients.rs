@@ -1,0 +1,133 @@
+//! What the tile of a client says: its last request, what it got, and whether that was right.
+
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+use dynamo_core::ClientId;
+use dynamo_sim::trace::{Access, Ended};
+use dynamo_sim::view::RequestView;
+use dynamo_words as say;
+
+use super::content::{Content, Group, Note};
+use crate::network;
+use crate::phrases::{self, Tone, shortened};
+use crate::pick::Pick;
+use crate::stage::messages::crowd::is_crowd;
+use crate::stage::parts::scene::Scene;
+use crate::stage::parts::trail::Trail;
+
+pub(in crate::stage) fn content(scene: &Scene<'_>, trail: &Trail, client: ClientId) -> Content {
+    let mut tile =
+        Content::new(format!("client.{client}"), Pick::Client(client), client.to_string());
+    let last = scene.view.requests.last_of(client);
+    let flag = last.and_then(|(id, _)| scene.flag(id));
+    // In a crowd, results would only flicker.
+    let last =
+        last.filter(|_| flag.is_some() || scene.is_picked(&tile.pick) || !is_crowd(scene.view));
+    let mut tone = "new";
+    if let Some((_, request)) = last {
+        tone = request.ended.as_ref().map_or("waits", |(_, ended, _)| phrases::tone(ended).class());
+        describe(scene, request, &mut tile);
+        let is_past = trail.is_cleared || trail.is_overtaken(scene.view);
+        // Once the ring shows something later, only a word still marks an earlier failure.
+        if is_past && tone == Tone::Bad.class() {
+            tone = "new";
+            tile.roles = Vec::from([Note::new("action", "down-word", "failed earlier")
+                .or("failed")
+                .or("✗")]);
+        }
+    } else {
+        tile.roles.push(Note::new("action", "role", say::card::CLIENT));
+    }
+    if let Some(flag) = flag {
+        tone = "flagged";
+        let short = flag.rsplit(": ").next().unwrap_or(flag);
+        tile.notes.insert(
+            0,
+            Note::new("flag", "stale", format!("⚠ {flag}")).or(format!("⚠ {short}")).or(short),
+        );
+        tile.roles.truncate(1);
+        for role in &mut tile.roles {
+            role.texts
+                .iter_mut()
+                .for_each(|it| *it = format!("{} ⚠", it.trim_end_matches([' ', '✓'])));
+            role.texts.push("⚠".into());
+        }
+    }
+    tile.notes.extend(reach(scene, client));
+    let ring = scene.view.clients.get(&client).and_then(|it| it.ring);
+    tile.notes.extend(ring.map(|(from, epoch, _)| {
+        let text = format!("ring from {}", scene.view.name(from));
+        match epoch < scene.view.ring.epoch() {
+            true => Note::new("ring", "stale", format!("old {text}")).or("old ring"),
+            false => Note::new("ring", "remark", text).or("has the ring").or("ring"),
+        }
+    }));
+    let zone = scene.view.links.client_zones().get(&client);
+    tile.notes.extend(zone.map(|it| Note::new("zone", "remark", format!("in {it}")).optional()));
+    tile.class = format!("client {tone}{}", scene.mark(&tile.pick));
+    tile
+}
+
+/// Says what a request did, and shows the versions that it wrote or read.
+fn describe(scene: &Scene<'_>, request: &RequestView, tile: &mut Content) {
+    let (id, key) = (request.started.request, &request.started.key);
+    let ended = request.ended.as_ref().map(|(_, ended, _)| ended);
+    let (chips, [doing, done]) = match (&request.started.access, ended) {
+        (Access::Put { value, .. }, _) => {
+            let words = if value.is_some() {
+                ["writing", "wrote ✓"]
+            } else {
+                ["deleting", "deleted ✓"]
+            };
+            (Vec::from([scene.chip(id, value.as_ref())]), words)
+        }
+        (_, Some(Ended::Found { siblings })) => (scene.chips(siblings.iter()), ["reading", "read"]),
+        _ => (Vec::new(), ["reading", "read"]),
+    };
+    let action = |class, text: &str| Note::new("action", class, text);
+    tile.roles.push(match ended.map(phrases::tone) {
+        None => action("role", doing).or("…"),
+        Some(Tone::Good) if chips.len() > 1 => {
+            action("role", &say::ring_label::siblings(chips.len())).or(done)
+        }
+        Some(Tone::Good) => action("role", done).or("✓"),
+        Some(Tone::Bad) => action("down-word", say::card::FAILED).or("✗"),
+        Some(Tone::Unknown) => action("stale", say::card::UNKNOWN).or("no ack").or("?"),
+    });
+    if let Some((at, ..)) = &request.ended {
+        let latency = phrases::length(at.since(request.at));
+        tile.roles.push(Note::new("latency", "role", latency).optional());
+    }
+    if scene.focus != Some(key) {
+        let key = shortened(key.as_str(), 32);
+        tile.notes.push(Note::new("result", "remark", say::ring_label::other_key(&key)).or(key));
+    } else if !chips.is_empty() {
+        tile.groups.push(Group { chips, holder: None, title: None });
+    } else {
+        tile.slot = Some(match ended {
+            Some(Ended::Found { .. }) => say::ring_label::NOT_FOUND,
+            Some(_) => say::card::NO_VALUE,
+            None => "",
+        });
+    }
+}
+
+/// Whom a client reaches, unless that is exactly one side.
+fn reach(scene: &Scene<'_>, client: ClientId) -> Option<Note> {
+    let (view, sides) = (scene.view, &scene.plan.sides);
+    if view.links.cuts.is_empty() || !network::clients(view).contains(&client) {
+        return None;
+    }
+    let reached = sides.reached_by(view, client);
+    let numbers: Vec<String> = reached.iter().map(|side| (side + 1).to_string()).collect();
+    let note = |text: &str| Note::new("reach", "shut", text);
+    Some(match reached.len() {
+        0 => note(say::card::ISOLATED).or("isolated"),
+        1 => return None,
+        2 if sides.count() == 2 => note(say::card::BOTH_SIDES).or("both sides").or("1+2"),
+        all if all == sides.count() => note(say::card::ALL_SIDES).or("all sides"),
+        _ => note(&say::region::side(numbers.join("+"))).or(numbers.join("+")),
+    })
+}

@@ -1,0 +1,119 @@
+//! What the tile of a node or client has to say, before it is fitted to its room.
+
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use crate::pick::Pick;
+use crate::shape::{Item, Point};
+use crate::stage::parts::chip::Chip;
+use crate::stage::parts::footer::Footer;
+use crate::stage::parts::text::{REGULAR, SMALLEST, fitted, starting, text_width};
+
+/// A few words on a tile.
+#[derive(Clone, Debug)]
+pub(in crate::stage) struct Note {
+    /// The last part of its ID.
+    pub name: String,
+    pub class: &'static str,
+    /// Its wordings, from the longest. The first that fits is shown.
+    pub texts: Vec<String>,
+    pub title: Option<String>,
+    /// Whether values are left out to make room for it.
+    pub is_essential: bool,
+}
+
+impl Note {
+    pub fn new(name: impl Into<String>, class: &'static str, text: impl Into<String>) -> Self {
+        let texts = Vec::from([text.into()]);
+        Note { name: name.into(), class, texts, title: None, is_essential: true }
+    }
+
+    pub fn or(mut self, shorter: impl Into<String>) -> Self {
+        self.texts.push(shorter.into());
+        self
+    }
+
+    pub fn titled(self, title: String) -> Self {
+        Note { title: Some(title), ..self }
+    }
+
+    pub fn optional(self) -> Self {
+        Note { is_essential: false, ..self }
+    }
+
+    pub fn font(&self) -> f64 {
+        SMALLEST * if matches!(self.class, "role" | "remark" | "vector") { REGULAR } else { 1.0 }
+    }
+
+    pub fn within(&self, width: f64) -> Option<&String> {
+        self.texts.iter().find(|it| text_width(it, self.font()) <= width)
+    }
+
+    pub fn item(&self, id: &str, at: Point, text: String) -> Item {
+        let (id, class) = (format!("{id}.{}", self.name), format!("detail {}", self.class));
+        Item { title: self.title.clone(), ..Item::new(id, class, starting(at, text, SMALLEST)) }
+    }
+
+    pub fn line(&self, id: &str, at: Point, width: f64) -> Item {
+        let last = || fitted(self.texts.last().map_or("", |it| it), self.font(), width);
+        self.item(id, at, self.within(width).cloned().unwrap_or_else(last))
+    }
+}
+
+/// The versions of a replica or a request, or else hints in their holder.
+pub(in crate::stage) struct Group {
+    pub chips: Vec<Chip>,
+    /// For whom the hints are.
+    pub holder: Option<Note>,
+    pub title: Option<String>,
+}
+
+/// What a tile has to say.
+pub(in crate::stage) struct Content {
+    pub id: String,
+    pub pick: Pick,
+    pub name: String,
+    /// The classes of its frame.
+    pub class: String,
+    pub title: Option<String>,
+    /// The class of the colour of its ranges.
+    pub tint: Option<&'static str>,
+    /// What follows the name, the most important first.
+    pub roles: Vec<Note>,
+    pub groups: Vec<Group>,
+    /// An empty place for a version, and what is written in it.
+    pub slot: Option<&'static str>,
+    /// Whether it is a card, with only its name and its first note.
+    pub is_card: bool,
+    /// All that a card would say, for screen readers.
+    pub summary: String,
+    pub notes: Vec<Note>,
+    pub footer: Option<Footer>,
+    pub has_power: bool,
+}
+
+impl Content {
+    pub fn new(id: String, pick: Pick, name: String) -> Self {
+        Content {
+            id,
+            pick,
+            name,
+            class: String::new(),
+            title: None,
+            tint: None,
+            roles: Vec::new(),
+            groups: Vec::new(),
+            slot: None,
+            is_card: false,
+            summary: String::new(),
+            notes: Vec::new(),
+            footer: None,
+            has_power: false,
+        }
+    }
+
+    pub fn is_client(&self) -> bool {
+        matches!(self.pick, Pick::Client(_))
+    }
+}

@@ -1,0 +1,273 @@
+//! What the tile of a node says: its role for the focused key, what it stores and its condition.
+//! The Replicas view and the inspector have what a tile leaves out.
+
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+use dynamo_core::collections::{Map, Set, map};
+use dynamo_core::{Endpoint, EngineKind, Key, Message, NodeId, Slot, Store, Versioning};
+use dynamo_sim::view::NodeView;
+use dynamo_words as say;
+
+use super::content::{Content, Group, Note};
+use crate::layout::plan::Form;
+use crate::node_class;
+use crate::phrases::{Names, machines, members, shortened};
+use crate::pick::Pick;
+use crate::replicas;
+use crate::stage::parts::belief::said_named;
+use crate::stage::parts::preference::Choice;
+use crate::stage::parts::scene::Scene;
+use crate::stage::parts::trail::{Hop, Trail};
+use crate::stage::ring;
+
+/// The contents of all nodes, given the one that coordinates the shown request.
+pub(in crate::stage) fn contents(
+    scene: &Scene<'_>,
+    coordinator: Option<Endpoint>,
+) -> Vec<(NodeId, Content)> {
+    let mut shares = shares(scene);
+    let content = |(node, state): (&NodeId, &NodeView)| {
+        let mut content = content(scene, *node, state, coordinator == Some((*node).into()));
+        content.roles.extend(shares.remove(node).map(|it| Note::new("subtitle", "role", it)));
+        (*node, content)
+    };
+    scene.view.nodes.iter().map(|(node, state)| (node, &**state)).map(content).collect()
+}
+
+/// Adds what only the past tells: that a node forwarded the shown request, or lost its disk.
+pub(in crate::stage) fn add_history(
+    scene: &Scene<'_>,
+    trail: &Trail,
+    node: NodeId,
+    tile: &mut Content,
+) {
+    let is_forwarded =
+        |it: &Hop| it.name.from == node.into() && matches!(*it.message, Message::Put(_));
+    if tile.roles.iter().all(|it| it.name != "role") && trail.hops.iter().any(is_forwarded) {
+        tile.roles.insert(0, Note::new("role", "role", "forwarder").or("relay"));
+    }
+    if trail.wiped.contains(&node) && scene.view.nodes[&node].disk.is_empty() {
+        tile.notes.insert(0, Note::new("wiped", "down-word", "disk wiped").or("wiped"));
+    }
+}
+
+/// Each node's share of the ring, unless all are equal, or its position on a ring with a scale.
+fn shares(scene: &Scene<'_>) -> Map<NodeId, String> {
+    let ring = &scene.view.ring;
+    match (scene.plan.form, ring.scale()) {
+        _ if !scene.plan.detail.has_body() => Map::new(),
+        (Form::Virtual, _) => ring::shares(ring),
+        (_, None) => {
+            let shares = ring::shares(ring);
+            if shares.values().min() == shares.values().max() { Map::new() } else { shares }
+        }
+        (Form::Pointing, Some(_)) => Map::new(),
+        (Form::OnRing, Some(_)) => {
+            let next = scene.view.newest().pending.as_ref().map_or(ring, |pending| &pending.next);
+            let token = |node: NodeId| ring.marks_of(node).chain(next.marks_of(node)).next();
+            let position =
+                |node: &NodeId| Some((*node, ring::tokens::short(ring.number(token(*node)?)?)));
+            map(scene.view.nodes.keys().filter_map(position))
+        }
+    }
+}
+
+fn content(scene: &Scene<'_>, node: NodeId, state: &NodeView, is_coordinator: bool) -> Content {
+    let (pick, name) = (Pick::Node(node), scene.view.name(node));
+    let (standing, is_primary) = (members::standing(scene.view, node), scene.rank(node).is_some());
+    let mut tile = Content::new(format!("node.{node}"), pick, name);
+    tile.has_power = scene.has_power;
+    tile.tint = (scene.plan.form == Form::Virtual && state.is_up()).then(|| node_class(node));
+    tile.title = standing.map(|standing| format!("{}: {standing}", tile.name));
+    if let Some(key) = scene.focus {
+        tile.groups = groups(scene, node, state, key);
+    }
+    if is_primary && scene.sees_into(node) {
+        let is_written = !scene.latest.is_empty() && scene.view.under_way.is_empty();
+        tile.slot = Some(if is_written { say::ring_label::EMPTY } else { "" });
+    }
+    tile.roles.extend(role(scene, node, state, is_coordinator, &tile.groups));
+    if let Some(standing) = standing {
+        let line = if tile.roles.is_empty() { &mut tile.roles } else { &mut tile.notes };
+        line.push(Note::new("standing", "standing", standing));
+    }
+    let has_holder = tile.groups.iter().any(|it| it.holder.is_some());
+    tile.notes.extend(conditions(scene, node, state));
+    tile.notes.extend(medium(scene, state));
+    tile.notes.extend(other_hints(scene, node, state));
+    tile.notes.extend(clock(scene, state));
+    tile.notes.extend(other_keys(scene, node, state));
+    let flag = |is: bool, class| if is { class } else { "" };
+    tile.class = format!(
+        "node {}{}{}{}{}",
+        if state.is_up() { "up" } else { "down" },
+        flag(is_primary, " primary"),
+        flag(scene.view.ring.member(node).is_none(), " outside"),
+        flag(has_holder && !scene.plan.detail.has_body(), " hinted"),
+        scene.mark(&tile.pick)
+    );
+    tile
+}
+
+/// What the card of a node says in both All keys and Gossip: that it is down or hindered.
+pub(in crate::stage) fn card(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Content {
+    let mut tile = Content::new(format!("node.{node}"), Pick::Node(node), scene.view.name(node));
+    (tile.is_card, tile.has_power) = (true, scene.has_power);
+    let up = if state.is_up() { "up" } else { "down" };
+    let outside = if scene.view.ring.member(node).is_none() { " outside" } else { "" };
+    tile.class = format!("node card {up}{outside}{}", scene.mark(&tile.pick));
+    if state.is_up() {
+        tile.notes.extend(conditions(scene, node, state).into_iter().filter(|it| it.is_essential));
+    } else {
+        tile.notes.push(Note::new("role", "down-word", say::common::DOWN));
+    }
+    tile
+}
+
+/// How many replicas of other keys than the focused one a node has, so that it does not look empty.
+fn other_keys(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Option<Note> {
+    let own = usize::from(scene.focus.is_some_and(|it| state.replica(it).is_some()));
+    let count = state.disk.len() - replicas::hints(state).count() - own;
+    let (keys, other) = (say::number::keys(count), if count == 1 { "key" } else { "keys" });
+    let note = match scene.focus {
+        Some(_) => Note::new("keys", "remark", format!("{count} other {other}"))
+            .or(say::number::keys(count + own)),
+        None => Note::new("keys", "remark", keys),
+    };
+    (count > 0 && scene.sees_into(node)).then(|| note.optional())
+}
+
+fn role(
+    scene: &Scene<'_>,
+    node: NodeId,
+    state: &NodeView,
+    is_coordinator: bool,
+    groups: &[Group],
+) -> Option<Note> {
+    let note = |text: &str| Note::new("role", "role", text);
+    if !state.is_up() {
+        return Some(Note::new("role", "down-word", say::common::DOWN));
+    }
+    if is_coordinator {
+        return Some(note(say::card::COORDINATOR).or("coord."));
+    }
+    let step = scene.walk.as_ref().and_then(|walk| walk.step(node));
+    let is_next_owner = || {
+        scene.focus.is_some_and(|key| {
+            scene.view.newest().pending.as_ref().is_some_and(|it| {
+                it.next.preference(key, scene.view.founding.n()).primaries().contains(&node)
+            })
+        })
+    };
+    Some(match step.map(|it| (it.choice, say::ring::place(it.rank))) {
+        Some((Choice::Primary, rank)) => note(&say::ring_label::primary(&rank)).or(rank),
+        Some((Choice::Fallback(owner), _)) => {
+            let short = say::ring::for_owner(scene.view.name(owner));
+            // Beside a holder, which names the owner, the role itself is news.
+            let is_named = scene.plan.detail.has_values() && !groups.is_empty();
+            if is_named {
+                note(say::card::FALLBACK)
+            } else {
+                note(&say::ring_label::fallback(scene.view.name(owner))).or(short)
+            }
+        }
+        Some((Choice::SameZone, _)) => {
+            note(say::card::SKIPPED).titled(say::ring_label::SKIPPED_ZONE.into())
+        }
+        Some((Choice::Unused, rank)) => note(&say::card::listed(&rank)).or(rank),
+        None if is_next_owner() => note("new replica").or("new"),
+        None if !groups.is_empty() => note(say::ring_label::NOT_REPLICA).or("extra"),
+        None => return None,
+    })
+}
+
+/// The node's replica of the key, then all its hints for the key in one holder.
+fn groups(scene: &Scene<'_>, node: NodeId, state: &NodeView, key: &Key) -> Vec<Group> {
+    let name = scene.view.name(node);
+    let (mut groups, mut owners, mut hinted) = (Vec::new(), Vec::new(), Vec::new());
+    let is_unflushed = |store| state.unflushed.contains(&Slot { store, key: key.clone() });
+    for (owner, versions) in replicas::stored(state, key) {
+        let siblings = versions.siblings().map(|(_, it)| it);
+        if let Some(owner) = owner {
+            owners.insert(0, owner);
+            hinted.extend(siblings);
+            continue;
+        }
+        let mut chips = scene.chips(siblings);
+        chips.iter_mut().for_each(|it| it.is_unflushed = is_unflushed(Store::Main));
+        let buffered =
+            if is_unflushed(Store::Main) { say::ring::ONLY_IN_ITS_WRITE_BUFFER } else { "" };
+        let held = scene.spelled(&scene.letters.versions(versions));
+        groups.push(Group {
+            chips,
+            holder: None,
+            title: Some(say::ring::replica(&name, held, key, buffered)),
+        });
+    }
+    if !owners.is_empty() {
+        let mut chips = scene.chips(hinted.into_iter());
+        let is_buffered = owners.iter().any(|it| is_unflushed(Store::Hints(*it)));
+        chips.iter_mut().for_each(|it| it.is_unflushed = is_buffered);
+        let names: Vec<String> = owners.iter().map(|it| scene.view.name(*it)).collect();
+        let holder = Note::new("hints", "hint-owner", say::ring_label::hint_for(names.join(", ")))
+            .or(say::ring::for_owner(names.join(", ")))
+            .or(say::ring_label::HINT);
+        let title = say::ring::hint(name, shortened(key.as_str(), 24), scene.names(&owners));
+        groups.push(Group { chips, holder: Some(holder), title: Some(title) });
+    }
+    groups
+}
+
+/// What is wrong with its machine, and in a local view what the viewer has wrong about it.
+fn conditions(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Vec<Note> {
+    let mut notes = Vec::new();
+    for difference in scene.differences.iter().filter(|it| it.node() == Some(node)) {
+        if let (Some(truth), Some(eyes)) = (difference.truth(), scene.eyes) {
+            let letters = |puts: &[_]| scene.spelled(&scene.letters.numbers(puts.iter().copied()));
+            let title = said_named(difference, eyes, &letters, Names::of(scene.view));
+            notes.push(
+                Note::new(format!("differs{}", notes.len()), "differs-word", truth).titled(title),
+            );
+        }
+    }
+    for (index, sign) in machines::signs(state).into_iter().enumerate() {
+        if sign.class.ends_with("buffer") && medium(scene, state).is_some() {
+            continue;
+        }
+        let title = format!("{}: {}", scene.view.name(node), sign.said);
+        let note = Note::new(format!("sign{index}"), sign.class, sign.word).titled(title);
+        notes.push(if sign.class == "condition" { note } else { note.optional() });
+    }
+    notes
+}
+
+/// Whether the focused key is only in memory or on disk, where a write buffer makes that a question.
+fn medium(scene: &Scene<'_>, state: &NodeView) -> Option<Note> {
+    let key = scene.focus.filter(|_| scene.view.engine == EngineKind::Buffered)?;
+    let note = match state.unflushed.contains(&Slot { store: Store::Main, key: key.clone() }) {
+        true => Note::new("medium", "stale", "in memory only").or("in memory").or("memory"),
+        false => Note::new("medium", "remark", "on disk"),
+    };
+    state.replica(key).map(|_| note)
+}
+
+/// The hints for keys that are not in focus.
+fn other_hints(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Option<Note> {
+    let hints = || replicas::hints(state).filter(|(_, key, _)| Some(*key) != scene.focus);
+    let owners: Vec<NodeId> = hints().map(|it| it.0).collect::<Set<_>>().into();
+    let (count, names) = (hints().count(), scene.names(&owners));
+    let more = if count < replicas::hints(state).count() { "+" } else { "" };
+    let short = format!("{more}{count} hint{}", if count == 1 { "" } else { "s" });
+    let note = Note::new("other-hints", "hint-owner", format!("{short} for {names}")).or(short);
+    (count > 0).then(|| note.titled(say::ring::hints(scene.view.name(node), count, names)))
+}
+
+/// The vector clock or the timestamp of a single version, where the script has chosen those.
+fn clock(scene: &Scene<'_>, state: &NodeView) -> Option<Note> {
+    let key = scene.focus.filter(|_| scene.view.settings.config.versions != Versioning::Dotted)?;
+    let stored = state.replica(key).filter(|it| it.siblings().len() == 1)?;
+    let clock = replicas::clock(scene.view, key, stored, stored.siblings().next()?.0);
+    Some(Note::new("clock", "vector", clock.to_string()).optional())
+}
