@@ -1,7 +1,7 @@
 //! What the released versions wrote opens today and means the same. `tests/released/VERSION/` was
 //! written by that version and is never written again.
 //!
-//! What only the page can show stands in `tests/browser/released/released.test.mjs` and `web/tests/released.rs`.
+//! What only the page can show stands in `tests/browser/released/released.test.mjs` and `crates/dynamo-session/tests/released.rs`.
 //! The command-line programs have their own `tests/released.rs`.
 
 #[allow(deprecated, reason = "names of an earlier release")]

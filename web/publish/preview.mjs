@@ -16,7 +16,7 @@ function showPreview(titles) {
   const KINDS = { lesson: "Lesson", open: "Example", chapter: "Tour" };
 
   /**
-   * The parameter that decides what opens, in the order of `Route::parse` in web/src/run/document/route.rs.
+   * The parameter that decides what opens, in the order of `Route::parse` in crates/dynamo-session/src/document/route.rs.
    * @returns {string[]} its name and value
    */
   const subject = () => {

@@ -8,7 +8,6 @@ pub mod pane;
 pub mod prelude;
 pub mod scheduler;
 pub mod shapes;
-pub mod sort;
 pub mod tabs;
 pub mod tag;
 pub mod text;

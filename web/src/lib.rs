@@ -7,7 +7,7 @@
 //! | `page` | layout, header, keyboard |
 //! | `lesson`, `stage`, `timeline`, `panels`, `views` | lesson text, ring, time bar, forms and tools, live views |
 //! | `adapters`, `parts` | URL, files, reload, animation clock, `window.dynamo`; chips and buttons that panels share |
-//! | `run` | state and reducers |
+//! | `state` | hooks that connect components to `dynamo-session` |
 //! | `platform`, `words` | storage, theme, iframe messages; values as text |
 //! | `kit` | fields, dialogs, hooks |
 pub mod adapters;
@@ -17,8 +17,8 @@ pub mod page;
 pub mod panels;
 pub mod parts;
 pub mod platform;
-pub mod run;
 pub mod stage;
+pub mod state;
 pub mod timeline;
 pub mod views;
 pub mod words;

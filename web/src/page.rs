@@ -23,15 +23,16 @@ mod story;
 mod tool_list;
 mod tools;
 
+use dynamo_session::session::Action;
+
 use crate::adapters::address::{self, Form};
 use crate::adapters::clock::{use_playback, use_repeated};
 use crate::adapters::{api, history, reload, trap};
 use crate::kit::fields::submit_on_click;
 use crate::kit::hooks::{find, focus_first, use_intersection, use_window_event};
 use crate::kit::prelude::*;
-use crate::run::session::Action;
-use crate::run::shown::use_shown;
-use crate::run::storage::store::{Dispatch, use_session};
+use crate::state::shown::use_shown;
+use crate::state::store::{Dispatch, use_session};
 use dialogs::Open;
 use embed::Embed;
 use full::Page;

@@ -11,17 +11,17 @@ use dynamo_scene::letters::hue;
 use dynamo_scene::replicas::{Notation, merged};
 use dynamo_scene::words::instant;
 use dynamo_scene::{Pick, excerpt};
+use dynamo_session::session::Action;
+use dynamo_session::shown::Shown;
+use dynamo_session::sort::InOrder;
 use dynamo_sim::explain::Question;
 use dynamo_sim::{Command, Time};
 use dynamo_words as say;
 use yew::prelude::*;
 
-use crate::kit::sort::InOrder;
 use crate::kit::tag;
 use crate::kit::text::text;
-use crate::run::session::Action;
-use crate::run::shown::Shown;
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 pub use term::Term;
 pub use value::{Chip, stored_value};
 

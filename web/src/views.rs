@@ -16,16 +16,16 @@ mod summary;
 pub(crate) mod versions;
 mod walk;
 
+use dynamo_session::selection::Mode;
+use dynamo_session::selection::tab::Tab;
+use dynamo_session::session::Action;
+use dynamo_session::shown::Shown;
 use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::tabs::tab_row;
 use crate::parts::enlarge::size_button;
-use crate::run::selection::Mode;
-use crate::run::selection::tab::Tab;
-use crate::run::session::Action;
-use crate::run::shown::Shown;
-use crate::run::storage::store::use_dispatch;
+use crate::state::store::use_dispatch;
 
 /// The props of [`Views`].
 #[derive(Clone, PartialEq, Properties)]

@@ -1,29 +1,8 @@
-//! Tests of the public API. `src/lib.rs` includes them, so that the page is compiled only once.
+//! Tests that read markup or style sheets. `src/lib.rs` includes them, so that the page is compiled
+//! only once.
 
-mod actions;
-mod chapters;
-mod clicks;
-mod figures;
+#[path = "../../crates/dynamo-session/tests/driver/mod.rs"]
+mod driver;
 mod free_play;
-mod grades;
-mod habits;
-mod index;
-mod insights;
-mod layers;
-mod loading;
-mod mechanisms;
-mod merge;
-mod narration;
-mod pair;
-mod picture;
-mod predictions;
-mod presses;
-mod races;
-mod released;
-mod session;
-mod steps;
-mod stops;
-mod story;
+mod statements;
 mod styles;
-mod tour;
-mod work;

@@ -1,4 +1,4 @@
-// A lesson on a projector and on paper. `web/tests/steps/lecture.rs` has the order of all slides.
+// A lesson on a projector and on paper. `crates/dynamo-session/tests/steps/lecture.rs` has the order of all slides.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { expect } from "../helpers/expect.mjs";

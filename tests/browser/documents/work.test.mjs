@@ -1,4 +1,4 @@
-// Nobody loses their work. `web/tests/work.rs` tries many more sequences against a fake storage.
+// Nobody loses their work. `crates/dynamo-session/tests/work.rs` tries many more sequences against a fake storage.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { expect } from "../helpers/expect.mjs";

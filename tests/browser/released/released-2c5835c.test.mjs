@@ -1,4 +1,4 @@
-// What commit 2c5835c stored and published works with today's page. `web/tests/released.rs` opens its
+// What commit 2c5835c stored and published works with today's page. `crates/dynamo-session/tests/released.rs` opens its
 // files and links.
 import assert from "node:assert/strict";
 import { expect } from "../helpers/expect.mjs";

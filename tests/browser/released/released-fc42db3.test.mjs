@@ -1,4 +1,4 @@
-// What commit fc42db3 stored and published works with today's page. `web/tests/released.rs` opens its
+// What commit fc42db3 stored and published works with today's page. `crates/dynamo-session/tests/released.rs` opens its
 // files and links.
 import assert from "node:assert/strict";
 import { eventually, expect } from "../helpers/expect.mjs";

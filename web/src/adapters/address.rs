@@ -1,64 +1,22 @@
 //! The address of the page: which run or lesson it opens, and in which form.
 
-use dynamo_sim::link::MAX_CHARACTERS;
-use dynamo_sim::script::nearest;
-use dynamo_words as say;
+use dynamo_session::address::options::with_options;
+use dynamo_session::address::{self, fragment, lesson};
+use dynamo_session::document::route::Route;
+use dynamo_session::session::{Action, Session};
+use dynamo_session::storage::workspace::Workspace;
 
-use crate::adapters::options::{options, with_options};
-use crate::adapters::{files, library, package, practice_link, reload};
+use crate::adapters::{library, package, reload};
 use crate::platform::location::{base, hash, is_embedded, parameter};
-use crate::platform::progress;
-use crate::run::course::study::Study;
-use crate::run::document::route::Route;
-use crate::run::selection::step_view::StepView;
-use crate::run::session::{Action, Session};
-use crate::run::storage::workspace::Workspace;
-use crate::words;
+use crate::platform::{progress, random};
 
 /// The action for a hash, or for what is packaged with the page. `None` stands for free play.
 pub fn asked(hash: &str) -> Option<Action> {
-    let route = match hash.is_empty().then(package::packaged_lesson).flatten() {
-        Some(set) if set.starts_with("#practice=") => Route::parse(&set)?,
-        Some(text) => Ok(Route::Markdown(text.into(), 0)),
-        None => Route::parse(hash)?,
-    };
-    route.map_or_else(|wrong| Some(Action::Fail(wrong)), opening)
-}
-
-fn opening(route: Route) -> Option<Action> {
-    Some(match route {
-        Route::Free => return None,
-        Route::Page(tool) => Action::Tool(Some(tool)),
-        Route::Chapter(chapter) => Action::Chapter(chapter),
-        Route::Example(_, link) => Action::OpenLink(link?),
-        Route::Run(link) => Action::OpenLink(link),
-        Route::Lesson(name, step) => lesson(&name, step),
-        Route::Markdown(text, step) => match files::opening(&text) {
-            Ok(Action::Study(study, _)) => Action::Study(study, step),
-            other => other.unwrap_or_else(|wrong| Action::Fail(say::link::not_opened(wrong))),
-        },
-        Route::Practice(set, step) => match practice_link::decode(&set) {
-            Ok(study) => Action::Study(Box::new(study), step),
-            Err(wrong) => Action::Fail(say::link::not_opened(wrong)),
-        },
-        Route::Term(name) => {
-            let mut terms = dynamo_lessons::glossary().ok()?.into_iter();
-            let term = terms.find(|term| words::slug(&term.name) == name)?;
-            Action::Study(Box::new(Study::new(None, term.lesson())), 0)
-        }
-    })
-}
-
-fn lesson(name: &str, step: usize) -> Action {
-    let Some(Ok(lesson)) = dynamo_lessons::named(name) else {
-        let chapters = dynamo_lessons::syllabus();
-        let names = chapters.iter().flat_map(|chapter| &chapter.lessons).map(|it| it.name.as_str());
-        return Action::Fail(match nearest(name, names) {
-            Some(near) => say::lesson::similar(name, near),
-            None => say::lesson::unknown(name),
-        });
-    };
-    Action::Study(Box::new(Study::new(Some(name.to_string()), lesson)), step)
+    match hash.is_empty().then(package::packaged_lesson).flatten() {
+        Some(set) if set.starts_with("#practice=") => address::asked(&set, random::seed),
+        Some(text) => address::opening(Route::Markdown(text.into(), 0), random::seed),
+        None => address::asked(hash, random::seed),
+    }
 }
 
 /// The lesson to go on with. A first visit opens the tour.
@@ -122,22 +80,6 @@ impl Form {
 /// The address of the open lesson at its step, or that of the shown run.
 pub fn of(session: &Session, form: Form) -> Result<String, String> {
     Ok(with_fragment(form, &fragment(session)?))
-}
-
-/// The part of that address after the `#`.
-pub fn fragment(session: &Session) -> Result<String, String> {
-    let (document, lesson) = (&session.document, session.document.shared_lesson());
-    // Without the seed, the link cannot be used to look up the answers.
-    if let Some(practice) = lesson.and_then(|it| it.practice.as_ref()) {
-        return Ok(format!("practice={}", practice.set));
-    }
-    let route = lesson.and_then(|_| document.activity.route());
-    let fragment = route.unwrap_or_else(|| Route::Run(Box::new(session.link()))).fragment()?;
-    let implied = lesson.map(|it| StepView::of(&it.lesson, it.step));
-    let (mode, view) =
-        implied.map_or_else(|| (session.default_mode(), None), |it| (it.mode, it.tab));
-    let whole = fragment.clone() + &options(session, mode, view);
-    Ok(if whole.len() <= MAX_CHARACTERS { whole } else { fragment })
 }
 
 /// The URL of this page in a form, with a fragment.

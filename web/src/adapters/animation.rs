@@ -5,12 +5,12 @@ use std::rc::Rc;
 use dynamo_scene::film::{self, CAPTION, Film};
 use dynamo_scene::layout::Size;
 use dynamo_scene::svg::Picture;
+use dynamo_session::document::player::Speed;
+use dynamo_session::session::{Action, Session};
+use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_sim::{Moment, Time};
 
 use crate::adapters::standalone::written_out;
-use crate::run::document::player::Speed;
-use crate::run::session::{Action, Session};
-use crate::run::shown::sight::{Frame, Sight};
 
 /// The milliseconds of one frame of playback, and the frames between two scenes.
 const FRAME: f64 = 20.0;

@@ -3,6 +3,8 @@
 
 use std::str::FromStr;
 
+use dynamo_session::session::Action;
+use dynamo_session::tour::famous;
 use dynamo_sim::{Command, Moment, ParseError, Place, Run, Saved, Script, Time, transcript};
 use dynamo_words as say;
 use js_sys::{Array, BigInt, Error, Map, Number, Object, Reflect};
@@ -14,9 +16,7 @@ use crate::adapters::pictures::Trees;
 use crate::adapters::{animation, pictures};
 use crate::kit::prelude::*;
 use crate::platform::frame::object;
-use crate::run::session::Action;
-use crate::run::storage::store::Dispatch;
-use crate::run::tour::famous;
+use crate::state::store::Dispatch;
 
 /// The page as scripts see it.
 #[wasm_bindgen]

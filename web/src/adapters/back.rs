@@ -1,12 +1,12 @@
 //! A phone's Back button closes a card or a tool, which have no entry in the history. In browsers
 //! without close watchers it goes to the previous entry.
 
+use dynamo_session::session::Action;
 use wasm_bindgen::prelude::*;
 
 use crate::kit::hooks::{WIDE, use_media};
 use crate::kit::prelude::*;
-use crate::run::session::Action;
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 
 #[wasm_bindgen]
 extern "C" {

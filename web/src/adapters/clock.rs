@@ -3,14 +3,14 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use dynamo_session::document::player::STILL_FRAME;
+use dynamo_session::session::Action;
 use gloo_render::{AnimationFrame, request_animation_frame};
 use gloo_timers::callback::Interval;
 
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
 use crate::kit::prelude::*;
-use crate::run::document::player::STILL_FRAME;
-use crate::run::session::Action;
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 
 /// Runs playback while `playing` is set: in frames, or in still pictures if the person prefers
 /// reduced motion.

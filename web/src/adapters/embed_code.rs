@@ -2,14 +2,13 @@
 
 use dynamo_lessons::{Block, plain};
 use dynamo_scene::steps::notes::Note;
+use dynamo_session::course::outline;
+use dynamo_session::session::Session;
 use dynamo_sim::link::MAX_CHARACTERS;
 use dynamo_sim::{Moment, Script, Time};
 use dynamo_words as say;
 
-use crate::adapters::address;
 use crate::platform::location::base;
-use crate::run::course::outline;
-use crate::run::session::Session;
 
 /// An iframe without `allow-same-origin` has no cache, so each one would download the module.
 const SANDBOX: &str =
@@ -62,7 +61,7 @@ pub struct Embedding {
 impl Embedding {
     /// The open lesson, or else the shown run. Fails if it does not fit in a URL.
     pub fn of(session: &Session) -> Result<Self, String> {
-        let fragment = &address::fragment(session)?;
+        let fragment = &dynamo_session::address::fragment(session)?;
         let (document, trunk) = (&session.document, session.document.tree.trunk());
         if let Some(study) = document.shared_lesson() {
             let mut lesson = Self::new(Kind::Lesson, fragment, &study.lesson.title);

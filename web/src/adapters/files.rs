@@ -1,11 +1,10 @@
 //! Runs as files: saved, chosen, dropped onto the page. If a file is not a run, the shown run
 //! stays, and a notice says what is wrong and where.
 
-use std::fmt;
-
-use dynamo_lessons::{Lesson, Problem};
-use dynamo_sim::ParseError;
-use dynamo_sim::script::{MAX_TEXT_BYTES, decode};
+use dynamo_session::files::{MOST_BYTES, opened};
+use dynamo_session::session::{Action, Session};
+use dynamo_session::storage::library::Entry;
+use dynamo_session::storage::workspace::file;
 use dynamo_words as say;
 use js_sys::Uint8Array;
 use wasm_bindgen::prelude::*;
@@ -14,13 +13,9 @@ use web_sys::{Blob, DragEvent, Event, File, HtmlAnchorElement, HtmlInputElement,
 
 use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
-use crate::run::course::study::Study;
-use crate::run::storage::store::use_dispatch;
+use crate::state::store::use_dispatch;
 
-use crate::run::session::{Action, Session};
-use crate::run::storage::library::Entry;
-use crate::run::storage::store::Dispatch;
-use crate::run::storage::workspace::{Workspace, file};
+use crate::state::store::Dispatch;
 use crate::words;
 
 /// Whether this page was opened as a file.
@@ -118,78 +113,6 @@ pub fn choose(dispatch: &Dispatch) {
     });
     input.set_onchange(Some(listener.unchecked_ref()));
     input.click();
-}
-
-/// Why a text cannot be opened.
-#[derive(Clone, Debug, PartialEq)]
-pub enum Unreadable {
-    /// It is not a valid run.
-    Run(ParseError),
-    /// It is not a valid lesson.
-    Lesson(Problem),
-}
-
-impl fmt::Display for Unreadable {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Unreadable::Run(wrong) => wrong.fmt(to),
-            Unreadable::Lesson(wrong) => wrong.fmt(to),
-        }
-    }
-}
-
-/// The action that opens a text, which is a run or a lesson.
-pub fn opening(text: &str) -> Result<Action, Unreadable> {
-    if dynamo_lessons::is_lesson(text) {
-        let lesson = text.parse::<Lesson>().map_err(Unreadable::Lesson)?;
-        if let Some(obstacle) = dynamo_lessons::obstacles(&lesson).into_iter().next() {
-            return Err(Unreadable::Lesson(obstacle));
-        }
-        return Ok(Action::Study(Box::new(Study::custom(text, lesson)), 0));
-    }
-    Ok(Action::Open(Box::new(text.parse().map_err(Unreadable::Run)?)))
-}
-
-/// In UTF-16, a text takes up to twice as many bytes.
-const MOST_BYTES: usize = 2 * MAX_TEXT_BYTES;
-
-/// What an export for students is, and how to open it. `package.js` writes these beginnings.
-fn export_kind(bytes: &[u8]) -> Option<&'static str> {
-    let head = String::from_utf8_lossy(&bytes[..bytes.len().min(1_000)]);
-    if head.starts_with("<!doctype html>") && head.contains("<meta name=\"lesson\"") {
-        Some(
-            "it is a web page for students. Double-click it to open it in a browser, where Share can save its lesson",
-        )
-    } else if head.starts_with("PK") && head.contains("imsmanifest.xml") {
-        Some("it is a SCORM package for students. Upload it to your learning platform")
-    } else {
-        None
-    }
-}
-
-/// The state in which a file of this size is open, of which `bytes` may be only the beginning.
-///
-/// # Errors
-///
-/// Why it cannot be opened.
-pub fn opened(
-    workspace: &mut Workspace,
-    session: &Session,
-    bytes: &[u8],
-    size: usize,
-) -> Result<Session, String> {
-    if let Some(kind) = export_kind(bytes) {
-        return Err(kind.into());
-    } else if size > MOST_BYTES {
-        return Err(say::file::too_large(size, MAX_TEXT_BYTES));
-    }
-    let text = decode(bytes).map_err(|wrong| wrong.to_string())?;
-    let editable = file::unmarked(&text);
-    let show = opening(editable.unwrap_or(&text)).map_err(|wrong| wrong.to_string())?;
-    Ok(match editable {
-        Some(text) => workspace.open_file(session, text, show),
-        None => session.reduce(show),
-    })
 }
 
 /// Opens a file once the browser has read it.

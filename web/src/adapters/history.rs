@@ -3,19 +3,19 @@
 
 use std::rc::Rc;
 
+use dynamo_session::address::options::with_options;
+use dynamo_session::document::activity::Activity;
+use dynamo_session::document::route::Route;
+use dynamo_session::selection::tool::Tool;
+use dynamo_session::session::{Action, Session};
 use gloo_utils::window;
 use wasm_bindgen::JsValue;
 
 use crate::adapters::address;
-use crate::adapters::options::with_options;
 use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
 use crate::platform::location::{hash, is_embedded};
-use crate::run::document::activity::Activity;
-use crate::run::document::route::Route;
-use crate::run::selection::tool::Tool;
-use crate::run::session::{Action, Session};
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 
 const FREE_PLAY: &str = "#free";
 /// Browsers keep about this many entries.

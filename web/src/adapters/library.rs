@@ -1,7 +1,8 @@
 //! The library of documents in the browser's storage.
 
+use dynamo_session::storage::library::{Library, Scope, Storage};
+
 use crate::platform::storage::Area;
-use crate::run::storage::library::{Library, Scope, Storage};
 
 /// An event of the window when this tab changes the library. Only other tabs get `storage`.
 pub const CHANGED: &str = "dynamo:stored";

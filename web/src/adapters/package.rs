@@ -1,5 +1,6 @@
 //! Downloads a lesson together with the page. `web/assets/package.js` builds the files.
 
+use dynamo_session::session::Action;
 use dynamo_words as say;
 use gloo_utils::document;
 use wasm_bindgen::prelude::*;
@@ -7,8 +8,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::adapters::files;
-use crate::run::session::Action;
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 
 #[wasm_bindgen(js_namespace = dynamoPackage)]
 extern "C" {

@@ -6,6 +6,10 @@ use std::rc::Rc;
 use dynamo_scene::layout::WIDTH;
 use dynamo_scene::svg;
 use dynamo_scene::svg::Picture;
+use dynamo_session::session::{Action, Session};
+use dynamo_session::shown::cover;
+use dynamo_session::shown::health::counts;
+use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_sim::shiviz::shiviz;
 use dynamo_words as say;
 use wasm_bindgen::prelude::*;
@@ -14,11 +18,7 @@ use web_sys::{Blob, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElemen
 pub use crate::adapters::animation::Draw;
 use crate::adapters::standalone::written_out;
 use crate::adapters::{animation, files};
-use crate::run::session::{Action, Session};
-use crate::run::shown::cover;
-use crate::run::shown::health::counts;
-use crate::run::shown::sight::{Frame, Sight};
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 
 /// Dots of a PNG for a unit of the stage.
 const FINENESS: f64 = 2.0;

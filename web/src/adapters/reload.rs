@@ -5,21 +5,21 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use dynamo_core::{ClientId, RequestId};
+use dynamo_session::address::options::{options, with_options};
+use dynamo_session::merge::Draft;
+use dynamo_session::selection::tool::Tool;
+use dynamo_session::session::{Action, Merge, Session};
+use dynamo_session::storage::workspace::{Arrival, Workspace};
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
 use web_sys::{
     Document, Event, EventInit, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement,
 };
 
-use crate::adapters::options::{options, with_options};
 use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
 use crate::platform::{location, storage};
-use crate::run::merge::Draft;
-use crate::run::selection::tool::Tool;
-use crate::run::session::{Action, Merge, Session};
-use crate::run::storage::store::Dispatch;
-use crate::run::storage::workspace::{Arrival, Workspace};
+use crate::state::store::Dispatch;
 
 /// In storage: the mode of the stage, then the other options of an address.
 const MODE: &str = "mode";

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
+use dynamo_session::session::Session;
 use dynamo_sim::Command;
 use dynamo_sim::script::OperationKind;
 use wasm_bindgen::prelude::*;
 
 use crate::kit::prelude::*;
-use crate::run::session::Session;
 
 #[wasm_bindgen]
 extern "C" {

@@ -1,6 +1,7 @@
 //! Shows a card if the program panics, because it cannot run on. The card works without the
 //! program. It contains the text of the run, so that the fault can be reported.
 
+use dynamo_session::trace::shared::SharedRun;
 use dynamo_words as say;
 use std::cell::RefCell;
 
@@ -9,7 +10,6 @@ use web_sys::{Document, Element};
 use yew::{hook, use_memo};
 
 use crate::adapters::reload;
-use crate::run::trace::shared::SharedRun;
 
 thread_local! {
     static RUN_TEXT: RefCell<String> = const { RefCell::new(String::new()) };

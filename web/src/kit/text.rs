@@ -1,6 +1,7 @@
 //! Texts, and texts that contain elements.
 
 use dynamo_core::Duration;
+pub use dynamo_session::words::text;
 use dynamo_words as say;
 use yew::prelude::*;
 
@@ -38,19 +39,6 @@ pub fn weave(text: &str, mut things: Vec<Html>) -> Html {
 /// A value, or the word for a deleted one.
 pub fn value(of: Option<&str>) -> String {
     of.map_or_else(|| say::common::DELETED.to_string(), text)
-}
-
-/// A value or key, shortened if it is too long for a row.
-pub fn text(text: &str) -> String {
-    const MOST: usize = 120;
-    if text.is_empty() {
-        return "(empty)".to_string();
-    }
-    let mut shown: String = text.chars().take(MOST).collect();
-    if shown.len() < text.len() {
-        shown.push('…');
-    }
-    shown
 }
 
 /// A term and its description, for a `<dl>`.

@@ -1,20 +1,21 @@
 //! What follows the last step: the review questions, the score, and where to go next.
 
 use dynamo_lessons::Question;
+use dynamo_session::address::practice_link;
+use dynamo_session::course::results::Results;
+use dynamo_session::course::study::{Reader, Study};
+use dynamo_session::course::task::{Task, TaskKind, letters, selected};
+use dynamo_session::session::Action;
 use dynamo_words as say;
 use yew::prelude::*;
 
 use super::options::Options;
 use super::score::{self, Credit};
 use super::text::Text;
-use crate::adapters::practice_link;
 use crate::kit::tag;
+use crate::platform::random;
 use crate::platform::{location, progress};
-use crate::run::course::results::Results;
-use crate::run::course::study::{Reader, Study};
-use crate::run::course::task::{Task, TaskKind, letters, selected};
-use crate::run::session::Action;
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 
 /// The text and its buttons. Without `credit`, nothing mentions points.
 pub fn ending(
@@ -40,8 +41,10 @@ pub fn ending(
     // An embed grades only the problems that it assigned.
     let again = study.practice.as_ref().filter(|_| !location::is_embedded()).map(|practice| {
         let (dispatch, set) = (dispatch.clone(), practice.set);
-        let open =
-            move |_| dispatch.dispatch(Action::Study(Box::new(practice_link::fresh(set, 0)), 0));
+        let open = move |_| {
+            dispatch
+                .dispatch(Action::Study(Box::new(practice_link::fresh(set, random::seed(), 0)), 0))
+        };
         ("New problems".to_string(), Callback::from(open))
     });
     let question = |(index, question): (usize, &Question)| {

@@ -3,16 +3,16 @@
 use std::rc::Rc;
 
 use dynamo_lessons::{Act, Lesson};
+use dynamo_session::course::study::Reader;
+use dynamo_session::session::{Action, Session};
+use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::{Moment, Place, Tree};
 use dynamo_words as say;
 
 use super::text::Text;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::run::course::study::Reader;
-use crate::run::session::{Action, Session};
-use crate::run::storage::store::Dispatch;
-use crate::run::trace::shared::SharedRun;
+use crate::state::store::Dispatch;
 
 /// Why the attempt so far falls short, once the result of the last action is visible.
 pub fn feedback(session: &Session, dispatch: &Dispatch) -> Html {

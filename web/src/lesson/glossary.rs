@@ -1,13 +1,13 @@
 //! The glossary: all terms on one page, each with a short run.
 
+use dynamo_session::course::study::Study;
+use dynamo_session::session::Action;
 use dynamo_words as say;
 
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::text::Text;
-use crate::run::course::study::Study;
-use crate::run::session::Action;
-use crate::run::storage::store::use_dispatch;
+use crate::state::store::use_dispatch;
 
 /// All terms.
 #[component]

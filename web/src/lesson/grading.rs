@@ -5,21 +5,21 @@
 
 use std::rc::Rc;
 
+use dynamo_session::address::practice_link::seed_of;
+use dynamo_session::course::results::Results;
+use dynamo_session::course::study::{Reader, Study};
+use dynamo_session::course::task::{Task, TaskKind};
+use dynamo_session::session::{Action, Session};
 use gloo_timers::callback::Interval;
 use gloo_utils::document;
 use js_sys::{Array, JSON};
 use wasm_bindgen::JsValue;
 
 use super::score::Credit;
-use crate::adapters::practice_link::seed_of;
 use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
 use crate::platform::frame::{field, message_id, object, tell, use_messages};
-use crate::run::course::results::Results;
-use crate::run::course::study::{Reader, Study};
-use crate::run::course::task::{Task, TaskKind};
-use crate::run::session::{Action, Session};
-use crate::run::storage::store::{Dispatch, use_dispatch};
+use crate::state::store::{Dispatch, use_dispatch};
 
 /// The time between two requests for the stored state, in milliseconds.
 const RETRY: u32 = 5_000;

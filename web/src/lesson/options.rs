@@ -1,13 +1,13 @@
 //! The options of a prediction or a graded question.
 
 use dynamo_lessons::Answer;
+use dynamo_session::course::task::right_options;
 use dynamo_words as say;
 
 use super::text::{Text, inlines};
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::run::course::task::right_options;
-use crate::run::storage::store::use_dispatch;
+use crate::state::store::use_dispatch;
 
 /// The props of [`Options`].
 #[derive(Clone, PartialEq, Properties)]

@@ -1,13 +1,14 @@
 //! The form for a practice set: how many problems of each kind.
 
 use dynamo_lessons::practice::{Kind, MAX_PER_KIND, Set};
+use dynamo_session::address::practice_link;
+use dynamo_session::session::Action;
 
-use crate::adapters::practice_link;
 use crate::kit::fields::on_choose;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::run::session::Action;
-use crate::run::storage::store::use_dispatch;
+use crate::platform::random;
+use crate::state::store::use_dispatch;
 
 /// The props of [`PracticeForm`].
 #[derive(PartialEq, Properties)]
@@ -34,7 +35,8 @@ pub fn PracticeForm(props: &PracticeFormProps) -> Html {
     let button = |name: &'static str, class: &'static str, then: Callback<()>| {
         let (dispatch, set) = (dispatch.clone(), *set);
         let onclick = move |_| {
-            dispatch.dispatch(Action::Study(Box::new(practice_link::fresh(set, 0)), 0));
+            dispatch
+                .dispatch(Action::Study(Box::new(practice_link::fresh(set, random::seed(), 0)), 0));
             then.emit(());
         };
         html! { <button type="button" {class} disabled={set.entries().next().is_none()} {onclick}>{ name }</button> }

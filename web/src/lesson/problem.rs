@@ -3,6 +3,9 @@
 use std::rc::Rc;
 
 use dynamo_lessons::practice::{Figure, Input, Part, Problem};
+use dynamo_session::course::study::Reader;
+use dynamo_session::course::task::{Practice, SEPARATOR};
+use dynamo_session::session::Action;
 use dynamo_words as say;
 use itertools::Itertools;
 
@@ -10,10 +13,7 @@ use super::text::Text;
 use crate::kit::fields::{on_submit, on_type};
 use crate::kit::hooks::focus_first;
 use crate::kit::prelude::*;
-use crate::run::course::study::Reader;
-use crate::run::course::task::{Practice, SEPARATOR};
-use crate::run::session::Action;
-use crate::run::storage::store::use_dispatch;
+use crate::state::store::use_dispatch;
 
 /// The statement with its figure. It is the same on the screen and on paper.
 pub fn statement(problem: &Problem) -> Html {

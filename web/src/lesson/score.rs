@@ -1,12 +1,13 @@
 //! The score and its rule as the student sees them, and their storage on the device.
 
+use dynamo_session::course::results::{HINT_COST, Results};
+use dynamo_session::course::study::Study;
+use dynamo_session::course::task::TaskKind;
+use dynamo_session::session::{Action, Session};
+
 use crate::kit::prelude::*;
 use crate::platform::{location, progress};
-use crate::run::course::results::{HINT_COST, Results};
-use crate::run::course::study::Study;
-use crate::run::course::task::TaskKind;
-use crate::run::session::{Action, Session};
-use crate::run::storage::store::use_dispatch;
+use crate::state::store::use_dispatch;
 
 /// Who receives the score of a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

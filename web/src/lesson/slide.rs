@@ -1,6 +1,8 @@
 //! A presented lesson's text: a heading, numbered options, and then the answer.
 
 use dynamo_lessons::Answer;
+use dynamo_session::course::slide::Slide;
+use dynamo_session::session::Session;
 use web_sys::HtmlElement;
 
 use super::problem::statement;
@@ -8,9 +10,7 @@ use super::text::{Text, inlines};
 use crate::kit::hooks::use_size;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::run::course::slide::Slide;
-use crate::run::session::Session;
-use crate::run::storage::store::use_dispatch;
+use crate::state::store::use_dispatch;
 
 /// The slide of a lesson that is being presented.
 pub fn presented(session: &Session) -> Option<Html> {

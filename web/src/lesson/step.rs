@@ -3,6 +3,10 @@
 use std::rc::Rc;
 
 use dynamo_lessons::{Act, Inline, Step};
+use dynamo_session::course::results::Results;
+use dynamo_session::course::study::{Reader, Study};
+use dynamo_session::session::Action;
+use dynamo_session::shown::exercise::has_blind_write;
 use dynamo_words as say;
 use web_sys::Element;
 
@@ -15,11 +19,7 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::text::{Text, inlines};
 use crate::platform::{location, progress, skip};
-use crate::run::course::results::Results;
-use crate::run::course::study::{Reader, Study};
-use crate::run::session::Action;
-use crate::run::shown::exercise::has_blind_write;
-use crate::run::storage::store::{Dispatch, use_dispatch};
+use crate::state::store::{Dispatch, use_dispatch};
 
 /// The space between the text and its buttons, in pixels.
 const GAP: f64 = 16.0;

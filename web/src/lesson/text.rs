@@ -6,6 +6,8 @@ use dynamo_lessons::{Block, Extension, Inline, LiveView, Step};
 use dynamo_scene::Pick;
 use dynamo_scene::letters::hue;
 use dynamo_scene::words::Names;
+use dynamo_session::session::{Action, Session};
+use dynamo_session::shown::written;
 use dynamo_sim::Moment;
 use dynamo_words as say;
 use itertools::Itertools;
@@ -14,9 +16,7 @@ use crate::kit::fields::is_within;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::parts::{Chip, Term};
-use crate::run::session::{Action, Session};
-use crate::run::shown::written;
-use crate::run::storage::store::{Dispatch, use_dispatch};
+use crate::state::store::{Dispatch, use_dispatch};
 
 /// The props of [`Text`].
 #[derive(Clone, PartialEq, Properties)]

@@ -3,14 +3,14 @@
 
 use std::rc::Rc;
 
+use dynamo_session::session::Session;
+use dynamo_session::shown::Shown;
 use dynamo_sim::{Command, EventId, Moment, Record, TraceEvent};
 use dynamo_words as say;
 use gloo_utils::{document, window};
 
 use super::header::FREE_PLAY;
 use crate::kit::prelude::*;
-use crate::run::session::Session;
-use crate::run::shown::Shown;
 use crate::stage::captions::narration;
 
 /// What is open, before the name of the page.

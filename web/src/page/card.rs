@@ -2,6 +2,9 @@
 
 use dynamo_core::NodeId;
 use dynamo_scene::Pick;
+use dynamo_session::selection::tool::Tool;
+use dynamo_session::session::Action;
+use dynamo_session::shown::Shown;
 use dynamo_sim::Command;
 use dynamo_words as say;
 use wasm_bindgen::JsCast;
@@ -13,10 +16,7 @@ use crate::kit::tag;
 use crate::panels::explanation::Explanation;
 use crate::panels::inspector::Inspector;
 use crate::platform::shortcuts;
-use crate::run::selection::tool::Tool;
-use crate::run::session::Action;
-use crate::run::shown::Shown;
-use crate::run::storage::store::{Dispatch, use_dispatch};
+use crate::state::store::{Dispatch, use_dispatch};
 
 /// The props of [`Card`].
 #[derive(Clone, PartialEq, Properties)]

@@ -1,6 +1,9 @@
 //! A presenter's clicker: what it may show of a lesson, and how an embed shares it with its slide
 //! deck; see `web/assets/slides.js`.
 
+use dynamo_session::course::lecture::Presenter;
+use dynamo_session::session::{Action, Session};
+use dynamo_session::trace::order::Way;
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 
@@ -10,10 +13,7 @@ use crate::kit::prelude::*;
 use crate::platform::frame::{field, tell, use_messages};
 use crate::platform::location::{is_embedded, parameter};
 use crate::platform::presentation;
-use crate::run::course::lecture::Presenter;
-use crate::run::session::{Action, Session};
-use crate::run::storage::store::Dispatch;
-use crate::run::trace::order::Way;
+use crate::state::store::Dispatch;
 
 /// Whether the embed waits for the clicker instead of playing when its slide appears.
 pub fn is_on() -> bool {

@@ -1,5 +1,9 @@
 //! The page's text or controls: the tour, a lesson or free play.
 
+use dynamo_session::selection::Mode;
+use dynamo_session::session::{Action, Session};
+use dynamo_session::shown::Shown;
+
 use crate::kit::pane::pane;
 use crate::kit::prelude::*;
 use crate::kit::tag;
@@ -13,10 +17,7 @@ use crate::panels::modes::Modes;
 use crate::panels::totals::Totals;
 use crate::panels::tour::Tour;
 use crate::panels::write::Write;
-use crate::run::selection::Mode;
-use crate::run::session::{Action, Session};
-use crate::run::shown::Shown;
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 
 /// In a compact window, the `views` and the totals follow the text or the controls.
 pub fn desk(

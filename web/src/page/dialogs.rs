@@ -2,14 +2,15 @@
 
 use std::rc::Rc;
 
+use dynamo_session::selection::tool::Tool;
+use dynamo_session::session::{Action, Session};
+
 use super::help::Help;
 use super::paper::Preview;
 use crate::kit::prelude::*;
 use crate::panels::run_text::RunText;
 use crate::panels::share::{Share, SharePractice};
-use crate::run::selection::tool::Tool;
-use crate::run::session::{Action, Session};
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 use crate::views::figure;
 
 /// A dialog.

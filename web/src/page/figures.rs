@@ -4,12 +4,13 @@ use std::rc::Rc;
 
 use dynamo_scene::Pick;
 use dynamo_scene::layout::Size;
+use dynamo_session::session::{Action, Session};
+use dynamo_session::shown::sides;
+use dynamo_session::shown::sight::Sight;
 use yew::prelude::*;
 
-use crate::run::session::{Action, Session};
-use crate::run::shown::sight::Sight;
-use crate::run::shown::{sides, use_shown};
 use crate::stage::still;
+use crate::state::shown::use_shown;
 use crate::timeline::health::HealthPanel;
 use crate::views::Views;
 

@@ -2,6 +2,10 @@
 
 use std::rc::Rc;
 
+use dynamo_session::selection::tab::Tab;
+use dynamo_session::selection::tool::Tool;
+use dynamo_session::session::Session;
+use dynamo_session::shown::Shown;
 use dynamo_words as say;
 
 use super::card::Card;
@@ -22,11 +26,7 @@ use crate::lesson::feedback::feedback;
 use crate::lesson::score::use_stored_results;
 use crate::platform::presentation::use_presenting;
 use crate::platform::{skip, theme};
-use crate::run::selection::tab::Tab;
-use crate::run::selection::tool::Tool;
-use crate::run::session::Session;
-use crate::run::shown::Shown;
-use crate::run::storage::store::use_dispatch;
+use crate::state::store::use_dispatch;
 use crate::timeline::bar::TimeBar;
 use crate::timeline::health::HealthPanel;
 use crate::views::Views;

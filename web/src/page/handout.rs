@@ -4,6 +4,14 @@ use std::rc::Rc;
 
 use dynamo_lessons::{Act, Answer, Question};
 use dynamo_scene::layout::Size;
+use dynamo_session::course::handout::{Section, sections};
+use dynamo_session::course::study::Study;
+use dynamo_session::selection::Selection;
+use dynamo_session::selection::opening::first_key;
+use dynamo_session::selection::step_view::StepView;
+use dynamo_session::shown::cover;
+use dynamo_session::shown::sight::Sight;
+use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::Run;
 use dynamo_words as say;
 
@@ -12,16 +20,8 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::slide::solution;
 use crate::lesson::text::{Text, inlines};
-use crate::run::course::handout::{Section, sections};
-use crate::run::course::study::Study;
-use crate::run::selection::Selection;
-use crate::run::selection::opening::first_key;
-use crate::run::selection::step_view::StepView;
-use crate::run::shown::cover;
-use crate::run::shown::sight::Sight;
-use crate::run::storage::store::{Dispatch, use_dispatch};
-use crate::run::trace::shared::SharedRun;
 use crate::stage::still;
+use crate::state::store::{Dispatch, use_dispatch};
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct HandoutProps {

@@ -1,5 +1,7 @@
 //! The header: the logo, undo and redo, and the navigation.
 
+use dynamo_session::selection::tool::Tool;
+use dynamo_session::session::Action;
 use dynamo_words as say;
 use yew::prelude::*;
 
@@ -7,9 +9,7 @@ use super::dialogs::Open;
 use crate::kit::icons::Icon;
 use crate::kit::tag;
 use crate::platform::{progress, skip};
-use crate::run::selection::tool::Tool;
-use crate::run::session::Action;
-use crate::run::storage::store::use_dispatch;
+use crate::state::store::use_dispatch;
 
 pub const FREE_PLAY: &str = "Free play";
 

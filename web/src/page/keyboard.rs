@@ -3,6 +3,8 @@
 
 use std::iter::successors;
 
+use dynamo_session::session::Action;
+use dynamo_session::trace::order::Way;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
@@ -13,9 +15,7 @@ use crate::kit::fields::{is_within, keeps_all_keys};
 use crate::kit::hooks::{find, use_window_event};
 use crate::kit::prelude::*;
 use crate::platform::{presentation, shortcuts};
-use crate::run::session::Action;
-use crate::run::storage::store::Dispatch;
-use crate::run::trace::order::Way;
+use crate::state::store::Dispatch;
 use crate::timeline::bar::present;
 
 /// The controls that keep only Space.

@@ -1,14 +1,14 @@
 //! The last notice. Notices about failures stay until they are dismissed, others disappear.
 
+use dynamo_session::session::{Action, Notice};
+use dynamo_session::storage::workspace::UNSTORED;
 use dynamo_words as say;
 use gloo_timers::callback::Timeout;
 
 use crate::adapters::files;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::run::session::{Action, Notice};
-use crate::run::storage::store::use_dispatch;
-use crate::run::storage::workspace::UNSTORED;
+use crate::state::store::use_dispatch;
 
 /// How long a notice stays if it reports no failure, in milliseconds.
 const FADES_AFTER: u32 = 5_000;

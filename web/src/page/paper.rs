@@ -1,6 +1,8 @@
 //! Pages for printing (`?print`): the figures of a run, a handout, or the overview for teachers.
 
 use dynamo_lessons::{Entry, Lesson, Question, named, source, syllabus};
+use dynamo_session::course::study::Study;
+use dynamo_session::session::{Action, Session};
 use dynamo_words as say;
 use gloo_timers::callback::Timeout;
 use gloo_utils::{document_element, window};
@@ -12,16 +14,14 @@ use super::figures;
 use super::handout::{Handout, choices};
 use super::sheet::Sheet;
 use crate::adapters::package::Package;
-use crate::adapters::{address, embed_code, files};
+use crate::adapters::{address, embed_code};
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::text::Text;
 use crate::platform::location::hash;
 use crate::platform::manual;
 use crate::platform::theme::use_theme;
-use crate::run::course::study::Study;
-use crate::run::session::{Action, Session};
-use crate::run::storage::store::{Dispatch, use_dispatch};
+use crate::state::store::{Dispatch, use_dispatch};
 
 /// The props of [`Paper`].
 #[derive(Clone, PartialEq, Properties)]
@@ -84,7 +84,7 @@ pub fn Preview(PreviewProps { text }: &PreviewProps) -> Html {
         let timer = Timeout::new(TYPING_PAUSE, move || set.set(text));
         move || drop(timer)
     });
-    let body = match &*use_memo((*settled).clone(), |text| files::opening(text)) {
+    let body = match &*use_memo((*settled).clone(), |text| dynamo_session::files::opening(text)) {
         Ok(Action::Study(study, _)) => {
             html! { <Handout study={Study::clone(study)} is_open=false /> }
         }

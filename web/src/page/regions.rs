@@ -2,11 +2,10 @@
 //! `shell.css` decides where the regions go.
 
 use dynamo_scene::Pick;
-
-use crate::run::selection::tab::Tab;
-use crate::run::selection::tool::Tool;
-use crate::run::session::Session;
-use crate::run::shown::Shown;
+use dynamo_session::selection::tab::Tab;
+use dynamo_session::selection::tool::Tool;
+use dynamo_session::session::Session;
+use dynamo_session::shown::Shown;
 
 /// Something that fills a region.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

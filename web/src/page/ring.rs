@@ -4,22 +4,22 @@ use std::rc::Rc;
 
 use dynamo_lessons::Act;
 use dynamo_scene::Pick;
+use dynamo_session::document::activity::Activity;
+use dynamo_session::selection::Mode;
+use dynamo_session::session::{Action, Session};
+use dynamo_session::shown::Shown;
 use dynamo_words as say;
 
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
 use crate::kit::prelude::*;
 use crate::panels::merge::MergeTable;
 use crate::platform::skip;
-use crate::run::document::activity::Activity;
-use crate::run::selection::Mode;
-use crate::run::session::{Action, Session};
-use crate::run::shown::Shown;
-use crate::run::storage::store::use_dispatch;
 use crate::stage::captions::Captions;
 use crate::stage::notes::Notes;
 use crate::stage::pair::Rings;
 use crate::stage::summary::summary;
 use crate::stage::{Sight, Stage, lagging};
+use crate::state::store::use_dispatch;
 
 /// What the ring is drawn from.
 #[derive(Clone, PartialEq, Properties)]

@@ -3,16 +3,17 @@
 use std::rc::Rc;
 
 use dynamo_lessons::practice::{Input, Kind, Part, Problem};
+use dynamo_session::address::practice_link;
+use dynamo_session::course::task::Practice;
+use dynamo_session::session::Action;
 
-use crate::adapters::practice_link;
 use crate::kit::fields::switch;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::problem::statement;
 use crate::lesson::text::Text;
-use crate::run::course::task::Practice;
-use crate::run::session::Action;
-use crate::run::storage::store::use_dispatch;
+use crate::platform::random;
+use crate::state::store::use_dispatch;
 
 #[derive(PartialEq, Properties)]
 pub struct SheetProps {
@@ -22,8 +23,9 @@ pub struct SheetProps {
 #[component]
 pub fn Sheet(SheetProps { practice }: &SheetProps) -> Html {
     let (dispatch, is_key, set) = (use_dispatch(), use_state_eq(|| false), practice.set);
-    let onclick =
-        move |_| dispatch.dispatch(Action::Study(Box::new(practice_link::fresh(set, 0)), 0));
+    let onclick = move |_| {
+        dispatch.dispatch(Action::Study(Box::new(practice_link::fresh(set, random::seed(), 0)), 0))
+    };
     let on_change = {
         let is_key = is_key.setter();
         move |on| is_key.set(on)

@@ -3,11 +3,11 @@
 //! The parts keep their order in the document wherever they are shown, and with it their state and
 //! the focus order.
 
+use dynamo_session::selection::tool::Tool;
 use yew::prelude::*;
 
 use super::regions::{Desk, Part, Regions};
 use crate::kit::pane::pane;
-use crate::run::selection::tool::Tool;
 
 /// The rendered parts, in the order of the document.
 #[derive(Default)]

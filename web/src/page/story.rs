@@ -1,15 +1,15 @@
 //! The title and the story of the open run, and buttons for its variations and the next example.
 
+use dynamo_session::course::outline;
+use dynamo_session::session::Action;
+use dynamo_session::shown::Shown;
+use dynamo_session::tour::famous::Famous;
 use dynamo_sim::Place;
 use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::tag;
-use crate::run::course::outline;
-use crate::run::session::Action;
-use crate::run::shown::Shown;
-use crate::run::storage::store::use_dispatch;
-use crate::run::tour::famous::Famous;
+use crate::state::store::use_dispatch;
 
 /// The props of [`Story`].
 #[derive(Clone, PartialEq, Properties)]

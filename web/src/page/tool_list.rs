@@ -1,5 +1,7 @@
 //! The list of tools. It repeats nothing that the header shows.
 
+use dynamo_session::selection::tool::Tool;
+use dynamo_session::session::Action;
 use dynamo_words as say;
 
 use super::dialogs::Open;
@@ -11,9 +13,7 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::theme::Theme;
 use crate::platform::{location, presentation};
-use crate::run::selection::tool::Tool;
-use crate::run::session::Action;
-use crate::run::storage::store::use_dispatch;
+use crate::state::store::use_dispatch;
 
 /// The props of [`ToolList`].
 #[derive(Clone, PartialEq, Properties)]

@@ -1,5 +1,8 @@
 //! The tool beside the ring. A tool that was opened stays as it was left.
 
+use dynamo_session::selection::tool::Tool;
+use dynamo_session::session::{Action, Session};
+use dynamo_session::shown::Shown;
 use dynamo_sim::Moment;
 use dynamo_words as say;
 
@@ -16,10 +19,7 @@ use crate::panels::{risks, search, settings};
 use crate::parts::enlarge::size_button;
 use crate::platform::location::is_embedded;
 use crate::platform::theme::Theme;
-use crate::run::selection::tool::Tool;
-use crate::run::session::{Action, Session};
-use crate::run::shown::Shown;
-use crate::run::storage::store::use_dispatch;
+use crate::state::store::use_dispatch;
 use crate::timeline::branches::branches;
 use crate::timeline::list::StepList;
 use crate::timeline::tools::time_tools;

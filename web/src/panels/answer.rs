@@ -4,6 +4,9 @@ use dynamo_check::audit::{Anomaly, Flag, Unseen};
 use dynamo_core::collections::sorted;
 use dynamo_core::{ClientId, NodeId, Refusal, RequestId};
 use dynamo_scene::words::{Tone, ended_after_named, instant, tone};
+use dynamo_session::shown::Shown;
+use dynamo_session::sort::InOrder;
+use dynamo_session::trace::flags;
 use dynamo_sim::EventId;
 use dynamo_sim::account::{Account, Failure, Words};
 use dynamo_sim::explain::Question;
@@ -14,13 +17,10 @@ use dynamo_words::decision::hint_kept;
 use dynamo_words::result_card;
 
 use crate::kit::prelude::*;
-use crate::kit::sort::InOrder;
 use crate::kit::text::{length, list, text, woven};
 use crate::panels::timeout_hint::TimeoutHint;
 use crate::parts::{chip, node, version, why};
-use crate::run::shown::Shown;
-use crate::run::storage::store::use_dispatch;
-use crate::run::trace::flags;
+use crate::state::store::use_dispatch;
 
 /// The most lost writes that are listed.
 const MOST_LOST: usize = 2;

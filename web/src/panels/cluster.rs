@@ -8,14 +8,14 @@ mod versioning;
 
 use breaking::Breaking;
 use dynamo_core::Key;
+use dynamo_session::selection::Mode;
+use dynamo_session::shown::Shown;
+use dynamo_session::trace::index::FIRST_WORKLOAD_KEY;
 use dynamo_words as say;
 use settings::Settings;
 
 use crate::kit::prelude::*;
-use crate::run::selection::Mode;
-use crate::run::shown::Shown;
-use crate::run::storage::store::use_dispatch;
-use crate::run::trace::index::FIRST_WORKLOAD_KEY;
+use crate::state::store::use_dispatch;
 
 /// Which controls are shown. A phone has the most common faults directly below the ring.
 #[derive(Clone, Copy, PartialEq)]

@@ -1,9 +1,12 @@
 //! Forms made from the table of commands: a menu for one node, and a form for any command.
 
 use crate::kit::prelude::*;
-use crate::run::storage::store::use_dispatch;
+use crate::state::store::use_dispatch;
 use dynamo_core::NodeId;
 use dynamo_scene::words::command_help;
+use dynamo_session::commands::offers::is_offered;
+use dynamo_session::session::{Action, Session};
+use dynamo_session::shown::Shown;
 use dynamo_sim::Command;
 use dynamo_sim::script::{COMMANDS, CommandSpec};
 use dynamo_words as say;
@@ -11,10 +14,7 @@ use dynamo_words as say;
 use crate::kit::fields::{Field, on_choose, on_submit, on_type};
 use crate::kit::text::text;
 use crate::parts::act_button;
-use crate::run::commands::offers::is_offered;
-use crate::run::session::{Action, Session};
-use crate::run::shown::Shown;
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 use crate::words::labels;
 
 /// A button that opens a menu with the commands for this node. One menu is open at a time.

@@ -3,16 +3,16 @@
 use dynamo_scene::compare::Aspect;
 use dynamo_scene::words::instant;
 use dynamo_scene::words::tally::counter;
+use dynamo_session::session::Action;
+use dynamo_session::shown::pair::{Beside, Count};
+use dynamo_session::shown::{Shown, sides};
 use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::tag;
 use crate::kit::text::fact;
 use crate::parts::link;
-use crate::run::session::Action;
-use crate::run::shown::pair::{Beside, Count};
-use crate::run::shown::{Shown, sides};
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 use crate::words::compare as said;
 
 /// How many differences are listed.

@@ -4,6 +4,9 @@ use std::rc::Rc;
 
 use dynamo_core::ClientId;
 use dynamo_lessons::{Act, Lesson};
+use dynamo_session::session::{Action, Session};
+use dynamo_session::shown::Shown;
+use dynamo_session::shown::exercise::{self, Control, Entries};
 use dynamo_sim::Place;
 use dynamo_words as say;
 
@@ -11,10 +14,7 @@ use super::answer::Answer;
 use super::merge;
 use crate::kit::fields::{on_type, switch, use_select};
 use crate::kit::prelude::*;
-use crate::run::session::{Action, Session};
-use crate::run::shown::Shown;
-use crate::run::shown::exercise::{self, Control, Entries};
-use crate::run::storage::store::use_dispatch;
+use crate::state::store::use_dispatch;
 
 /// The controls that the open exercise needs, and the result of the student's last request.
 pub fn controls(session: &Session, shown: &Shown) -> Html {

@@ -3,6 +3,10 @@
 use dynamo_lab::health::variant::Variant;
 use dynamo_scene::steps::explanation::Reason;
 use dynamo_scene::words::instant;
+use dynamo_session::selection::why::Why;
+use dynamo_session::session::Action;
+use dynamo_session::shown::Shown;
+use dynamo_session::trace::replay::Replay;
 use dynamo_sim::explain::Question;
 use dynamo_words as say;
 
@@ -10,11 +14,8 @@ use crate::kit::dialog::focus;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::parts::step_number;
-use crate::run::selection::why::Why;
-use crate::run::session::Action;
-use crate::run::shown::{PanelProps, Shown};
-use crate::run::storage::store::{Dispatch, use_dispatch};
-use crate::run::trace::replay::Replay;
+use crate::state::shown::PanelProps;
+use crate::state::store::{Dispatch, use_dispatch};
 use crate::words;
 
 /// The id of the heading.

@@ -4,22 +4,22 @@ use crate::kit::fields::{Field, on_choose, on_submit};
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::parts::{act_button, node, process_button};
-use crate::run::shown::PanelProps;
-use crate::run::storage::store::Dispatch;
-use crate::run::storage::store::use_dispatch;
+use crate::state::shown::PanelProps;
+use crate::state::store::Dispatch;
+use crate::state::store::use_dispatch;
 use dynamo_core::{Change, Endpoint, NodeId};
 use dynamo_scene::members::standing;
 use dynamo_scene::{NoCut, Stops, cut_off};
+use dynamo_session::commands::offers::{is_offered, zone_has};
+use dynamo_session::session::Action;
+use dynamo_session::shown::Shown;
+use dynamo_session::trace::index::clients;
 use dynamo_sim::Command;
 use dynamo_sim::script::MAX_NODES;
 use dynamo_words as say;
 
 use crate::panels::commands::{AnyCommand, node_menu};
 use crate::panels::link::LinkForm;
-use crate::run::commands::offers::{is_offered, zone_has};
-use crate::run::session::Action;
-use crate::run::shown::Shown;
-use crate::run::trace::index::clients;
 
 /// The panel of faults.
 #[component]

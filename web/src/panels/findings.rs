@@ -1,6 +1,10 @@
 //! The results of the checks at the current moment.
 
 use dynamo_scene::words::instant;
+use dynamo_session::session::Action;
+use dynamo_session::shown::Shown;
+use dynamo_session::trace::findings::Findings;
+use dynamo_session::trace::problems;
 use dynamo_sim::EventId;
 use dynamo_sim::explain::Question;
 use dynamo_sim::script::unused_settings;
@@ -11,13 +15,9 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::woven;
 use crate::parts::{time, why};
-use crate::run::session::Action;
-use crate::run::shown::PanelProps;
-use crate::run::shown::Shown;
-use crate::run::storage::store::Dispatch;
-use crate::run::storage::store::use_dispatch;
-use crate::run::trace::findings::Findings;
-use crate::run::trace::problems;
+use crate::state::shown::PanelProps;
+use crate::state::store::Dispatch;
+use crate::state::store::use_dispatch;
 use gloo_timers::callback::Interval;
 
 /// Milliseconds between the replays for two results.

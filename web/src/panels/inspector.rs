@@ -10,8 +10,8 @@ use dynamo_scene::Pick;
 use dynamo_scene::badges::Origin;
 
 use crate::kit::prelude::*;
-use crate::run::shown::PanelProps;
-use crate::run::storage::store::use_dispatch;
+use crate::state::shown::PanelProps;
+use crate::state::store::use_dispatch;
 
 /// The details of the selection.
 #[component]

@@ -18,6 +18,7 @@ use dynamo_lab::picture::picture;
 use dynamo_lab::questions::{Published, question};
 use dynamo_lab::study::Study;
 use dynamo_lab::{Axis, Experiment, Measure, QUESTIONS, Question, Shows, csv};
+use dynamo_session::shown::Shown;
 use dynamo_sim::Script;
 use dynamo_words as say;
 
@@ -26,8 +27,8 @@ use crate::kit::fields::{Choice, Field, on_submit, on_type, switch};
 use crate::kit::hooks::use_size;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::run::shown::{PanelProps, Shown};
-use crate::run::storage::store::use_dispatch;
+use crate::state::shown::PanelProps;
+use crate::state::store::use_dispatch;
 use chart::{Frame, chart};
 use numbers::{numbers, published};
 use phase::Phase;

@@ -3,14 +3,14 @@
 use crate::kit::fields::{Field, on_choose, on_submit, on_type};
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::run::storage::store::use_dispatch;
+use crate::state::store::use_dispatch;
 use dynamo_core::Endpoint;
+use dynamo_session::session::Action;
+use dynamo_session::shown::Shown;
 use dynamo_sim::Command;
 use dynamo_sim::script::{Cut, LinkCommand, ParseError};
 use dynamo_words as say;
 
-use crate::run::session::Action;
-use crate::run::shown::Shown;
 use crate::words::hand as words;
 
 /// The fields as typed. An empty field means the value that all links have.

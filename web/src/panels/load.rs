@@ -3,15 +3,15 @@
 use crate::kit::fields::{Field, on_submit, on_type};
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::run::shown::PanelProps;
-use crate::run::storage::store::use_dispatch;
+use crate::state::shown::PanelProps;
+use crate::state::store::use_dispatch;
+use dynamo_session::session::Action;
 use dynamo_sim::Command;
 use dynamo_sim::script::Workload;
 use dynamo_words as say;
 use web_sys::Element;
 
 use crate::panels::meter::meter;
-use crate::run::session::Action;
 use crate::words::LOAD_FIELDS;
 
 /// Name, label and hint of each field, in the order of a script.

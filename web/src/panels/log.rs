@@ -3,6 +3,10 @@
 
 use dynamo_core::Key;
 use dynamo_scene::Pick;
+use dynamo_session::session::Action;
+use dynamo_session::shown::Shown;
+use dynamo_session::trace::index::{LogRow, Look};
+use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::explain::Question;
 use dynamo_sim::transcript::millis;
 use dynamo_sim::{EventId, Moment};
@@ -13,13 +17,9 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::{text, woven};
 use crate::parts::{step_number, why};
-use crate::run::session::Action;
-use crate::run::shown::PanelProps;
-use crate::run::shown::Shown;
-use crate::run::storage::store::Dispatch;
-use crate::run::storage::store::use_dispatch;
-use crate::run::trace::index::{LogRow, Look};
-use crate::run::trace::shared::SharedRun;
+use crate::state::shown::PanelProps;
+use crate::state::store::Dispatch;
+use crate::state::store::use_dispatch;
 use crate::words::who;
 
 /// How many rows are rendered. That is slightly more than a screen shows, because rendering rows

@@ -10,14 +10,14 @@ mod rules;
 
 pub use conflict::CreateConflict;
 use dynamo_core::{ClientId, Key, Sibling};
+use dynamo_session::merge::unmerged;
+use dynamo_session::session::{Action, Merge};
+use dynamo_session::shown::Shown;
 use dynamo_words as say;
 pub use form::MergeTable;
 use yew::prelude::*;
 
-use crate::run::merge::unmerged;
-use crate::run::session::{Action, Merge};
-use crate::run::shown::Shown;
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 
 /// Whether all of these siblings are still stored somewhere.
 fn are_stored(shown: &Shown, key: &Key, siblings: &[Sibling]) -> bool {

@@ -5,13 +5,13 @@ use dynamo_lab::health::Interval;
 use dynamo_lab::histogram::TOO_FEW_SAMPLES;
 use dynamo_scene::cost::{self, TARGET, Wait};
 use dynamo_scene::shape::number;
+use dynamo_session::shown::Shown;
 use dynamo_sim::view::RequestView;
 use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::tag;
 use crate::kit::text::{fact, length};
-use crate::run::shown::Shown;
 use crate::words::inspect;
 
 /// The percentiles of gets and puts so far.

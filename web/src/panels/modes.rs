@@ -1,10 +1,10 @@
 //! The switch between the modes of the stage.
 
+use dynamo_session::selection::Mode;
+use dynamo_session::session::Action;
 use yew::prelude::*;
 
-use crate::run::selection::Mode;
-use crate::run::session::Action;
-use crate::run::storage::store::use_dispatch;
+use crate::state::store::use_dispatch;
 
 /// The props of [`Modes`].
 #[derive(PartialEq, Properties)]

@@ -4,6 +4,9 @@
 use dynamo_core::ClientId;
 use dynamo_scene::Pick;
 use dynamo_scene::words::{Tone, ended_after_named, tone};
+use dynamo_session::session::Action;
+use dynamo_session::shown::Shown;
+use dynamo_session::sort::InOrder;
 use dynamo_sim::explain::Question;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
@@ -12,13 +15,10 @@ use itertools::Itertools;
 use yew::prelude::*;
 
 use super::meter::meter;
-use crate::kit::sort::InOrder;
 use crate::kit::tag;
 use crate::kit::text::{text, woven};
 use crate::parts::{chip, request, time, version, why};
-use crate::run::session::Action;
-use crate::run::shown::Shown;
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 use crate::words;
 
 /// How many operations are listed.

@@ -7,12 +7,12 @@ use std::fmt::Write;
 use dynamo_core::{Key, Replica};
 use dynamo_scene::letters::hue;
 use dynamo_scene::replicas::{Row, rows};
+use dynamo_session::shown::Shown;
+use dynamo_session::trace::index::FIRST_WORKLOAD_KEY;
 use itertools::Itertools;
 use yew::prelude::*;
 
 use crate::parts::version;
-use crate::run::shown::Shown;
-use crate::run::trace::index::FIRST_WORKLOAD_KEY;
 use meeting::{Meeting, Side};
 
 /// A node shows this many of its siblings.

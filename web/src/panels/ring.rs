@@ -1,12 +1,12 @@
 //! The settings of All keys: tokens per node, and the weight of a node.
 
 use dynamo_core::{NodeId, Strategy};
+use dynamo_session::commands::presets::Preset;
+use dynamo_session::session::Action;
 
 use crate::kit::fields::NumberChoice;
 use crate::kit::prelude::*;
-use crate::run::commands::presets::Preset;
-use crate::run::session::Action;
-use crate::run::storage::store::use_dispatch;
+use crate::state::store::use_dispatch;
 
 const TOKENS: &[u8] = &[1, 2, 4, 8, 32, 128];
 const MOST_WEIGHT: u8 = 4;

@@ -8,6 +8,13 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use dynamo_lab::risks::{Answers, Demonstration, Risk, demonstrate};
+use dynamo_session::commands::plan::Plan;
+use dynamo_session::selection::Mode;
+use dynamo_session::selection::tool::Tool;
+use dynamo_session::session::Action;
+use dynamo_session::shown::Shown;
+use dynamo_session::tour::insight::unbroken;
+use dynamo_session::trace::shared::SharedRun;
 use wasm_bindgen::JsValue;
 
 use super::quorums::{self, key_of};
@@ -15,14 +22,8 @@ use crate::kit::hooks::find;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::location::is_embedded;
-use crate::run::commands::plan::Plan;
-use crate::run::selection::Mode;
-use crate::run::selection::tool::Tool;
-use crate::run::session::Action;
-use crate::run::shown::{PanelProps, Shown};
-use crate::run::storage::store::{Dispatch, use_dispatch};
-use crate::run::tour::insight::unbroken;
-use crate::run::trace::shared::SharedRun;
+use crate::state::shown::PanelProps;
+use crate::state::store::{Dispatch, use_dispatch};
 use wording::{Wording, heading, question, wording};
 
 const NOT_SHOWN: &str = "This could not be shown in the present run, so nothing was added. \

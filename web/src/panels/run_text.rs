@@ -1,15 +1,16 @@
 //! A dialog for editing a script or a lesson.
 
-use crate::adapters::files::{self, Unreadable, opening};
+use crate::adapters::files;
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::{on_submit, on_type};
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::location::is_embedded;
-use crate::run::session::{Action, Session};
-use crate::run::storage::library::Entry;
-use crate::run::storage::store::{Dispatch, use_dispatch};
-use crate::run::storage::workspace::{UNSTORED, Workspace};
+use crate::state::store::{Dispatch, use_dispatch};
+use dynamo_session::files::{Unreadable, opening};
+use dynamo_session::session::{Action, Session};
+use dynamo_session::storage::library::Entry;
+use dynamo_session::storage::workspace::{UNSTORED, Workspace};
 use dynamo_words as say;
 use web_sys::HtmlTextAreaElement;
 

@@ -5,6 +5,8 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use dynamo_lab::{CounterexampleSearch, Found, Goal, SearchStatus};
+use dynamo_session::session::Action;
+use dynamo_session::shown::Shown;
 use dynamo_sim::explain::Question;
 use dynamo_sim::swarm::FaultKind;
 use dynamo_sim::{Bookmark, PickName, Saved};
@@ -14,11 +16,9 @@ use gloo_timers::callback::Timeout;
 use crate::kit::fields::{Field, on_submit, on_type};
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::run::session::Action;
-use crate::run::shown::PanelProps;
-use crate::run::shown::Shown;
-use crate::run::storage::store::Dispatch;
-use crate::run::storage::store::use_dispatch;
+use crate::state::shown::PanelProps;
+use crate::state::store::Dispatch;
+use crate::state::store::use_dispatch;
 use crate::words::search as words;
 
 /// How many events a slice plays. That takes a few milliseconds.

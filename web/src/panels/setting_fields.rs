@@ -1,12 +1,12 @@
 //! Form fields generated from the table of settings.
 
+use dynamo_session::commands::forms::{self, SetupError};
 use dynamo_sim::script::{SETTINGS, SettingGroup, SettingSpec};
 use dynamo_sim::{Command, Setup};
 use dynamo_words as say;
 
 use crate::kit::fields::{Field, on_type, use_select};
 use crate::kit::prelude::*;
-use crate::run::commands::forms::{self, SetupError};
 use crate::words::{STRATEGIES, labels};
 
 /// Whether a command changes a setting: `set`, or `replicas` for N.

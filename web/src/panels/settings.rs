@@ -1,5 +1,8 @@
 //! The form with all settings. Its changes apply to the running cluster, or start a new run.
 
+use dynamo_session::commands::forms;
+use dynamo_session::session::Action;
+use dynamo_session::trace::timeouts::{Misfit, misfit};
 use dynamo_sim::script::{SETTINGS, SettingGroup, SettingSpec};
 use dynamo_sim::{Script, Seed, Setup};
 use dynamo_words as say;
@@ -11,11 +14,8 @@ use crate::kit::tag;
 use crate::kit::text::length;
 use crate::panels::setting_fields::{Draft, grouped, is_live, use_draft};
 use crate::panels::strategy::StrategyForm;
-use crate::run::commands::forms;
-use crate::run::session::Action;
-use crate::run::shown::PanelProps;
-use crate::run::storage::store::{Dispatch, use_dispatch};
-use crate::run::trace::timeouts::{Misfit, misfit};
+use crate::state::shown::PanelProps;
+use crate::state::store::{Dispatch, use_dispatch};
 
 const APPLY: &str = "Apply";
 

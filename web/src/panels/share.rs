@@ -6,23 +6,24 @@ mod local;
 
 use std::rc::Rc;
 
+use dynamo_session::address::practice_link;
+use dynamo_session::course::task::Practice;
+use dynamo_session::document::activity::Activity;
+use dynamo_session::selection::tool::Tool;
+use dynamo_session::session::Session;
 use dynamo_words as say;
 
 use crate::adapters::address::{self, Form};
 use crate::adapters::embed_code::{Embedding, Kind};
+use crate::adapters::files;
 use crate::adapters::package::Package;
 use crate::adapters::pictures::{EXPORTS, Export, Figure, take_along};
-use crate::adapters::{files, practice_link};
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::switch;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::{clipboard, manual};
-use crate::run::course::task::Practice;
-use crate::run::document::activity::Activity;
-use crate::run::selection::tool::Tool;
-use crate::run::session::Session;
-use crate::run::storage::store::use_dispatch;
+use crate::state::store::use_dispatch;
 use builder::Builder;
 use copy::line;
 

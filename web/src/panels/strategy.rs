@@ -2,17 +2,17 @@
 //! others.
 
 use dynamo_core::{Change, Strategy};
+use dynamo_session::commands::offers::requested_strategy;
+use dynamo_session::session::Action;
+use dynamo_session::shown::Shown;
 use dynamo_sim::Command;
 use dynamo_sim::script::ParseError;
 use dynamo_words as say;
 
 use crate::kit::fields::{Choice, Field, on_submit, on_type};
 use crate::kit::prelude::*;
-use crate::run::commands::offers::requested_strategy;
-use crate::run::session::Action;
-use crate::run::shown::PanelProps;
-use crate::run::shown::Shown;
-use crate::run::storage::store::use_dispatch;
+use crate::state::shown::PanelProps;
+use crate::state::store::use_dispatch;
 use crate::words::{self, STRATEGIES};
 
 /// The strategy, T and Q as typed. `None` is the value of the ring.

@@ -1,5 +1,7 @@
 //! Explains a failed request whose timeouts are shorter than its round trips.
 
+use dynamo_session::shown::Shown;
+use dynamo_session::sort::InOrder;
 use dynamo_sim::EventId;
 use dynamo_sim::script::{SettingSpec, setting_name, standard_term};
 use dynamo_sim::trace::timeouts;
@@ -7,8 +9,6 @@ use dynamo_words as say;
 use itertools::Itertools;
 
 use crate::kit::prelude::*;
-use crate::kit::sort::InOrder;
-use crate::run::shown::Shown;
 
 /// The props of [`TimeoutHint`].
 #[derive(PartialEq, Properties)]

@@ -8,6 +8,9 @@ use dynamo_lab::csv;
 use dynamo_lab::health::{Interval, Timeline, chart, describe};
 use dynamo_lab::picture::time;
 use dynamo_scene::words::instant;
+use dynamo_session::session::Action;
+use dynamo_session::shown::health::{ADDED, Report};
+use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::{EventId, Time, TraceEvent};
 use dynamo_words::health as say;
 
@@ -17,10 +20,7 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::length;
 use crate::platform::theme;
-use crate::run::session::Action;
-use crate::run::shown::health::{ADDED, Report};
-use crate::run::storage::store::{Dispatch, use_dispatch};
-use crate::run::trace::shared::SharedRun;
+use crate::state::store::{Dispatch, use_dispatch};
 
 /// The percentiles of the tail, the highest first.
 const TAILS: [(u64, &str); 3] = [(999, "p99.9"), (990, "p99"), (900, "p90")];

@@ -1,5 +1,12 @@
 //! The tour: what the picture shows, the next question with its button or answers, and the chapters.
 
+use dynamo_session::session::Action;
+use dynamo_session::shown::Shown;
+use dynamo_session::tour::chapter::Chapter;
+use dynamo_session::tour::insight::{Insight, Piece, pieces, unbroken};
+use dynamo_session::tour::prediction::Prediction;
+use dynamo_session::tour::suggestion::Step;
+
 use super::quorums;
 use crate::kit::pane::{pane, rewind};
 use crate::kit::prelude::*;
@@ -7,13 +14,7 @@ use crate::kit::tag;
 use crate::parts::{Term, chip, version};
 use crate::platform::presentation::use_presenting;
 use crate::platform::{location, progress};
-use crate::run::session::Action;
-use crate::run::shown::Shown;
-use crate::run::storage::store::use_dispatch;
-use crate::run::tour::chapter::Chapter;
-use crate::run::tour::insight::{Insight, Piece, pieces, unbroken};
-use crate::run::tour::prediction::Prediction;
-use crate::run::tour::suggestion::Step;
+use crate::state::store::use_dispatch;
 
 /// The props of [`Tour`].
 #[derive(PartialEq, Properties)]

@@ -6,6 +6,14 @@ mod target;
 
 use dynamo_core::{ClientId, Key, RequestId};
 use dynamo_scene::replicas::latest_request;
+use dynamo_session::commands::forms::{OperationErrors, OperationForm, Verb};
+use dynamo_session::commands::proposal;
+use dynamo_session::selection::Mode;
+use dynamo_session::session::{Action, Session};
+use dynamo_session::shown::Shown;
+use dynamo_session::trace::index::FIRST_WORKLOAD_KEY;
+use dynamo_session::trace::problems;
+use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::Command;
 use dynamo_words as say;
 use options::{Options, node_labels};
@@ -19,15 +27,7 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::panels::answer::Answer;
 use crate::panels::merge;
-use crate::run::commands::forms::{OperationErrors, OperationForm, Verb};
-use crate::run::commands::proposal;
-use crate::run::selection::Mode;
-use crate::run::session::{Action, Session};
-use crate::run::shown::Shown;
-use crate::run::storage::store::use_dispatch;
-use crate::run::trace::index::FIRST_WORKLOAD_KEY;
-use crate::run::trace::problems;
-use crate::run::trace::shared::SharedRun;
+use crate::state::store::use_dispatch;
 
 fn first_form(shown: &Shown) -> OperationForm {
     let key = shown.focus.as_ref().map_or(FIRST_WORKLOAD_KEY, |key| key.as_str()).to_string();

@@ -1,10 +1,10 @@
 //! The button that gives the stage to a view or the message diagram, and back to the ring.
 
+use dynamo_session::session::Action;
 use yew::prelude::*;
 
 use crate::kit::icons::Icon;
-use crate::run::session::Action;
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 
 /// The button, for a view that has the stage or not.
 pub fn size_button(dispatch: &Dispatch, is_large: bool) -> Html {

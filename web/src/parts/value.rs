@@ -2,6 +2,7 @@
 
 use dynamo_core::{RequestId, Value};
 use dynamo_scene::excerpt;
+use dynamo_session::shown::written;
 use dynamo_sim::View;
 use dynamo_words as say;
 
@@ -10,7 +11,6 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::value;
 use crate::platform::clipboard;
-use crate::run::shown::written;
 
 /// The number of characters that are shown in place.
 const SHORT: usize = 48;

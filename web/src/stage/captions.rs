@@ -1,15 +1,15 @@
 //! The caption under the ring, and what a screen reader is told.
 
 use dynamo_scene::steps::Kind;
+use dynamo_session::selection::Mode;
+use dynamo_session::session::Session;
+use dynamo_session::shown::Shown;
 use dynamo_sim::EventId;
 use yew::prelude::*;
 
 use super::layers::is_same_period;
 use crate::kit::hooks::use_readable;
 use crate::kit::text::text;
-use crate::run::selection::Mode;
-use crate::run::session::Session;
-use crate::run::shown::Shown;
 use crate::words;
 
 /// In a presentation, a caption with more characters gets more lines.

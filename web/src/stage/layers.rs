@@ -7,12 +7,12 @@ use std::rc::Rc;
 use dynamo_scene::layout::Size;
 use dynamo_scene::stage::{Geometry, Trail};
 use dynamo_scene::{Item, Layer, is_crowd, is_same_ring};
+use dynamo_session::selection::Mode;
+use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_sim::View;
 
 use crate::kit::prelude::*;
 use crate::kit::shapes::elements;
-use crate::run::selection::Mode;
-use crate::run::shown::sight::{Frame, Sight};
 
 /// The props of [`Layers`].
 #[derive(PartialEq, Properties)]

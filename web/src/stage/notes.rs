@@ -1,12 +1,12 @@
 //! A note in place of the caption, if the stage does not show the actual state of the user's run.
 
+use dynamo_session::session::Action;
 use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::tag;
-use crate::run::session::Action;
-use crate::run::shown::PanelProps;
-use crate::run::storage::store::use_dispatch;
+use crate::state::shown::PanelProps;
+use crate::state::store::use_dispatch;
 use crate::words::inspect;
 
 /// The note, if one is needed.

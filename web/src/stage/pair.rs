@@ -5,18 +5,18 @@
 use std::rc::Rc;
 
 use dynamo_scene::Pick;
+use dynamo_session::session::Action;
+use dynamo_session::shown::Shown;
+use dynamo_session::shown::health::counts;
+use dynamo_session::shown::pair::Beside;
+use dynamo_session::shown::{Side, sides};
 use dynamo_sim::Command;
 use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
-use crate::run::session::Action;
-use crate::run::shown::Shown;
-use crate::run::shown::health::counts;
-use crate::run::shown::pair::Beside;
-use crate::run::shown::{Side, sides};
-use crate::run::storage::store::use_dispatch;
 use crate::stage::{Sight, Stage};
+use crate::state::store::use_dispatch;
 
 /// The props of [`Rings`].
 #[derive(Clone, PartialEq, Properties)]

@@ -4,11 +4,10 @@ use dynamo_scene::Touch;
 use dynamo_scene::layout::Size;
 use dynamo_scene::shape::Point;
 use dynamo_scene::stage::{GET_THROUGH, POWER, RELEASE, in_crowd_at};
+use dynamo_session::selection::Mode;
+use dynamo_session::shown::sight::{Frame, Sight};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, MouseEvent, PointerEvent};
-
-use crate::run::selection::Mode;
-use crate::run::shown::sight::{Frame, Sight};
 
 /// In a crowd of messages, a press selects the nearest one within this distance; in units of the
 /// scene.

@@ -3,11 +3,11 @@
 use dynamo_scene::layout::Size;
 use dynamo_scene::stage::Trail;
 use dynamo_scene::{Item, Layer};
+use dynamo_session::shown::sight::{Frame, Sight};
 use yew::prelude::*;
 
 use crate::kit::hooks::use_size;
 use crate::kit::shapes::element;
-use crate::run::shown::sight::{Frame, Sight};
 
 /// The layers without the tab stops.
 const LAYERS: [Layer; 5] = [Layer::Ring, Layer::Waits, Layer::Nodes, Layer::Holds, Layer::Messages];

@@ -2,11 +2,11 @@
 
 use dynamo_core::NodeId;
 use dynamo_scene::replicas::rows;
+use dynamo_session::selection::Mode;
+use dynamo_session::shown::Shown;
 use itertools::Itertools;
 
 use crate::kit::text::text;
-use crate::run::selection::Mode;
-use crate::run::shown::Shown;
 
 /// The faults, and who stores which version of the key or what the mode shows of the cluster.
 pub fn summary(shown: &Shown) -> String {

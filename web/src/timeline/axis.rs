@@ -123,7 +123,7 @@ fn part(now: Time, from: Time, until: Time) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::run::trace::shared::SharedRun;
+    use dynamo_session::trace::shared::SharedRun;
 
     #[test]
     fn any_number_of_steps_fits_and_the_current_one_has_a_label() {

@@ -2,6 +2,11 @@
 
 use std::rc::Rc;
 
+use dynamo_session::selection::Mode;
+use dynamo_session::selection::tool::Tool;
+use dynamo_session::session::{Action, Session};
+use dynamo_session::trace::order::Way;
+use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::{Moment, Time};
 use dynamo_words as say;
 
@@ -18,12 +23,7 @@ use crate::kit::tag;
 use crate::kit::text::length;
 use crate::platform::location::{is_embedded, parameter};
 use crate::platform::presentation;
-use crate::run::selection::Mode;
-use crate::run::selection::tool::Tool;
-use crate::run::session::{Action, Session};
-use crate::run::storage::store::{Dispatch, use_dispatch};
-use crate::run::trace::order::Way;
-use crate::run::trace::shared::SharedRun;
+use crate::state::store::{Dispatch, use_dispatch};
 
 /// The props of [`TimeBar`].
 #[derive(Clone, PartialEq, Properties)]

@@ -1,5 +1,8 @@
 //! The list of runs: the one that was opened, and its branches.
 
+use dynamo_session::session::Action;
+use dynamo_session::shown::Shown;
+use dynamo_session::trace::problems::{does_not_apply, refusals};
 use dynamo_sim::Place;
 use dynamo_words as say;
 
@@ -8,10 +11,7 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::woven;
 use crate::parts::time;
-use crate::run::session::Action;
-use crate::run::shown::Shown;
-use crate::run::storage::store::{Dispatch, use_dispatch};
-use crate::run::trace::problems::{does_not_apply, refusals};
+use crate::state::store::{Dispatch, use_dispatch};
 use crate::timeline::bar::span;
 use crate::timeline::tracks::Tracks;
 use crate::words;

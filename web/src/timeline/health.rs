@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use dynamo_lab::health::chart::HealthChart;
 use dynamo_scene::shape::{Point, number};
+use dynamo_session::shown::health::Report;
 use dynamo_sim::Time;
 use dynamo_words::health as say;
 use web_sys::Element;
@@ -11,8 +12,7 @@ use web_sys::Element;
 use crate::kit::hooks::{WIDE, find, use_media, use_size};
 use crate::kit::prelude::*;
 use crate::kit::shapes::element;
-use crate::run::shown::health::Report;
-use crate::run::storage::store::use_dispatch;
+use crate::state::store::use_dispatch;
 
 /// Half the width of the slider's thumb, by which its axis is inset.
 const THUMB: f64 = 10.0;

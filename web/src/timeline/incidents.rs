@@ -5,14 +5,14 @@ use std::rc::Rc;
 use dynamo_check::audit::health::{Band, BandKind};
 use dynamo_check::audit::{Anomaly, Flag};
 use dynamo_scene::words::instant;
+use dynamo_session::trace::flags;
+use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::{Moment, Time};
 use dynamo_words::result_card as say;
 use yew::prelude::*;
 
 use super::axis::Axis;
 use super::labels::Label;
-use crate::run::trace::flags;
-use crate::run::trace::shared::SharedRun;
 
 /// The props of [`Incidents`].
 #[derive(PartialEq, Properties)]

@@ -6,11 +6,11 @@ use dynamo_scene::letters::hue;
 use dynamo_scene::stage::{fitted, text_width};
 use dynamo_scene::steps::Kind;
 use dynamo_scene::words::Names;
+use dynamo_session::trace::flags;
+use dynamo_session::trace::shared::SharedRun;
 use yew::prelude::*;
 
 use crate::parts::Chip;
-use crate::run::trace::flags;
-use crate::run::trace::shared::SharedRun;
 
 /// The name of a step.
 #[derive(Clone, Debug, PartialEq)]

@@ -12,6 +12,12 @@ use std::rc::Rc;
 
 use dynamo_core::Key;
 use dynamo_scene::steps::lines;
+use dynamo_session::course::outline::{self, Outline, Role};
+use dynamo_session::selection::tool::Tool;
+use dynamo_session::session::{Action, Session};
+use dynamo_session::trace::order::{Way, neighbour};
+use dynamo_session::trace::problems::refusals;
+use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::Tree;
 use web_sys::{ScrollIntoViewOptions, ScrollLogicalPosition};
 
@@ -21,13 +27,7 @@ use crate::kit::icons::Icon;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::location::is_embedded;
-use crate::run::course::outline::{self, Outline, Role};
-use crate::run::selection::tool::Tool;
-use crate::run::session::{Action, Session};
-use crate::run::storage::store::{Dispatch, use_dispatch};
-use crate::run::trace::order::{Way, neighbour};
-use crate::run::trace::problems::refusals;
-use crate::run::trace::shared::SharedRun;
+use crate::state::store::{Dispatch, use_dispatch};
 use change::Change;
 use fields::Fields;
 use question::QuestionForm;

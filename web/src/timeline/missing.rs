@@ -1,11 +1,11 @@
 //! Flags the captions and questions whose step no longer happens.
 
+use dynamo_session::course::loose_notes::LooseNote;
+use dynamo_session::trace::shared::SharedRun;
 use yew::prelude::*;
 
 use crate::kit::tag;
-use crate::run::course::loose_notes::LooseNote;
-use crate::run::storage::store::Dispatch;
-use crate::run::trace::shared::SharedRun;
+use crate::state::store::Dispatch;
 
 /// A warning for each of them, with a button that deletes it.
 pub fn notes(run: &SharedRun, dispatch: &Dispatch) -> Html {

@@ -1,12 +1,12 @@
 //! The choice of the playback speed.
 
+use dynamo_session::document::player::Speed;
+use dynamo_session::session::Action;
 use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::fields::use_select;
-use crate::run::document::player::Speed;
-use crate::run::session::Action;
-use crate::run::storage::store::use_dispatch;
+use crate::state::store::use_dispatch;
 
 /// The props of [`SpeedChoice`].
 #[derive(PartialEq, Properties)]

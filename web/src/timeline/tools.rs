@@ -1,14 +1,14 @@
 //! The time tool: the exact time, single steps, and running on until an event happens.
 
+use dynamo_session::session::Action;
+use dynamo_session::shown::Shown;
+use dynamo_session::trace::order::Way;
 use dynamo_sim::transcript::millis;
 use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::tag;
-use crate::run::session::Action;
-use crate::run::shown::Shown;
-use crate::run::storage::store::Dispatch;
-use crate::run::trace::order::Way;
+use crate::state::store::Dispatch;
 use crate::timeline::until::RunUntil;
 
 /// The time tool.

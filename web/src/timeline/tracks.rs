@@ -4,14 +4,14 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use dynamo_session::session::Action;
 use dynamo_sim::script::Trigger;
 use dynamo_sim::{Moment, Place, Time, Tree};
 use dynamo_words as say;
 use web_sys::Element;
 
 use crate::kit::prelude::*;
-use crate::run::session::Action;
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 use crate::timeline::bar::per_cent;
 use crate::words;
 

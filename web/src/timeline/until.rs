@@ -2,6 +2,8 @@
 
 use dynamo_core::NodeId;
 use dynamo_scene::words::until::{Group, until};
+use dynamo_session::session::Action;
+use dynamo_session::trace::search::Search;
 use dynamo_sim::Time;
 use dynamo_sim::until::{Condition, names};
 use dynamo_words as say;
@@ -9,9 +11,7 @@ use dynamo_words as say;
 use crate::kit::fields::{on_choose, on_submit};
 use crate::kit::prelude::*;
 use crate::parts::node_name;
-use crate::run::session::Action;
-use crate::run::storage::store::use_dispatch;
-use crate::run::trace::search::Search;
+use crate::state::store::use_dispatch;
 use crate::words::until as said;
 
 /// The condition that is chosen at first.

@@ -2,6 +2,7 @@
 
 use dynamo_core::{Endpoint, Subject};
 use dynamo_lab::picture::time;
+use dynamo_session::shown::Shown;
 use dynamo_sim::TraceEvent;
 use dynamo_sim::trace::Access;
 use dynamo_sim::view::RequestView;
@@ -9,7 +10,6 @@ use yew::prelude::*;
 
 use super::bar::bar;
 use super::summary::{ID, nothing};
-use crate::run::shown::Shown;
 
 const MOST_REQUESTS: usize = 2;
 /// How many records are searched for them.

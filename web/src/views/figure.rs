@@ -5,15 +5,15 @@ use std::rc::Rc;
 
 use dynamo_scene::shape::number;
 use dynamo_scene::svg::Picture;
+use dynamo_session::selection::Selection;
+use dynamo_session::shown::Shown;
+use dynamo_session::shown::sight::Sight;
 use yew::prelude::*;
 
 use super::summary;
 use crate::adapters::pictures::{Draw, Figure};
 use crate::kit::hooks::{find, use_size};
 use crate::kit::shapes::element;
-use crate::run::selection::Selection;
-use crate::run::shown::Shown;
-use crate::run::shown::sight::Sight;
 
 /// A larger picture is magnified.
 const LARGEST: (f64, f64) = (780.0, 480.0);

@@ -4,14 +4,14 @@ use dynamo_scene::gossip::Phase;
 use dynamo_scene::overview::{Belief, Reason, Rumour, Telling};
 use dynamo_scene::words::overview::news;
 use dynamo_scene::words::{instant, length};
+use dynamo_session::shown::Shown;
 use dynamo_words as say;
 use yew::prelude::*;
 
 use super::summary::{nothing, summary};
 use crate::kit::tag;
 use crate::parts::node;
-use crate::run::shown::Shown;
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 
 pub fn gossip(shown: &Shown, dispatch: &Dispatch) -> Html {
     let view = &*shown.view;

@@ -7,8 +7,8 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::{list, woven};
 use crate::parts::{key, node};
-use crate::run::shown::PanelProps;
-use crate::run::storage::store::use_dispatch;
+use crate::state::shown::PanelProps;
+use crate::state::store::use_dispatch;
 
 /// How many keys of each pair of nodes are listed at first.
 const FIRST: usize = 12;

@@ -3,6 +3,7 @@
 use dynamo_core::Key;
 use dynamo_scene::overview::Damage;
 use dynamo_scene::replicas::{Status, statuses};
+use dynamo_session::session::Action;
 use dynamo_words as say;
 
 use super::summary::{nothing, summary};
@@ -10,9 +11,8 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::text;
 use crate::parts::{self, down};
-use crate::run::session::Action;
-use crate::run::shown::PanelProps;
-use crate::run::storage::store::use_dispatch;
+use crate::state::shown::PanelProps;
+use crate::state::store::use_dispatch;
 
 /// How many keys are listed at first.
 const FIRST: usize = 25;

@@ -7,12 +7,12 @@ use dynamo_lab::picture::time;
 use dynamo_scene::chart::Scale;
 use dynamo_scene::chart::axes::{Axes, add, rectangle, write};
 use dynamo_scene::shape::{Anchor, Point, Shape, number};
+use dynamo_session::shown::health::Report;
 use yew::prelude::*;
 
 use super::summary::{ID, nothing};
 use crate::kit::hooks::use_size;
 use crate::kit::shapes::element;
-use crate::run::shown::health::Report;
 
 const BINS: usize = 40;
 /// The plot, in pixels. Above it is a row for the label of each percentile.

@@ -14,8 +14,8 @@ use super::summary::summary;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::parts::node;
-use crate::run::shown::PanelProps;
-use crate::run::storage::store::{Dispatch, use_dispatch};
+use crate::state::shown::PanelProps;
+use crate::state::store::{Dispatch, use_dispatch};
 
 /// The most transfers that are listed.
 const MOST_FLOWS: usize = 12;

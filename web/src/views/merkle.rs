@@ -8,6 +8,10 @@ use dynamo_scene::search::Search;
 use dynamo_scene::steps::Repair;
 use dynamo_scene::svg::Picture;
 use dynamo_scene::words::instant;
+use dynamo_session::session::Action;
+use dynamo_session::shown::Shown;
+use dynamo_session::shown::sight::Sight;
+use dynamo_session::tour::famous::MERKLE_REPAIR;
 use dynamo_sim::script::Setting;
 use dynamo_sim::{Command, EventId, View};
 use dynamo_words as say;
@@ -15,11 +19,8 @@ use dynamo_words as say;
 use super::figure::{button, figure, sight, use_figure};
 use super::summary::nothing;
 use crate::kit::prelude::*;
-use crate::run::session::Action;
-use crate::run::shown::sight::Sight;
-use crate::run::shown::{PanelProps, Shown};
-use crate::run::storage::store::use_dispatch;
-use crate::run::tour::famous::MERKLE_REPAIR;
+use crate::state::shown::PanelProps;
+use crate::state::store::use_dispatch;
 use crate::words::inspect::against_copy;
 
 /// Two replicas of a key, and whether they differ in it.

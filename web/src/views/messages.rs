@@ -7,6 +7,9 @@ use dynamo_scene::ladder::{Context, Events, Page, Scope, Source};
 use dynamo_scene::shape::Point;
 use dynamo_scene::words::Names;
 use dynamo_scene::{Item, Pick};
+use dynamo_session::session::Action;
+use dynamo_session::shown::sight::Sight;
+use dynamo_session::trace::flags;
 use dynamo_sim::EventId;
 use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 
@@ -14,11 +17,8 @@ use super::figure::{button, figure, sight, use_figure};
 use crate::kit::fields::Choice;
 use crate::kit::hooks::{find, focus_first};
 use crate::kit::prelude::*;
-use crate::run::session::Action;
-use crate::run::shown::PanelProps;
-use crate::run::shown::sight::Sight;
-use crate::run::storage::store::use_dispatch;
-use crate::run::trace::flags;
+use crate::state::shown::PanelProps;
+use crate::state::store::use_dispatch;
 
 /// The trace is read in parts of this many records: five before the current one, and one after.
 const PART: usize = 4_000;

@@ -2,6 +2,7 @@
 
 use dynamo_core::{Key, RequestId, Strictness};
 use dynamo_scene::overview::{Inventory, Outage, Placement, Prediction, Predictions, Risk};
+use dynamo_session::session::Action;
 use dynamo_sim::script::{OperationCommand, OperationKind, Setting};
 use dynamo_sim::{Command, View};
 use dynamo_words::{self as say, number};
@@ -11,8 +12,7 @@ use super::bar::bar;
 use crate::kit::fields::{NumberChoice, switch};
 use crate::kit::hooks::focus_first;
 use crate::kit::tag;
-use crate::run::session::Action;
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 
 const MODES: [Strictness; 2] = [Strictness::Sloppy, Strictness::Strict];
 

@@ -5,6 +5,9 @@ use dynamo_core::{Key, NodeId, Slot, Store};
 use dynamo_scene::Pick;
 use dynamo_scene::replicas::{Notation, Role, Row, Status, Version, rows};
 use dynamo_scene::words::Names;
+use dynamo_session::selection::Mode;
+use dynamo_session::session::Action;
+use dynamo_session::shown::Shown;
 use dynamo_sim::View;
 use dynamo_sim::explain::Question;
 use dynamo_words as say;
@@ -18,10 +21,7 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::text;
 use crate::parts::{Chip, down, hint, node};
-use crate::run::selection::Mode;
-use crate::run::session::Action;
-use crate::run::shown::Shown;
-use crate::run::storage::store::use_dispatch;
+use crate::state::store::use_dispatch;
 
 /// How many versions of a node are listed at first. Only a workload makes more.
 const FIRST: usize = 12;

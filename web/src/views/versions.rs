@@ -12,6 +12,7 @@ use dynamo_core::{Key, RequestId};
 use dynamo_scene::history::{History, Version};
 use dynamo_scene::replicas::{Notation, merged};
 use dynamo_scene::steps::versions;
+use dynamo_session::selection::step_view::Scheme;
 use dynamo_sim::View;
 use dynamo_sim::trace::Ended;
 use dynamo_words as say;
@@ -21,9 +22,8 @@ use super::summary::{nothing, summary};
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::text;
-use crate::run::selection::step_view::Scheme;
-use crate::run::shown::PanelProps;
-use crate::run::storage::store::use_dispatch;
+use crate::state::shown::PanelProps;
+use crate::state::store::use_dispatch;
 use graph::Graph;
 
 /// How many versions are shown at first.

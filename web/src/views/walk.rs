@@ -2,11 +2,11 @@
 
 use dynamo_core::{Key, NodeId, Ring};
 use dynamo_scene::node_class;
+use dynamo_session::sort::InOrder;
 use dynamo_sim::View;
 use itertools::Itertools;
 use yew::prelude::*;
 
-use crate::kit::sort::InOrder;
 use crate::kit::tag;
 
 /// A longer walk is not shown.

@@ -12,6 +12,7 @@ const LAYERS: &[&[&str]] = &[
     &["dynamo-scene"],
     &["dynamo-lab"],
     &["dynamo-cli", "dynamo-lessons"],
+    &["dynamo-session"],
     &["dynamo-web"],
     &["dynamo-tests"],
     &["dynamo-exploration", "dynamo-speed"],

@@ -1,8 +1,8 @@
 //! How the ring and a view share the stage of an embed.
 
-use crate::run::selection::tab::Tab;
-use crate::run::session::Session;
-use crate::run::shown::Shown;
+use dynamo_session::selection::tab::Tab;
+use dynamo_session::session::Session;
+use dynamo_session::shown::Shown;
 
 /// A stage of this width has room for the ring and a view side by side; in pixels.
 const SIDE_BY_SIDE: f64 = 530.0;

@@ -1,21 +1,21 @@
 //! What an embed does for the page around it: it follows commands, asks for a height and prints.
 
+use dynamo_session::address::options;
+use dynamo_session::course::study::Reader;
+use dynamo_session::session::{Action, Session};
+use dynamo_session::shown::cover;
 use dynamo_sim::link::Link;
 use gloo_utils::{document, window};
 use wasm_bindgen::prelude::*;
 use web_sys::HtmlElement;
 
-use crate::adapters::options;
 use crate::kit::hooks::{find, use_size, use_window_event};
 use crate::kit::prelude::*;
 use crate::kit::scheduler;
 use crate::page::clicker;
 use crate::platform::frame::{field, number, tell, use_messages};
 use crate::platform::theme::Theme;
-use crate::run::course::study::Reader;
-use crate::run::session::{Action, Session};
-use crate::run::shown::cover;
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 
 /// The ring asks for no more than this, in pixels, and its caption for the second.
 const HIGHEST_RING: i32 = 520;

@@ -1,13 +1,13 @@
 //! The link from an embed to the whole playground.
 
+use dynamo_session::session::Action;
 use dynamo_words as say;
 use web_sys::HtmlAnchorElement;
 use yew::prelude::*;
 
 use crate::adapters::address::{self, Form};
 use crate::lesson::score::UNGRADED;
-use crate::run::session::Action;
-use crate::run::storage::store::{Dispatch, use_dispatch};
+use crate::state::store::{Dispatch, use_dispatch};
 
 #[derive(PartialEq, Properties)]
 pub struct OpenLinkProps {

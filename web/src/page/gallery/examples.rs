@@ -1,13 +1,13 @@
 //! The gallery of examples.
 
+use dynamo_session::session::Action;
+use dynamo_session::tour::famous::{Famous, RUNS};
 use dynamo_words as say;
 use yew::prelude::*;
 
 use super::picture::{Picture, Subject};
 use crate::kit::tag;
-use crate::run::session::Action;
-use crate::run::storage::store::Dispatch;
-use crate::run::tour::famous::{Famous, RUNS};
+use crate::state::store::Dispatch;
 
 /// A card for each example.
 pub fn examples(dispatch: &Dispatch) -> Html {

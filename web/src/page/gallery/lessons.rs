@@ -1,6 +1,8 @@
 //! The gallery of lessons, with the reader's progress.
 
 use dynamo_lessons::{Entry, syllabus};
+use dynamo_session::course::study::Study;
+use dynamo_session::session::Action;
 use dynamo_words as say;
 use yew::prelude::*;
 
@@ -8,9 +10,7 @@ use super::picture::{Picture, Subject};
 use crate::kit::tag;
 use crate::platform::location;
 use crate::platform::progress::{self, Progress};
-use crate::run::course::study::Study;
-use crate::run::session::Action;
-use crate::run::storage::store::{Dispatch, use_dispatch};
+use crate::state::store::{Dispatch, use_dispatch};
 use crate::words;
 
 /// The props of [`Lessons`].

@@ -1,12 +1,12 @@
 //! The picture on a gallery's card: the stage at the moment that its run is about.
 
+use dynamo_session::shown::cover;
+use dynamo_session::shown::sight::Sight;
+use dynamo_session::tour::famous::Famous;
 use gloo_timers::callback::Timeout;
 
 use crate::kit::hooks::use_intersection;
 use crate::kit::prelude::*;
-use crate::run::shown::cover;
-use crate::run::shown::sight::Sight;
-use crate::run::tour::famous::Famous;
 use crate::stage::still::Still;
 
 /// How many records are simulated for one picture. Runs with a workload have far more.
@@ -61,9 +61,9 @@ mod tests {
     use dynamo_sim::View;
 
     use super::*;
-    use crate::run::selection::Mode;
-    use crate::run::shown::cover::COVERS;
-    use crate::run::tour::famous;
+    use dynamo_session::selection::Mode;
+    use dynamo_session::shown::cover::COVERS;
+    use dynamo_session::tour::famous;
 
     fn view_of(subject: Subject) -> (std::rc::Rc<View>, Option<Key>) {
         let sight = subject.sight().expect("a script");

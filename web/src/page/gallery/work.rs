@@ -1,5 +1,6 @@
 //! "Your work": the list of the user's documents.
 
+use dynamo_session::storage::library::{Kind, Listed, RECENT, Status};
 use dynamo_words as say;
 use js_sys::Date;
 
@@ -8,8 +9,7 @@ use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::frame::object;
-use crate::run::storage::library::{Kind, Listed, RECENT, Status};
-use crate::run::storage::store::{Dispatch, use_dispatch};
+use crate::state::store::{Dispatch, use_dispatch};
 
 /// The props of [`YourWork`].
 #[derive(PartialEq, Properties)]

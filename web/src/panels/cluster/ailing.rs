@@ -3,6 +3,10 @@
 use dynamo_core::{Key, NodeId};
 use dynamo_scene::members::change_named;
 use dynamo_scene::words::Names;
+use dynamo_session::commands::offers::obstacle;
+use dynamo_session::commands::presets::Preset;
+use dynamo_session::shown::Shown;
+use dynamo_session::trace::cluster::{is_changing, is_running, unreachable};
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::{Command, View};
 use dynamo_words as say;
@@ -10,11 +14,7 @@ use itertools::Itertools;
 
 use super::offer::{Offer, Press};
 use crate::kit::prelude::*;
-use crate::run::commands::offers::obstacle;
-use crate::run::commands::presets::Preset;
-use crate::run::shown::Shown;
-use crate::run::storage::store::use_dispatch;
-use crate::run::trace::cluster::{is_changing, is_running, unreachable};
+use crate::state::store::use_dispatch;
 use crate::words;
 
 /// A verb, the name of a node, and what the button does.

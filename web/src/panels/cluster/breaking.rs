@@ -2,6 +2,11 @@
 
 use dynamo_core::Key;
 use dynamo_scene::Pick;
+use dynamo_session::commands::offers::{self, obstacle};
+use dynamo_session::commands::presets::Preset;
+use dynamo_session::selection::Mode;
+use dynamo_session::selection::tool::Tool;
+use dynamo_session::session::Action;
 use dynamo_sim::Command;
 use dynamo_sim::script::Workload;
 use dynamo_words as say;
@@ -11,12 +16,7 @@ use super::offer::{Offer, Press};
 use super::{ClusterProps, Part, group};
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::run::commands::offers::{self, obstacle};
-use crate::run::commands::presets::Preset;
-use crate::run::selection::Mode;
-use crate::run::selection::tool::Tool;
-use crate::run::session::Action;
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 
 #[derive(PartialEq)]
 pub struct Breaking {

@@ -1,12 +1,12 @@
 //! A button of the cluster's controls, as data that can be compared between renders.
 
+use dynamo_session::commands::presets::Preset;
+use dynamo_session::session::Action;
 use dynamo_sim::Command;
 
 use crate::kit::prelude::*;
 use crate::panels::merge::CreateConflict;
-use crate::run::commands::presets::Preset;
-use crate::run::session::Action;
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 
 /// How many keys one press adds.
 const BATCH: u16 = 48;

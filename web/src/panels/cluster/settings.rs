@@ -2,6 +2,13 @@
 
 use dynamo_core::{Key, Quorum, Strategy, Strictness, Versioning};
 use dynamo_scene::Pick;
+use dynamo_session::commands::offers::{self, obstacle};
+use dynamo_session::commands::presets::Preset;
+use dynamo_session::selection::Mode;
+use dynamo_session::selection::tool::Tool;
+use dynamo_session::session::Action;
+use dynamo_session::shown::Shown;
+use dynamo_session::trace::cluster::is_changing;
 use dynamo_sim::Command;
 use dynamo_sim::script::Setting;
 use dynamo_words as say;
@@ -12,14 +19,7 @@ use crate::kit::fields::{NumberChoice, switch};
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::panels::ring::{RingProps, RingSettings};
-use crate::run::commands::offers::{self, obstacle};
-use crate::run::commands::presets::Preset;
-use crate::run::selection::Mode;
-use crate::run::selection::tool::Tool;
-use crate::run::session::Action;
-use crate::run::shown::Shown;
-use crate::run::storage::store::Dispatch;
-use crate::run::trace::cluster::is_changing;
+use crate::state::store::Dispatch;
 
 #[derive(PartialEq)]
 pub struct Settings {

@@ -1,13 +1,13 @@
 //! The switch for last write wins. Stored versions cannot be converted, so it replays the run.
 
 use dynamo_core::Versioning;
+use dynamo_session::commands::forms::sentence;
+use dynamo_session::session::Action;
 use dynamo_sim::{ParseError, Saved, Tree};
 use yew::prelude::*;
 
 use crate::kit::fields::switch;
-use crate::run::commands::forms::sentence;
-use crate::run::session::Action;
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 
 /// The switch.
 pub fn last_write_wins(dispatch: &Dispatch, is_on: bool) -> Html {

@@ -3,13 +3,13 @@
 use crate::kit::tag;
 use crate::kit::text::woven;
 use crate::parts::{chip, key, node, time};
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 use dynamo_core::ClientId;
+use dynamo_session::shown::Shown;
 use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::panels::operations::operations;
-use crate::run::shown::Shown;
 
 pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: ClientId) -> Html {
     let client = shown.view.clients.get(&id);

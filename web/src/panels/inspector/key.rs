@@ -3,14 +3,14 @@
 use crate::kit::tag;
 use crate::kit::text::{fact, list as commas, text, woven};
 use crate::parts::node;
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 use dynamo_core::Key;
+use dynamo_session::session::Action;
+use dynamo_session::shown::Shown;
 use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::panels::operations::operation;
-use crate::run::session::Action;
-use crate::run::shown::Shown;
 
 /// How many puts are listed.
 const MOST: usize = 20;

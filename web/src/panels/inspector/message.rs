@@ -3,21 +3,21 @@
 use crate::kit::tag;
 use crate::kit::text::{fact, woven};
 use crate::parts::{key, link, time};
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 use dynamo_core::{Duration, Endpoint, Message, MessageName, Shared, Subject};
 use dynamo_scene::steps::purpose;
 use dynamo_scene::{Pick, caption};
+use dynamo_session::commands::message_faults::is_changeable;
+use dynamo_session::session::Action;
+use dynamo_session::shown::Shown;
+use dynamo_session::trace::hold::{overtaking_get, release};
+use dynamo_session::trace::index::endpoint_pick;
 use dynamo_sim::script::MessageFault;
 use dynamo_sim::trace::TraceEvent;
 use dynamo_sim::{Command, EventId, Time, hold};
 use dynamo_words as say;
 use yew::prelude::*;
 
-use crate::run::commands::message_faults::is_changeable;
-use crate::run::session::Action;
-use crate::run::shown::Shown;
-use crate::run::trace::hold::{overtaking_get, release};
-use crate::run::trace::index::endpoint_pick;
 use crate::words;
 
 /// A message, read from the record that it was sent or copied.

@@ -5,17 +5,17 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::{HOLE, fact, weave, woven};
 use crate::parts::{hint, key, node, request, time, versions};
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 use dynamo_core::{EngineKind, Key, NodeId, Operation, RequestId, Stage, Store, Strategy, Timer};
+use dynamo_session::commands::forms;
+use dynamo_session::session::Action;
+use dynamo_session::shown::Shown;
 use dynamo_sim::Command;
 use dynamo_sim::view::NodeView;
 use dynamo_words as say;
 
 use crate::panels::commands::node_menu;
 use crate::parts::{act_button, process_button};
-use crate::run::commands::forms;
-use crate::run::session::Action;
-use crate::run::shown::Shown;
 use crate::words::inspect;
 
 pub fn inspect(

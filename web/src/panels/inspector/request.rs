@@ -3,9 +3,10 @@
 use crate::kit::tag;
 use crate::kit::text::{fact, text};
 use crate::parts::{chip, key, link, node, time};
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 use dynamo_core::{Replica, RequestId};
 use dynamo_scene::Pick;
+use dynamo_session::shown::Shown;
 use dynamo_sim::account::{Account, Contact};
 use dynamo_sim::trace::Access;
 use dynamo_sim::view::RequestView;
@@ -14,7 +15,6 @@ use yew::prelude::*;
 
 use crate::panels::meter::cost_of;
 use crate::panels::operations::outcome;
-use crate::run::shown::Shown;
 use crate::words;
 
 /// Whether each replica of the last coordinator has responded, in words.

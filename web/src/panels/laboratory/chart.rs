@@ -12,7 +12,7 @@ use web_sys::HtmlElement;
 use super::open::open;
 use crate::kit::prelude::*;
 use crate::kit::shapes::element;
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 
 /// Where a chart stands, and where the keyboard is in it.
 #[derive(Clone)]

@@ -4,12 +4,12 @@ use std::rc::Rc;
 
 use dynamo_check::audit::Audit;
 use dynamo_lab::Example;
+use dynamo_session::session::Action;
 use dynamo_sim::explain::Question;
 use dynamo_sim::{Bookmark, EventId, Run, Saved, Script, Seed, Time, TraceEvent};
 use dynamo_words as say;
 
-use crate::run::session::Action;
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 
 /// Opens the run of a script at an event, under a title.
 pub type Opener = Rc<dyn Fn(&str, Example, &str)>;

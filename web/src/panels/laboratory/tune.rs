@@ -10,6 +10,7 @@ use std::rc::Rc;
 
 use dynamo_lab::study::Study;
 use dynamo_lab::tune::{Depth, Input, Inputs, Tuning};
+use dynamo_session::shown::Shown;
 use dynamo_words::{lab, share, tune as say};
 
 use super::phase::Phase;
@@ -20,8 +21,7 @@ use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::{clipboard, location};
-use crate::run::shown::Shown;
-use crate::run::storage::store::use_dispatch;
+use crate::state::store::use_dispatch;
 use crate::words::search::thousands;
 use answer::Answer;
 

@@ -1,12 +1,12 @@
 //! Which rows the merge table shows, and what it says about their results.
 
+use dynamo_session::merge::{Choice, Kind, Rule, Verdict};
 use itertools::Itertools;
 use yew::prelude::*;
 
 use super::matching::ListHead;
 use super::rows::Rows;
 use crate::kit::tag;
-use crate::run::merge::{Choice, Kind, Rule, Verdict};
 
 /// A sentence names this many rows.
 const MOST_NAMED: usize = 5;

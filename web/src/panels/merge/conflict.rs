@@ -1,6 +1,9 @@
 //! "Create a conflict": the user writes what two clients put concurrently.
 
 use dynamo_core::Value;
+use dynamo_session::commands::conflict::conflicting_values;
+use dynamo_session::commands::presets::Preset;
+use dynamo_session::session::{Action, Merge};
 use dynamo_words as say;
 use gloo_timers::callback::Timeout;
 
@@ -8,10 +11,7 @@ use crate::kit::dialog::Dialog;
 use crate::kit::fields::{Field, on_submit, on_type};
 use crate::kit::hooks::{WIDE, find, focus_first, use_media};
 use crate::kit::prelude::*;
-use crate::run::commands::conflict::conflicting_values;
-use crate::run::commands::presets::Preset;
-use crate::run::session::{Action, Merge};
-use crate::run::storage::store::use_dispatch;
+use crate::state::store::use_dispatch;
 
 /// On a phone, the button is far below the result of free play.
 fn show_result() {

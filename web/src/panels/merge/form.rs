@@ -5,6 +5,9 @@ use std::rc::Rc;
 use dynamo_core::RequestId;
 use dynamo_scene::json::syntax_error;
 use dynamo_scene::letters::hue;
+use dynamo_session::merge::{Cell, Draft, Merging, Start};
+use dynamo_session::session::{Action, Merge};
+use dynamo_session::shown::Shown;
 use dynamo_words as say;
 use itertools::Itertools;
 
@@ -18,10 +21,7 @@ use crate::kit::prelude::*;
 use crate::kit::tag::button;
 use crate::kit::text::text;
 use crate::parts::{Chip, Term};
-use crate::run::merge::{Cell, Draft, Merging, Start};
-use crate::run::session::{Action, Merge};
-use crate::run::shown::Shown;
-use crate::run::storage::store::use_dispatch;
+use crate::state::store::use_dispatch;
 
 /// The narrowest column, in pixels. Stacked rows are twice as high, so a low window accepts less.
 const COLUMN: f64 = 150.0;

@@ -1,12 +1,12 @@
 //! The line above the rows of a list, which says and chooses how its items are matched.
 
 use dynamo_scene::json::Matching;
+use dynamo_session::merge::{Content, List};
 
 use super::rows::span;
 use crate::kit::fields::use_select;
 use crate::kit::prelude::*;
 use crate::kit::text::text;
-use crate::run::merge::{Content, List};
 
 /// The props of [`ListHead`].
 #[derive(PartialEq, Properties)]

@@ -3,10 +3,9 @@
 use dynamo_core::{ClientId, Key, RequestId, Value};
 use dynamo_scene::history::{History, Version};
 use dynamo_scene::replicas::Notation;
+use dynamo_session::merge::put;
+use dynamo_session::session::{Action, Session};
 use dynamo_sim::{Trace, View};
-
-use crate::run::merge::put;
-use crate::run::session::{Action, Session};
 
 /// The version that a merge creates, whatever its value.
 #[derive(Debug, PartialEq)]

@@ -1,12 +1,12 @@
 //! The rows of the merge table: a choice among the siblings' cells, and its result.
 
+use dynamo_session::merge::{Cell, Choice, Comparison, Draft, Edit, Row, Rule, Verdict};
 use yew::prelude::*;
 
 use crate::kit::fields::on_type;
 use crate::kit::hooks::focus_first;
 use crate::kit::tag;
 use crate::parts::Chip;
-use crate::run::merge::{Cell, Choice, Comparison, Draft, Edit, Row, Rule, Verdict};
 
 /// What all rows are drawn from.
 pub struct Rows<'a> {

@@ -1,9 +1,9 @@
 //! The buttons that apply a rule to the whole value.
 
+use dynamo_session::merge::{Rule, Start};
 use yew::prelude::*;
 
 use super::rows::{Rows, span};
-use crate::run::merge::{Rule, Start};
 
 /// One button for each rule. `ancestor` is the name of the common one.
 pub fn rules(rows: &Rows<'_>, ancestor: &str) -> Html {

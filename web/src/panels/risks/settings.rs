@@ -1,6 +1,10 @@
 //! N, R, W and the kind of quorum, because the panel may cover the controls of free play.
 
 use dynamo_core::Strictness;
+use dynamo_session::commands::offers::{obstacle, quorum_limits};
+use dynamo_session::commands::presets::Preset;
+use dynamo_session::session::Action;
+use dynamo_session::shown::Shown;
 use dynamo_sim::Command;
 use dynamo_sim::script::Setting;
 use dynamo_words::controls as say;
@@ -8,11 +12,7 @@ use yew::prelude::*;
 
 use crate::kit::fields::{NumberChoice, switch};
 use crate::panels::quorums::key_of;
-use crate::run::commands::offers::{obstacle, quorum_limits};
-use crate::run::commands::presets::Preset;
-use crate::run::session::Action;
-use crate::run::shown::Shown;
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 
 pub fn controls(dispatch: &Dispatch, shown: &Shown) -> Html {
     let (dispatch, view) = (dispatch.clone(), &shown.view);

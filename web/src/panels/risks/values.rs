@@ -2,11 +2,10 @@
 
 use dynamo_core::{ClientId, Key, Value};
 use dynamo_scene::json::syntax_error;
+use dynamo_session::commands::conflict::conflicting_values;
+use dynamo_session::commands::proposal;
+use dynamo_session::shown::written;
 use dynamo_sim::View;
-
-use crate::run::commands::conflict::conflicting_values;
-use crate::run::commands::proposal;
-use crate::run::shown::written;
 
 /// A value is new if this many of the key's last versions differ from it.
 const MOST_SEARCHED: usize = 50;

@@ -1,5 +1,6 @@
 //! The part of Share that builds an embed: its options, its code and a preview.
 
+use dynamo_session::selection::Mode;
 use dynamo_words as say;
 use gloo_timers::callback::Timeout;
 
@@ -9,8 +10,7 @@ use crate::kit::fields::{Choice, Field, on_type};
 use crate::kit::hooks::find;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::run::selection::Mode;
-use crate::run::storage::store::use_dispatch;
+use crate::state::store::use_dispatch;
 
 const CODE: &str = "share-embed";
 /// The preview reloads once the options have not changed for this long, in milliseconds.

@@ -1,13 +1,13 @@
 //! The rarer fields of a request, under "More options".
 
 use dynamo_core::{NodeId, Quorum};
+use dynamo_session::commands::forms::{OperationErrors, OperationForm};
 use dynamo_sim::View;
 use dynamo_words as say;
 
 use super::{FormState, change};
 use crate::kit::fields::{Field, on_choose, on_type};
 use crate::kit::prelude::*;
-use crate::run::commands::forms::{OperationErrors, OperationForm};
 
 /// Each node with its name in the list.
 pub fn node_labels(view: &View) -> Vec<(NodeId, String)> {

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use dynamo_core::ClientId;
+use dynamo_session::commands::forms::{OperationErrors, Verb};
 use dynamo_words as say;
 
 use super::target::{Known, LINE, Target};
@@ -11,7 +12,6 @@ use crate::kit::fields::{Field, on_type};
 use crate::kit::hooks::find;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::run::commands::forms::{OperationErrors, Verb};
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct RequestProps {

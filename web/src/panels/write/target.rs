@@ -3,6 +3,9 @@
 use std::rc::Rc;
 
 use dynamo_core::{ClientId, Key};
+use dynamo_session::session::Action;
+use dynamo_session::trace::index::clients;
+use dynamo_session::trace::shared::SharedRun;
 use dynamo_words as say;
 
 use super::{FormState, Piece, change};
@@ -10,10 +13,7 @@ use crate::kit::fields::{Field, on_type, use_select};
 use crate::kit::hooks::{find, use_media};
 use crate::kit::prelude::*;
 use crate::kit::text::text;
-use crate::run::session::Action;
-use crate::run::storage::store::use_dispatch;
-use crate::run::trace::index::clients;
-use crate::run::trace::shared::SharedRun;
+use crate::state::store::use_dispatch;
 
 /// The characters that fit into a field with a line of its own.
 pub const LINE: usize = 26;

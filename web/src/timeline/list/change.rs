@@ -1,6 +1,9 @@
 //! The part of the open step that changes what happens in it, and how it is shown.
 
 use dynamo_core::Value;
+use dynamo_session::selection::Mode;
+use dynamo_session::selection::look::Look;
+use dynamo_session::selection::tab::Tab;
 use dynamo_sim::script::{OperationCommand, OperationKind};
 use dynamo_sim::{Command, Script, Setup};
 use yew::prelude::*;
@@ -9,9 +12,6 @@ use super::fields::Fields;
 use crate::kit::fields::{Choice, Field, on_submit, on_type};
 use crate::kit::hooks::focus_first;
 use crate::kit::tag;
-use crate::run::selection::Mode;
-use crate::run::selection::look::Look;
-use crate::run::selection::tab::Tab;
 
 #[derive(PartialEq, Properties)]
 pub struct ChangeProps {

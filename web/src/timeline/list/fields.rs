@@ -3,12 +3,12 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+use dynamo_session::course::outline::one_line;
+use dynamo_session::session::Session;
 use yew::prelude::*;
 
 use crate::kit::fields::on_type;
-use crate::run::course::outline::one_line;
-use crate::run::session::Session;
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 
 /// The length from which a field shows its limit.
 const COUNTED: usize = 120;

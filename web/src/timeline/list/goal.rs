@@ -4,13 +4,13 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use dynamo_lessons::trials::Trial;
+use dynamo_session::course::outline::Outline;
+use dynamo_session::trace::shared::SharedRun;
 
 use super::slices::use_slices;
 use crate::kit::fields::use_select;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::run::course::outline::Outline;
-use crate::run::trace::shared::SharedRun;
 use crate::words::capital;
 
 /// The checklist begins with this many conditions, besides those that are ticked.

@@ -2,14 +2,14 @@
 
 use std::rc::Rc;
 
+use dynamo_session::course::outline::{Item, Outline, Role};
+use dynamo_session::trace::shared::SharedRun;
 use yew::prelude::*;
 
 use super::fields::Fields;
 use super::goal::Goal;
 use crate::kit::fields::{Field, use_select};
 use crate::kit::tag;
-use crate::run::course::outline::{Item, Outline, Role};
-use crate::run::trace::shared::SharedRun;
 
 /// A prediction has at most so many options.
 const MOST_OPTIONS: usize = 8;

@@ -7,6 +7,7 @@ use dynamo_scene::history::{Birth, History, Version};
 use dynamo_scene::letters::hue;
 use dynamo_scene::replicas::{Notation, merged};
 use dynamo_scene::words::Names;
+use dynamo_session::shown::written;
 use dynamo_sim::{Trace, TraceEvent, View};
 use dynamo_words as say;
 use itertools::Itertools;
@@ -16,7 +17,6 @@ use super::levels::{Cell, levels};
 use super::seen::Seen;
 use crate::kit::text::value;
 use crate::parts::Chip;
-use crate::run::shown::written;
 
 /// The most characters of a value in the graph.
 const SHORT: usize = 40;

@@ -3,6 +3,7 @@
 use dynamo_core::{Key, NodeId};
 use dynamo_scene::Pick;
 use dynamo_scene::history::Version;
+use dynamo_session::session::Action;
 use dynamo_words as say;
 use itertools::Itertools;
 use yew::prelude::*;
@@ -11,8 +12,7 @@ use super::graph::Graph;
 use crate::kit::tag;
 use crate::kit::text::{list, woven};
 use crate::parts::{node, request, time};
-use crate::run::session::Action;
-use crate::run::storage::store::Dispatch;
+use crate::state::store::Dispatch;
 use crate::words::inspect;
 
 /// Why the graph shows dots in place of vector clocks, if it does.

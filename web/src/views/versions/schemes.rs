@@ -4,6 +4,9 @@ use dynamo_check::audit::Discard;
 use dynamo_core::{Key, Versioning};
 use dynamo_scene::history::History;
 use dynamo_scene::replicas::Notation;
+use dynamo_session::selection::step_view::Scheme;
+use dynamo_session::shown::Shown;
+use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Moment, Trace, View};
 use dynamo_words as say;
@@ -14,9 +17,6 @@ use crate::kit::fields::use_select;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::{text, value};
-use crate::run::selection::step_view::Scheme;
-use crate::run::shown::Shown;
-use crate::run::trace::shared::SharedRun;
 
 /// The most versions of each run. Below that, the stored ones are shown, or else the last two.
 const MOST: usize = 6;

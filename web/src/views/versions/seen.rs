@@ -2,10 +2,9 @@
 //! clock can order two versions whose clients knew nothing of each other.
 
 use dynamo_scene::history::{History, Version};
+use dynamo_session::sort::InOrder;
 use dynamo_sim::View;
 use dynamo_sim::trace::Access;
-
-use crate::kit::sort::InOrder;
 
 /// For each version of a history, in the order of storing, the earlier ones that it is based on.
 pub struct Seen {

@@ -14,7 +14,7 @@ use crate::kit::shapes::element;
 use crate::kit::tag;
 use crate::panels::laboratory::chart::{Frame, points};
 use crate::panels::laboratory::open::{Opener, open};
-use crate::run::storage::store::use_dispatch;
+use crate::state::store::use_dispatch;
 
 const PLOT_HEIGHT: f64 = 226.0;
 

@@ -1,10 +1,10 @@
 //! "Choose N, R and W": the sortable table of all configurations.
 
 use dynamo_lab::tune::{Figure, Figures, Input, Row, Tuning, Verdict};
+use dynamo_session::sort::InOrder;
 use dynamo_words::{lab, tune as say};
 
 use crate::kit::prelude::*;
-use crate::kit::sort::InOrder;
 use crate::panels::laboratory::open::Opener;
 
 /// The columns before the figures.

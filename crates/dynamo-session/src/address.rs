@@ -1,0 +1,77 @@
+//! The fragment of an address: what it opens, and which one stands for a session.
+
+pub mod options;
+pub mod practice_link;
+
+use dynamo_sim::link::MAX_CHARACTERS;
+use dynamo_sim::script::nearest;
+use dynamo_words as say;
+
+use crate::course::study::Study;
+use crate::document::route::Route;
+use crate::selection::step_view::StepView;
+use crate::session::{Action, Session};
+use crate::{files, words};
+use options::options;
+
+/// The action for a hash. `None` stands for free play. A practice set without a seed gets a new one.
+pub fn asked(hash: &str, new_seed: fn() -> u32) -> Option<Action> {
+    match Route::parse(hash)? {
+        Ok(route) => opening(route, new_seed),
+        Err(wrong) => Some(Action::Fail(wrong)),
+    }
+}
+
+/// The same for a parsed address.
+pub fn opening(route: Route, new_seed: fn() -> u32) -> Option<Action> {
+    Some(match route {
+        Route::Free => return None,
+        Route::Page(tool) => Action::Tool(Some(tool)),
+        Route::Chapter(chapter) => Action::Chapter(chapter),
+        Route::Example(_, link) => Action::OpenLink(link?),
+        Route::Run(link) => Action::OpenLink(link),
+        Route::Lesson(name, step) => lesson(&name, step),
+        Route::Markdown(text, step) => match files::opening(&text) {
+            Ok(Action::Study(study, _)) => Action::Study(study, step),
+            other => other.unwrap_or_else(|wrong| Action::Fail(say::link::not_opened(wrong))),
+        },
+        Route::Practice(set, step) => match practice_link::decode(&set, new_seed) {
+            Ok(study) => Action::Study(Box::new(study), step),
+            Err(wrong) => Action::Fail(say::link::not_opened(wrong)),
+        },
+        Route::Term(name) => {
+            let mut terms = dynamo_lessons::glossary().ok()?.into_iter();
+            let term = terms.find(|term| words::slug(&term.name) == name)?;
+            Action::Study(Box::new(Study::new(None, term.lesson())), 0)
+        }
+    })
+}
+
+/// The action that opens a built-in lesson at a step.
+pub fn lesson(name: &str, step: usize) -> Action {
+    let Some(Ok(lesson)) = dynamo_lessons::named(name) else {
+        let chapters = dynamo_lessons::syllabus();
+        let names = chapters.iter().flat_map(|chapter| &chapter.lessons).map(|it| it.name.as_str());
+        return Action::Fail(match nearest(name, names) {
+            Some(near) => say::lesson::similar(name, near),
+            None => say::lesson::unknown(name),
+        });
+    };
+    Action::Study(Box::new(Study::new(Some(name.to_string()), lesson)), step)
+}
+
+/// The address of the open lesson at its step, or of the shown run: the part after the `#`.
+pub fn fragment(session: &Session) -> Result<String, String> {
+    let (document, lesson) = (&session.document, session.document.shared_lesson());
+    // Without the seed, the link cannot be used to look up the answers.
+    if let Some(practice) = lesson.and_then(|it| it.practice.as_ref()) {
+        return Ok(format!("practice={}", practice.set));
+    }
+    let route = lesson.and_then(|_| document.activity.route());
+    let fragment = route.unwrap_or_else(|| Route::Run(Box::new(session.link()))).fragment()?;
+    let implied = lesson.map(|it| StepView::of(&it.lesson, it.step));
+    let (mode, view) =
+        implied.map_or_else(|| (session.default_mode(), None), |it| (it.mode, it.tab));
+    let whole = fragment.clone() + &options(session, mode, view);
+    Ok(if whole.len() <= MAX_CHARACTERS { whole } else { fragment })
+}

@@ -1,0 +1,55 @@
+//! The options of an address: chapter, comparison, mode and view. A reload stores the same text.
+
+use dynamo_lab::health::variant::Variant;
+use dynamo_words as say;
+
+use crate::document::route::{part, unknown, variant_name};
+use crate::selection::Mode;
+use crate::selection::tab::Tab;
+use crate::session::{Action, Session};
+use crate::tour::chapter::Chapter;
+use crate::words::text;
+
+/// The action that selects a live view by its name.
+pub fn view(name: &str) -> Action {
+    let names = || Tab::ALL.map(Tab::name).join(", ");
+    let unknown = || Action::Fail(say::views::unknown(text(name), names()));
+    Tab::named(name).map_or_else(unknown, Action::View)
+}
+
+/// The action that selects a mode of the stage by its name.
+pub fn mode(name: &str) -> Action {
+    let unknown = || Action::Fail(unknown("mode", name, &Mode::ALL.map(Mode::name)));
+    Mode::named(name).map_or_else(unknown, Action::Mode)
+}
+
+fn comparison(session: &Session, name: &str) -> Action {
+    let all = Variant::all(session.document.run.get().script());
+    let names: Vec<_> = all.iter().copied().map(variant_name).collect();
+    match names.iter().position(|it| it == name) {
+        Some(index) => Action::Vary(all[index]),
+        None => Action::Fail(unknown("comparison", name, &[&names.join(", ")])),
+    }
+}
+
+/// Applies the options of a hash: `&chapter=repair&compare=strict&mode=keys&view=load`.
+pub fn with_options(session: Session, hash: &str) -> Session {
+    let options = [
+        part(hash, "run").and(part(hash, "chapter")).and_then(Chapter::named).map(Action::Guide),
+        part(hash, "compare").map(|name| comparison(&session, name)),
+        part(hash, "mode").map(mode),
+        part(hash, "view").map(view),
+    ];
+    options.into_iter().flatten().fold(session, |it, action| it.reduce(action))
+}
+
+/// The options that [`with_options`] reads, without a mode and a view that are implied.
+pub fn options(session: &Session, mode: Mode, view: Option<Tab>) -> String {
+    let variant = session.document.comparison.as_ref().filter(|it| !it.is_first);
+    let option = |name, it: Option<&str>| it.map(|it| format!("&{name}={it}")).unwrap_or_default();
+    let view = session.selection.view.filter(|it| Some(*it) != view);
+    option("chapter", session.chapter().map(Chapter::name))
+        + &option("compare", variant.and_then(|it| it.variant).map(variant_name).as_deref())
+        + &option("mode", Some(session.mode()).filter(|it| *it != mode).map(Mode::name))
+        + &option("view", view.map(Tab::name).as_deref())
+}

@@ -1,0 +1,121 @@
+//! The network partition of free play, and the commands that keep its picture true: every node and
+//! every client is on one side and reaches only that side.
+
+use dynamo_core::{Change, ClientId, Endpoint, Key, Member, NodeId};
+use dynamo_scene::layout::Layout;
+use dynamo_scene::network;
+pub use dynamo_sim::reach::Walk;
+use dynamo_sim::script::Cut;
+use dynamo_sim::{Command, View};
+use dynamo_words as say;
+
+use crate::sort::InOrder;
+use crate::trace::cluster::is_running;
+
+const FIRST: ClientId = ClientId(1);
+const SECOND: ClientId = ClientId(2);
+/// The clients that the partition separates.
+pub const CLIENTS: [ClientId; 2] = [FIRST, SECOND];
+
+/// Cuts c2 and one zone, or else c2 and a minority, off from the other nodes and clients.
+pub fn cut(view: &View, key: &Key) -> Result<Command, String> {
+    let zone_of = |client| view.links.client_zones().get(&client).map(String::as_str);
+    let zones = || view.ring.members().iter().map(|member| member.zone.as_str());
+    let near = zone_of(FIRST).or_else(|| zones().find(|it| Some(*it) != zone_of(SECOND)));
+    let far = zone_of(SECOND).into_iter().chain(zones().rev()).find(|it| Some(*it) != near);
+    let apart: Vec<NodeId> = match far.filter(|far| zones().any(|it| it != *far)) {
+        Some(_) => view
+            .nodes
+            .keys()
+            .copied()
+            .filter(|it| network::zone(view, *it).map(|it| it.as_str()) == far)
+            .collect(),
+        None => minority(view, key),
+    };
+    if apart.len() == view.nodes.len() {
+        return Err(say::controls::ONE_NODE.into());
+    }
+    let others = network::clients(view).into_iter().filter(|it| ![FIRST, SECOND].contains(it));
+    let clients: Vec<ClientId> = [FIRST, SECOND].into_iter().chain(others).collect();
+    let is_far =
+        |client| client == SECOND || client != FIRST && far.is_some() && zone_of(client) == far;
+    let side = |is_apart: bool| -> Vec<Endpoint> {
+        let nodes = view.nodes.keys().filter(|it| apart.contains(it) == is_apart);
+        let clients = clients.iter().filter(|it| is_far(**it) == is_apart);
+        nodes.map(|it| Endpoint::Node(*it)).chain(clients.map(|it| Endpoint::Client(*it))).collect()
+    };
+    Ok(Command::Cut(Cut::Groups(vec![side(false), side(true)])))
+}
+
+/// Neighbours in the picture, chosen so that both sides can write and, if possible, read. Among
+/// those, a minority with the key's last primary and as few other primaries as possible.
+fn minority(view: &View, key: &Key) -> Vec<NodeId> {
+    let (layout, walk) = (Layout::of(view), Walk::of(view, key));
+    let mut order: Vec<NodeId> =
+        layout.nodes.iter().in_order(|(_, spot)| spot.angle.to_bits()).map(|it| *it.0).collect();
+    let last = walk.primaries().iter().rfind(|it| is_running(view, **it));
+    let at = order.iter().position(|it| Some(it) == last).unwrap_or(0);
+    order.rotate_left(at);
+    let (count, (_, r, w)) = (order.len(), view.settings.quorum.into());
+    let usual = (count.saturating_sub(1) / 2).max(1);
+    let twice = order.repeat(2);
+    // Every arc that contains the first node, since the other side is an arc as well.
+    let arcs = (1..count.max(2))
+        .flat_map(|size| (0..size).map(move |back| count - back..count - back + size));
+    let rank = |arc: &&[NodeId]| {
+        let (near, far) = (|node| !arc.contains(&node), |node| arc.contains(&node));
+        let lacking = |needed| !walk.has_quorum(needed, &near) || !walk.has_quorum(needed, &far);
+        let (kept, taken) = (walk.responses(&near)[0], walk.responses(&far)[0]);
+        (lacking(w), lacking(r), kept == 0, arc.len().abs_diff(usual), taken)
+    };
+    arcs.map(|arc| &twice[arc]).min_by_key(rank).unwrap_or_default().to_vec()
+}
+
+/// Why the two clients cannot both write in a partitioned cluster, and what would change that.
+pub fn warning(view: &View, key: &Key) -> Option<String> {
+    let (walk, w) = (Walk::of(view, key), view.settings.quorum.w());
+    let is_blocked =
+        |client: &ClientId| !walk.has_quorum(w, &|it| network::reaches(view, *client, it));
+    let who = match CLIENTS.into_iter().filter(is_blocked).collect::<Vec<_>>()[..] {
+        [] => return None,
+        [only] => format!("{only} cannot"),
+        _ => "Neither client can".into(),
+    };
+    let members = view.ring.members();
+    let up = members.iter().filter(|it| is_running(view, it.node)).count();
+    let remedy = if up < members.len() { "Restart" } else { "Add" };
+    Some(if !walk.is_sloppy() && walk.primaries().len() < members.len() {
+        format!("{who} write: without a sloppy quorum, each side needs W = {w} primary replicas.")
+    } else if up < 2 * usize::from(w) {
+        let up = say::number::nodes(up);
+        format!(
+            "{who} write: each side needs W = {w} of the {up} running. {remedy} a node or lower W."
+        )
+    } else {
+        let remedy = if up < members.len() { "Restart a node or lower" } else { "Lower" };
+        format!(
+            "{who} write: too few of the key’s replicas and fallbacks are on its side. {remedy} W."
+        )
+    })
+}
+
+/// Lets a node join. During a partition it starts on the side of the member that it joins through,
+/// since it would otherwise connect the sides.
+pub(super) fn join(view: &View, member: Member) -> Vec<Command> {
+    let (node, cuts) = (Endpoint::Node(member.node), &view.links.cuts);
+    let apart = |from: NodeId| -> Vec<Endpoint> {
+        let blocked = cuts.iter().filter(|(a, b)| *a == from.into() && cuts.holds_back(*b, *a));
+        blocked.map(|(_, other)| other).collect()
+    };
+    let able = view.ring.members().iter().filter(|it| is_running(view, it.node));
+    let via =
+        able.min_by_key(|it| (it.zone != member.zone, apart(it.node).len())).map(|it| it.node);
+    let (change, apart) = (Change::Join(member), via.map(apart).unwrap_or_default());
+    match apart.is_empty() {
+        true => vec![Command::Membership { change, via: None }],
+        false => vec![
+            Command::Membership { change, via },
+            Command::Cut(Cut::Groups(vec![vec![node], apart])),
+        ],
+    }
+}

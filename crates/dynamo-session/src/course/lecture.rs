@@ -1,0 +1,137 @@
+//! The slides of a presented lesson: each question, then its run and its answer.
+
+use dynamo_lessons::Act;
+use dynamo_sim::Moment;
+
+use super::gradebook::Gradebook;
+use super::paging::Phase;
+use super::slide::Slide;
+use super::study::Study;
+use super::task::{Task, TaskKind};
+use crate::trace::order::Way;
+
+/// Who may be pressing the clicker.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Presenter {
+    /// Sees every answer.
+    Teacher,
+    /// Sees the answer of a graded task only once that has its result.
+    Student,
+}
+
+/// A slide's step, and its review question if the steps are over.
+pub type Position = (usize, usize);
+
+/// What a press of the clicker does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Click {
+    /// Plays the slide's run or solution, which shows its answer.
+    Reveal,
+    /// Skips to the end of that.
+    Finish,
+    /// Opens a slide.
+    Open(Position, Phase),
+}
+
+/// A presentation at one moment.
+pub struct Deck<'a> {
+    /// The lesson, at its open slide.
+    pub study: &'a Study,
+    /// The presenter's own results.
+    pub grades: &'a Gradebook,
+    /// Who is presenting.
+    pub presenter: Presenter,
+    /// The playhead.
+    pub now: Moment,
+    /// Whether it moves.
+    pub is_playing: bool,
+}
+
+impl Deck<'_> {
+    /// What is presented.
+    pub fn slide(&self) -> Option<Slide> {
+        let (study, is_answered) = (self.study, !self.has_more_to_show() && !self.is_withheld());
+        if study.is_at_review() {
+            let exists = study.question < study.lesson.questions.len();
+            return exists.then(|| Slide::of_question(study, study.question, is_answered));
+        }
+        let mut slide = Slide::of_step(study, study.step, is_answered);
+        if study.step == 0 {
+            slide.text = [study.lesson.about.clone(), slide.text].concat();
+        }
+        Some(slide)
+    }
+
+    /// Whether the slide has no run to show.
+    pub fn is_text_only(&self) -> bool {
+        self.study.practice.is_some() || self.study.is_at_review()
+    }
+
+    /// Whether the slide is a graded task that the presenter has yet to do.
+    pub fn is_withheld(&self) -> bool {
+        self.presenter == Presenter::Student && self.grades.is_task_open(self.study)
+    }
+
+    /// Whether the presenter may see more of the slide.
+    pub fn can_reveal(&self) -> bool {
+        self.has_more_to_show() && !self.is_withheld()
+    }
+
+    /// What a press does, if anything.
+    pub fn click(&self, way: Way) -> Option<Click> {
+        let study @ &Study { step, question, is_revealed, .. } = self.study;
+        Some(match way {
+            // Later steps may show the solution.
+            Way::Forward if self.is_withheld() && study.is_at_exercise() => return None,
+            Way::Forward if !self.can_reveal() && (step, question) >= last(study) => return None,
+            Way::Forward if is_revealed && self.is_playing => Click::Finish,
+            Way::Forward if self.can_reveal() => Click::Reveal,
+            Way::Forward if study.is_at_review() => Click::Open((step, question + 1), Phase::Start),
+            Way::Forward => Click::Open((step + 1, 0), Phase::entering(study, step + 1)),
+            Way::Back if is_revealed && (step == 0 || !study.is_watched(step)) => {
+                Click::Open((step, question), Phase::Start)
+            }
+            Way::Back if question > 0 => Click::Open((step, question - 1), Phase::End),
+            Way::Back => Click::Open((step.checked_sub(1)?, 0), Phase::End),
+        })
+    }
+
+    /// The step that opens in place of this one. Beyond an open exercise, a student can see only
+    /// the review questions.
+    pub fn permitted(&self, step: usize) -> usize {
+        let (study, results) = (self.study, self.grades.of(self.study));
+        let is_guarded = self.presenter == Presenter::Student && step < study.lesson.steps.len();
+        let is_open = |it: &&Task| it.kind == TaskKind::Exercise && !results.is_graded(it.number);
+        let open = study.tasks.iter().find(is_open).filter(|_| is_guarded);
+        open.map_or(step, |it| step.min(it.number - 1))
+    }
+
+    /// Whether the slide has a run or an answer that has not been seen to its end.
+    fn has_more_to_show(&self) -> bool {
+        let study = self.study;
+        match study.lesson.steps.get(study.step).filter(|_| study.practice.is_none()) {
+            Some(step) if step.act == Act::Read && step.prediction.is_empty() => false,
+            Some(step) if matches!(step.act, Act::Until(_)) => {
+                !study.is_revealed || self.now < study.ends(study.step)
+            }
+            _ => !study.is_revealed || self.is_playing,
+        }
+    }
+}
+
+/// The slide with which a presentation begins.
+pub fn first(study: &Study) -> Position {
+    (study.step.min(last(study).0), 0)
+}
+
+fn last(study: &Study) -> Position {
+    let steps = study.lesson.steps.len();
+    study.lesson.questions.len().checked_sub(1).map_or((steps - 1, 0), |last| (steps, last))
+}
+
+/// The step at which a reader goes on after presenting this one, unless they are there already.
+pub fn continuation(own: &Study, presented: usize) -> Option<usize> {
+    // Reaching the end would complete the lesson.
+    let step = presented.min(own.lesson.steps.len() - 1);
+    (own.step != presented && own.step != step).then_some(step)
+}

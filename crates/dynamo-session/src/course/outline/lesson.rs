@@ -1,0 +1,205 @@
+//! An outline as a lesson file, and back.
+
+use std::fmt::Write;
+
+use dynamo_core::Duration;
+use dynamo_lessons::results::describe;
+use dynamo_lessons::{Act, Block, Lesson, Step, plain};
+use dynamo_scene::steps::notes::Note;
+use dynamo_sim::Script;
+use dynamo_sim::script::{Line, Trigger};
+
+use super::{Outline, Question, Role, about, description, one_line};
+use crate::selection::look::Look;
+use crate::selection::step_view::StepView;
+use crate::selection::tab::Tab;
+use crate::trace::shared::SharedRun;
+
+const UNTITLED: &str = "Untitled lesson";
+
+impl Outline {
+    /// The steps that the lesson has, each with the first step of the run that it includes.
+    pub(super) fn sections(&self) -> Vec<(usize, usize)> {
+        let section = |last| match self.exercise_of(last) {
+            Some(exercise) => (exercise == last).then(|| (self.beginning(last), last)),
+            None => Some((last, last)),
+        };
+        (0..self.items.len()).filter_map(section).collect()
+    }
+
+    /// The lesson as Markdown.
+    pub fn markdown(&self, shared: &SharedRun) -> String {
+        let (run, steps) = (shared.get(), shared.index().steps.all());
+        let (mut script, sections) = (run.script().clone(), self.sections());
+        for &(first, last) in &sections {
+            // Steps inside a solution have no text in the lesson, and so keep their captions.
+            for (index, step) in steps[first..last].iter().enumerate() {
+                let note = Note::of(&run, steps, step);
+                if index == 0 || !note.question.is_empty() {
+                    Note { question: Vec::new(), ..note }.write(&mut script, &run, steps, step);
+                }
+            }
+            Note::default().write(&mut script, &run, steps, &steps[last]);
+        }
+        if let Some(end) = self.items.last().map(|it| it.stop.time + Duration::millis(1)) {
+            script.until = Some(end.max(script.horizon()));
+        }
+        let (mut body, mut look, mut counts) = (String::new(), Look::default(), [0; 3]);
+        for (first, last) in sections {
+            let (item, question) = (&self.items[last], &self.items[last].question);
+            let (count, stop) = (&mut counts[question.role as usize], item.stop);
+            *count += 1;
+            let (heading, text, after) = match question.role {
+                Role::Watch => (format!("Watch: {}", steps[last].label), &item.caption, ""),
+                Role::Predict => (format!("Prediction {count}"), &question.prompt, &*item.caption),
+                Role::Exercise => (format!("Exercise {count}"), &question.prompt, &*item.caption),
+            };
+            paragraph(&mut body, "## ", &heading);
+            paragraph(&mut body, "", text);
+            if std::mem::replace(&mut look, item.look) != item.look {
+                block(&mut body, "dynamo-view", &view_block(look));
+            }
+            let mut act = String::new();
+            if question.role == Role::Exercise {
+                let from = self.stop_before(first);
+                let is_solution = |line: &Line| self.is_solution(first, last, line);
+                _ = writeln!(act, "goal result\nfrom {from}");
+                for line in script.lines.iter().filter(|it| is_solution(it)) {
+                    line.comments.iter().for_each(|it| _ = writeln!(act, "{it}"));
+                    if let Trigger::At(at) = line.trigger {
+                        let command = script.setup.print_command(&line.command);
+                        _ = writeln!(act, "solution at {at} {command}");
+                    }
+                }
+                script.lines.retain(|it| !is_solution(it));
+            } else if question.role == Role::Predict {
+                body.push('\n');
+                for (is_right, text) in question.options.iter().filter(|it| !it.1.is_empty()) {
+                    _ = writeln!(
+                        body,
+                        "- [{}] {}",
+                        if *is_right { 'x' } else { ' ' },
+                        escaped(text)
+                    );
+                }
+            }
+            block(&mut body, "dynamo", &format!("{act}until {stop}"));
+            if question.role == Role::Exercise {
+                block(&mut body, Step::REQUIREMENTS, &question.goal);
+                paragraph(&mut body, "> ", &question.hint);
+            }
+            paragraph(&mut body, "", after);
+        }
+        let title = script.title().filter(|it| !it.is_empty()).unwrap_or(UNTITLED).to_string();
+        let mut text = format!("# {}\n", escaped(&title));
+        paragraph(&mut text, "", &description(&script));
+        script.about.clear();
+        block(&mut text, "dynamo", &script.to_string());
+        text + &body
+    }
+
+    /// The run that a lesson file describes, unless its outline would lose something of the file.
+    pub fn script_of(text: &str) -> Option<Script> {
+        let lesson: Lesson = text.parse().ok()?;
+        let stops = lesson.steps.iter().map(Step::stop).collect::<Option<Vec<_>>>()?;
+        let title = if lesson.title == UNTITLED { "" } else { &lesson.title };
+        let about = about(title, &words(&lesson.about));
+        let run = SharedRun::play(Script { about, ..lesson.script.clone() });
+        let old = Outline::of(&run, Look::default());
+        let (mut new, mut first) = (old.clone(), 0);
+        for (index, (step, stop)) in lesson.steps.iter().zip(&stops).enumerate() {
+            // Of several steps that end together, the last ones are left for the lesson's next steps.
+            let later = stops[index + 1..].iter().filter(|it| *it == stop).count();
+            let ends = |it: &usize| new.items[*it].stop == *stop;
+            let last = (first..new.items.len()).rev().filter(ends).nth(later)?;
+            let role = match step.act {
+                Act::Goal(_) => Role::Exercise,
+                _ if step.prediction.is_empty() => Role::Watch,
+                _ => Role::Predict,
+            };
+            let goal = step.after.iter().find_map(|block| match block {
+                Block::Code(language, code) if language == Step::REQUIREMENTS => {
+                    // The checklist has no place for feedback or other requirements beside results.
+                    let is_result = |it: &&str| describe(it, &lesson.script.setup).is_some();
+                    let lines = code.lines().filter(|it| is_result(it) || it.trim() == code.trim());
+                    Some(lines.map(one_line).collect::<Vec<_>>().join("\n"))
+                }
+                _ => None,
+            });
+            let (item, view) = (&mut new.items[last], StepView::of(&lesson, index));
+            item.caption = words(if role == Role::Watch { &step.text } else { &step.after });
+            item.look = Look { view: view.tab, ..Look::of(view.mode) };
+            item.question = Question {
+                role,
+                prompt: if role == Role::Watch { String::new() } else { words(&step.text) },
+                options: step.prediction.iter().map(|it| (it.is_right, plain(&it.text))).collect(),
+                goal: goal.unwrap_or_default(),
+                hint: step.hints.first().map(|it| plain(it)).unwrap_or_default(),
+                begins: false,
+            };
+            new.begin(last, first);
+            first = last + 1;
+        }
+        // An automatic step inherits a look, so one that was just noted may have to be overridden.
+        let script = new.annotated(&old, &run);
+        run.annotate(&script);
+        let script = new.annotated(&Outline::of(&run, Look::default()), &run);
+        run.annotate(&script);
+        let again = Outline::of(&run, Look::default()).markdown(&run);
+        letters(&again).eq(letters(text)).then_some(script)
+    }
+}
+
+/// The characters of a file that matter: not layout, escapes or the style of quotation marks.
+fn letters(text: &str) -> impl Iterator<Item = char> {
+    text.chars().filter_map(|it| match it {
+        '\\' | '\u{feff}' => None,
+        '‘' | '’' => Some('\''),
+        '“' | '”' => Some('"'),
+        _ => (!it.is_whitespace()).then(|| it.to_ascii_lowercase()),
+    })
+}
+
+/// The first paragraph of some blocks.
+fn words(blocks: &[Block]) -> String {
+    let first = blocks.iter().find_map(|block| match block {
+        Block::Paragraph(text) => Some(plain(text)),
+        _ => None,
+    });
+    first.unwrap_or_default()
+}
+
+fn paragraph(into: &mut String, marker: &str, text: &str) {
+    if !text.is_empty() {
+        _ = writeln!(into, "\n{marker}{}", escaped(text));
+    }
+}
+
+fn block(into: &mut String, language: &str, code: &str) {
+    _ = writeln!(into, "\n```{language}\n{}\n```", code.trim_end());
+}
+
+/// Markdown that shows exactly this text.
+fn escaped(text: &str) -> String {
+    let (mut all, mut previous) = (String::new(), ' ');
+    let marker = text.find(|it: char| !it.is_ascii_digit());
+    for (index, letter) in text.char_indices() {
+        let is_markup = "\\`*_[]<>#&|~\"'".contains(letter)
+            || "-.".contains(letter) && previous == letter
+            || "-+=.)".contains(letter) && Some(index) == marker;
+        all.extend(is_markup.then_some('\\').into_iter().chain([letter]));
+        previous = letter;
+    }
+    all
+}
+
+fn view_block(look: Look) -> String {
+    let mode = format!("mode {}", look.mode.name());
+    match look.view {
+        None => mode,
+        Some(Tab::Load) => mode + "\nchart hashing",
+        Some(Tab::Traffic) => mode + "\nchart latency",
+        Some(Tab::Gossip) => format!("gossip\n{mode}\nlayout side"),
+        Some(view) => format!("{}\n{mode}", view.name()),
+    }
+}

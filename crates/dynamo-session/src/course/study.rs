@@ -1,0 +1,279 @@
+//! An open lesson: its step, and what the reader has done in it.
+
+use std::rc::Rc;
+
+use dynamo_core::{Key, wire};
+use dynamo_lessons::practice::Problem;
+use dynamo_lessons::{Act, Block, Event, Inline, Lesson, Step, Target, plain};
+use dynamo_sim::script::{Line, Trigger};
+use dynamo_sim::{Command, EventId, Moment, Script, Setup, Time};
+
+use crate::course::task::{Practice, Task};
+use crate::trace::shared::SharedRun;
+use crate::trace::stops;
+
+/// The progress in an open lesson.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Study {
+    /// Its name in links. Lessons from files and terms of the glossary have none.
+    pub name: Option<String>,
+    /// What its results are stored under.
+    pub id: Rc<str>,
+    /// The lesson.
+    pub lesson: Rc<Lesson>,
+    /// The text of a custom lesson.
+    pub text: Option<Rc<str>>,
+    /// The problems, if the lesson is a practice set.
+    pub practice: Option<Rc<Practice>>,
+    /// What is graded.
+    pub tasks: Rc<[Task]>,
+    /// For each step, the moment at which it is over and the event that it waits for.
+    places: Rc<Vec<(Moment, Option<EventId>)>>,
+    /// The step, from 0. After the last one come the questions.
+    pub step: usize,
+    /// The options that the reader predicted.
+    pub prediction: Option<Vec<usize>>,
+    /// How many tips are shown.
+    pub hints: usize,
+    /// The review question that is presented.
+    pub question: usize,
+    /// Whether a presenter has asked for the run or the answer.
+    pub is_revealed: bool,
+    /// Whether a presentation has led to the step, which is then not the reader's progress.
+    pub is_skipped_to: bool,
+    /// The steps whose text is the run's own caption.
+    captioned: Rc<[usize]>,
+}
+
+/// What the reader does in a lesson.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Reader {
+    /// Predicts these options.
+    Predicts(Vec<usize>),
+    /// Submits a response to the question or problem with this task number.
+    Answers(usize, String),
+    /// Lets the run go on to the event of the step, or replays an answered problem.
+    GoesOn,
+    /// Turns to a step.
+    Turns(usize),
+    /// Asks for a tip.
+    AsksForHint,
+    /// Asks for the solution of a goal.
+    GivesUp,
+    /// Returns to the start of an exercise. Tips and a shown solution still count.
+    StartsOver,
+    /// Leaves the text to play freely, or returns to it.
+    PlaysFreely(bool),
+    /// Leaves the lesson for the user's own run.
+    Leaves,
+}
+
+impl Study {
+    /// Whether the open step is an exercise.
+    pub fn is_at_exercise(&self) -> bool {
+        self.lesson.steps.get(self.step).is_some_and(|step| matches!(step.act, Act::Goal(_)))
+    }
+
+    /// Whether the steps are over, and the review questions are open.
+    pub fn is_at_review(&self) -> bool {
+        self.step == self.lesson.steps.len()
+    }
+
+    /// Whether a step plays a part of the run.
+    pub(super) fn plays(&self, step: usize) -> bool {
+        self.lesson.steps.get(step).is_some_and(|step| matches!(step.act, Act::Until(_)))
+    }
+
+    /// Whether it does so without asking for a prediction first.
+    pub(super) fn is_watched(&self, step: usize) -> bool {
+        self.plays(step) && self.lesson.steps[step].prediction.is_empty()
+    }
+
+    /// Opens a step with so many of its tips shown.
+    pub(crate) fn turn_to(&mut self, step: usize, hints: usize) {
+        (self.step, self.hints, self.prediction) = (step.min(self.lesson.steps.len()), hints, None);
+        (self.question, self.is_revealed, self.is_skipped_to) = (0, false, false);
+    }
+
+    /// Whether it is an edited version of another lesson.
+    pub(crate) fn revises(&self, old: &Study) -> bool {
+        self.lesson.title == old.lesson.title || self.lesson.script == old.lesson.script
+    }
+
+    /// A lesson at its first step.
+    pub fn new(name: Option<String>, lesson: Lesson) -> Self {
+        let places = Rc::new(stops::lesson(&lesson));
+        Study {
+            id: name.clone().unwrap_or_else(|| format!("term={}", lesson.title)).into(),
+            name,
+            tasks: Task::of_lesson(&lesson).into(),
+            lesson: Rc::new(lesson),
+            text: None,
+            practice: None,
+            places,
+            step: 0,
+            prediction: None,
+            hints: 0,
+            question: 0,
+            is_revealed: false,
+            is_skipped_to: false,
+            captioned: Rc::default(),
+        }
+    }
+
+    /// A lesson that exists only as this text.
+    pub fn custom(text: &str, mut lesson: Lesson) -> Self {
+        let (captioned, tasks) =
+            (add_captions(&mut lesson).into(), Task::of_lesson(&lesson).into());
+        lesson.steps.iter_mut().for_each(improve_heading);
+        let id = format!("md={}", wire::hash(text).0).into();
+        Study { id, text: Some(text.into()), captioned, tasks, ..Study::new(None, lesson) }
+    }
+
+    /// A practice set, as a lesson about an empty cluster with one step for each problem.
+    pub fn of_practice(practice: Practice) -> Self {
+        const TITLE: &str = "Practice problems";
+        let step = |title: &str| Step {
+            line: 1,
+            title: title.into(),
+            text: Vec::new(),
+            prediction: Vec::new(),
+            act: Act::Read,
+            hints: Vec::new(),
+            after: Vec::new(),
+        };
+        let script = Script::new(Setup::default().evenly_spaced());
+        let lesson = Lesson {
+            title: TITLE.into(),
+            about: Vec::new(),
+            script: Script {
+                about: vec![format!("# {TITLE}")],
+                until: Some(Time(1_000)),
+                ..script
+            },
+            steps: practice.problems.iter().map(|(kind, _)| step(kind.title())).collect(),
+            questions: Vec::new(),
+        };
+        let (id, tasks) = (practice.fragment().into(), practice.tasks().into());
+        Study { id, tasks, practice: Some(Rc::new(practice)), ..Study::new(None, lesson) }
+    }
+
+    /// The step's problem, in a practice set.
+    pub fn problem(&self) -> Option<&Problem> {
+        Some(&self.practice.as_ref()?.problems.get(self.step)?.1)
+    }
+
+    /// Whether the text of a step is the run's own caption.
+    pub(super) fn has_automatic_text(&self, step: usize) -> bool {
+        self.captioned.contains(&step)
+    }
+
+    /// Its Markdown. A term of the glossary has none.
+    pub fn source(&self) -> Option<&str> {
+        self.text.as_deref().or_else(|| dynamo_lessons::source(self.name.as_ref()?))
+    }
+
+    /// The moment at which a step is over.
+    pub fn ends(&self, step: usize) -> Moment {
+        self.places.get(step).map_or(Moment::default(), |(moment, _)| *moment)
+    }
+
+    /// The key of a step: that of the last request before its time or in its solution, or else that
+    /// of its goal.
+    pub(crate) fn key(&self, step: usize) -> Option<Key> {
+        let key = |line: &Line| match &line.command {
+            Command::Operation(it) => Some(it.key.clone()),
+            _ => None,
+        };
+        let step = self.lesson.steps.get(step)?;
+        if let Some(stop) = step.stop() {
+            let is_past = |it: &&Line| matches!(it.trigger, Trigger::At(at) if at <= stop);
+            return self.lesson.script.lines.iter().rev().filter(is_past).find_map(key);
+        }
+        let Act::Goal(goal) = &step.act else { return None };
+        let requested = goal.solution.iter().rev().find_map(key);
+        let Target::Event(Event::Fact(awaited)) = &goal.target else { return requested };
+        requested.or_else(|| Key::new(&*awaited.fields.iter().find(|it| it.0 == "key")?.1).ok())
+    }
+
+    /// The moment at which a step begins.
+    pub(crate) fn begins(&self, step: usize) -> Moment {
+        match self.lesson.steps.get(step).map(|step| &step.act) {
+            Some(Act::Goal(_)) => self.places[step].0,
+            _ => step.checked_sub(1).map_or(Moment::default(), |before| {
+                let stop = self.lesson.steps.get(before).and_then(Step::stop);
+                self.ends(before).max(stop.unwrap_or_default())
+            }),
+        }
+    }
+
+    /// Whether the step is over: its event has happened, its goal is reached.
+    pub fn is_over(&self, run: &SharedRun, now: Moment) -> bool {
+        let Some(step) = self.lesson.steps.get(self.step) else { return true };
+        match &step.act {
+            Act::Read => true,
+            Act::Until(_) => now >= self.places[self.step].0,
+            Act::Goal(_) => step.goal_reached_with(&run.get(), now, Some(&run.audit())).is_some(),
+        }
+    }
+
+    /// The event of the step, while the playhead is at it.
+    pub fn event(&self, now: Moment) -> Option<EventId> {
+        let (moment, event) = self.places.get(self.step)?;
+        event.filter(|_| now == *moment)
+    }
+}
+
+/// Gives the run's own caption to each step that plays to a time and has no text, and returns
+/// those steps.
+fn add_captions(lesson: &mut Lesson) -> Vec<usize> {
+    let (mut run, mut captioned) = (None, Vec::new());
+    for (index, step) in lesson.steps.iter_mut().enumerate() {
+        let is_blank = step.text.iter().chain(&step.after).all(|it| matches!(it, Block::Code(..)));
+        let is_watched = matches!(step.act, Act::Until(_)) && step.prediction.is_empty();
+        let Some(stop) = step.stop().filter(|_| is_blank && is_watched) else { continue };
+        let run = &*run.get_or_insert_with(|| SharedRun::play(lesson.script.clone()));
+        // Of several steps that end together, the title names one.
+        let ending = run.index().steps.all().iter().filter(|it| stops::step(run, it) == stop);
+        let record = ending.max_by_key(|it| step.title.ends_with(&it.label)).map(|it| it.record);
+        let caption = run.caption(&run.get().view_at(stop), record);
+        step.text.extend(caption.map(|it| Block::Paragraph(vec![Inline::Text(it.text)])));
+        captioned.push(index);
+    }
+    captioned
+}
+
+/// A longer question or task stays below its heading.
+const LONGEST_HEADING: usize = 90;
+
+/// Replaces a heading that the list of steps has generated. The Markdown keeps it, because results
+/// are stored under its hash.
+fn improve_heading(step: &mut Step) {
+    let Some((word, rest)) = step.title.split_once(' ').filter(|_| step.stop().is_some()) else {
+        return;
+    };
+    let prompt = match step.text.first() {
+        Some(Block::Paragraph(text)) if text.iter().all(|it| matches!(it, Inline::Text(_))) => {
+            Some(plain(text)).filter(|it| it.chars().count() <= LONGEST_HEADING)
+        }
+        _ => None,
+    };
+    step.title = match (word, prompt) {
+        ("Watch:", _) => capitalized(rest),
+        _ if rest.parse::<u8>().is_err() => return,
+        ("Prediction", None) => format!("Question {rest}"),
+        ("Prediction" | "Exercise", Some(prompt)) => {
+            step.text.remove(0);
+            if word == "Exercise" { format!("Your turn: {prompt}") } else { prompt }
+        }
+        _ => return,
+    };
+}
+
+/// A text as the start of a sentence. A name such as `n3` keeps its spelling.
+pub(super) fn capitalized(text: &str) -> String {
+    let mut text = text.to_string();
+    let is_name = text.as_bytes().get(1).is_some_and(u8::is_ascii_digit);
+    text.get_mut(..1).filter(|_| !is_name).into_iter().for_each(str::make_ascii_uppercase);
+    text
+}

@@ -1,0 +1,237 @@
+//! The document: the open script with its branches, and the lesson that it belongs to.
+//! [`Document::apply`] is the only way to change its script, so the runs always match the tree.
+
+pub mod activity;
+mod comparison;
+mod edit;
+pub mod file;
+pub(super) mod history;
+mod order;
+pub mod player;
+pub mod rearrange;
+pub mod revision;
+pub mod route;
+mod shelved;
+
+use std::ops::Deref;
+use std::rc::Rc;
+
+use dynamo_lab::health::variant::Variant;
+use dynamo_sim::{Place, Script, Time, Tree};
+use dynamo_words as say;
+
+use crate::course::exercise::Exercise;
+use crate::course::study::Study;
+use crate::document::activity::Activity;
+use crate::trace::shared::SharedRun;
+pub use comparison::Comparison;
+pub use edit::Edit;
+pub use shelved::Shelved;
+
+/// What the user has opened and changed. Undo restores it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Document(Contents);
+
+/// The parts of a document, which it lends for reading only.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Contents {
+    /// The script with its branches.
+    pub tree: Rc<Tree>,
+    /// The branch that is shown.
+    pub place: Place,
+    /// The run of that branch.
+    pub run: SharedRun,
+    /// The second run, if two runs are compared.
+    pub comparison: Option<Comparison>,
+    /// What the run is part of.
+    pub activity: Activity,
+    /// Identifies the opened script, so that forms know when to reset.
+    pub opened: u32,
+    /// Whether the user has changed the script.
+    pub is_edited: bool,
+    /// Which document this is a state of.
+    pub identity: Identity,
+}
+
+/// Names a document for as long as the page is loaded. The workspace knows its stored ID and revision.
+pub type Handle = u32;
+
+/// Which document is open, and whose it is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Identity {
+    /// It stays the same through every edit.
+    pub handle: Handle,
+    /// Whether it is the user's work, which is stored.
+    pub is_work: bool,
+    /// The list of steps that this lesson was made from, if its author is trying it.
+    pub trial_of: Option<Handle>,
+}
+
+impl Identity {
+    /// A document that the user has only opened.
+    pub(super) fn new(handle: Handle) -> Self {
+        Identity { handle, is_work: false, trial_of: None }
+    }
+}
+
+impl Deref for Document {
+    type Target = Contents;
+
+    fn deref(&self) -> &Contents {
+        &self.0
+    }
+}
+
+/// Simulates a script up to its horizon, and on to a time if that is later. A large run stays
+/// partial, for the session to load in slices, unless a lesson or an example needs all of it.
+fn simulate(script: Script, time: Time, activity: &Activity) -> SharedRun {
+    if !matches!(activity, Activity::Opened | Activity::Own) {
+        return SharedRun::play_beyond(script, time);
+    }
+    let run = SharedRun::begin(script);
+    if run.is_partial() || time <= run.known_until() { run } else { run.towards(time, u64::MAX) }
+}
+
+impl Document {
+    /// Opens a run of a tree. A large one is simulated only in part.
+    pub(super) fn open(tree: Tree, place: Place, activity: Activity, opened: u32) -> Self {
+        let (run, tree) = (simulate(tree.script(place), Time::ZERO, &activity), Rc::new(tree));
+        Document(Contents {
+            tree,
+            place,
+            run,
+            comparison: None,
+            activity,
+            opened,
+            is_edited: false,
+            identity: Identity::new(opened),
+        })
+    }
+
+    /// Adopts a handle of the shown run that has been simulated further.
+    pub(super) fn extend(&mut self, run: SharedRun) {
+        if run.is_same_run(&self.run) {
+            self.0.run = run;
+        }
+    }
+
+    /// The document with its second run simulated up to a time, unless it is that already.
+    pub(super) fn synced(&self, time: Time) -> Option<Document> {
+        let other = self.comparison.as_ref()?;
+        let run = match self.is_about_to_fork() {
+            true => self.run.clone(),
+            false => other.run.clone().known_to(time),
+        };
+        let comparison = (run != other.run).then_some(Comparison { run, ..*other })?;
+        Some(Document(Contents { comparison: Some(comparison), ..self.0.clone() }))
+    }
+
+    /// Makes the run part of something else.
+    pub(super) fn set_activity(&mut self, activity: Activity) {
+        self.0.activity = activity;
+    }
+
+    /// Records the progress in the open lesson.
+    pub(super) fn change_study(&mut self, change: &dyn Fn(&mut Study)) {
+        if let Activity::Lesson(study) | Activity::Sandbox(study) = &mut self.0.activity {
+            change(study);
+        }
+    }
+
+    pub(super) fn identity_mut(&mut self) -> &mut Identity {
+        &mut self.0.identity
+    }
+
+    /// The title of the run. On a branch of somebody else's run, it says that the run was changed.
+    pub fn title(&self) -> Option<String> {
+        let title = self.tree.trunk().title().filter(|it| !it.is_empty())?;
+        Some(if self.is_as_described() { title.into() } else { say::page::changed(title) })
+    }
+
+    /// Whether the title and the description are about the shown run.
+    pub fn is_as_described(&self) -> bool {
+        self.place == Place::Trunk || self.is_authored()
+    }
+
+    /// Whether the user has made the run, or given it its title.
+    fn is_authored(&self) -> bool {
+        match self.activity {
+            Activity::Own => true,
+            Activity::Opened => self.tree.is_begun(),
+            _ => false,
+        }
+    }
+
+    /// Whether its script has a title, caption or question of the user's.
+    pub fn has_own_text(&self) -> bool {
+        !self.is_lesson() && self.activity.has_own_text(&self.tree)
+    }
+
+    /// The open lesson, even if its text is put aside.
+    pub fn study(&self) -> Option<&Study> {
+        let (Activity::Lesson(study) | Activity::Sandbox(study)) = &self.activity else {
+            return None;
+        };
+        Some(study)
+    }
+
+    /// Whether the reader follows the text of a lesson.
+    pub fn is_lesson(&self) -> bool {
+        matches!(self.activity, Activity::Lesson(_))
+    }
+
+    /// That lesson, also while an attempt or a solution is shown.
+    pub fn followed_lesson(&self) -> Option<&Study> {
+        self.study().filter(|_| self.is_lesson())
+    }
+
+    /// Its open step, if that is an exercise.
+    pub(super) fn exercise(&self) -> Option<Exercise<'_>> {
+        self.followed_lesson().and_then(|study| Exercise::at(study, study.step))
+    }
+
+    /// The open lesson, unless the reader is in free play or on a branch.
+    pub fn lesson(&self) -> Option<&Study> {
+        self.followed_lesson().filter(|_| self.place == Place::Trunk)
+    }
+
+    /// The open lesson if it exists only as text, which must not be lost on a branch either.
+    pub fn custom_lesson(&self) -> Option<&Study> {
+        self.followed_lesson().filter(|study| study.text.is_some())
+    }
+
+    /// The lesson that a link opens in place of the run.
+    pub fn shared_lesson(&self) -> Option<&Study> {
+        self.custom_lesson().or(self.lesson())
+    }
+
+    /// Whether the next command starts a branch, so that the two compared runs differ.
+    pub fn is_about_to_fork(&self) -> bool {
+        self.comparison.as_ref().is_some_and(|it| it.place == self.place && it.variant.is_none())
+    }
+
+    /// The variant, if its run is shown in place of the script's.
+    pub fn shown_variant(&self) -> Option<Variant> {
+        self.comparison.as_ref().filter(|it| it.is_first)?.variant
+    }
+
+    /// The names of the script's run and of its variant, if the two are compared.
+    pub fn variant_names(&self) -> Option<[String; 2]> {
+        let variant = self.comparison.as_ref()?.variant?;
+        let own = variant.in_script(self.own_run().get().script());
+        Some([own.map_or(say::health::THIS_RUN.into(), Variant::name), variant.name()])
+    }
+
+    /// The run of the script, even while a variant is shown.
+    pub fn own_run(&self) -> &SharedRun {
+        let other = self.comparison.as_ref().filter(|_| self.shown_variant().is_some());
+        other.map_or(&self.run, |it| &it.run)
+    }
+
+    /// Whether the end is part of a prepared script, so that playback pauses there under traffic.
+    pub fn has_planned_end(&self) -> bool {
+        let script = self.tree.trunk();
+        let is_prepared = script.until.is_some() && script.title().is_some() && !self.is_authored();
+        self.place == Place::Trunk && is_prepared
+    }
+}

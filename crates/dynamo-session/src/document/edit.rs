@@ -1,0 +1,266 @@
+//! The changes of a document.
+
+use std::mem::swap;
+use std::rc::Rc;
+
+use dynamo_core::{Duration, Strategy};
+use dynamo_lab::health::variant::Variant;
+use dynamo_scene::steps::notes::Note;
+use dynamo_sim::script::{Line, Trigger};
+use dynamo_sim::{BranchError, Command, Moment, Place, Script, Time, Tree};
+use dynamo_words as say;
+
+use super::comparison::Comparison;
+use super::{Contents, Document, simulate};
+use crate::document::activity::Activity;
+use crate::selection::look::Look;
+use crate::trace::problems::{refusals, refused};
+use crate::trace::shared::SharedRun;
+use crate::words;
+
+/// More commands than this are simulated in one replay instead of one after the other.
+const FEW: usize = 2;
+
+/// A change of the script, of the run that is shown, or of the comparison.
+#[derive(Clone, Debug)]
+pub enum Edit {
+    /// Adds commands. In the past, that starts a branch. Fails if the simulator rejects one.
+    Add(Vec<(Moment, Command)>),
+    /// Adds comments to the line with this index, which has just been added.
+    Comment(usize, Vec<String>),
+    /// Takes over the title and the comments of a copy of the shown script.
+    Annotate(Box<Script>),
+    /// Moves the line with this index to an earlier moment.
+    Advance(usize, Moment),
+    /// Delays the commands from a moment on.
+    Postpone(Moment, Duration),
+    /// Replaces the tree, and shows this run of it.
+    Replace(Tree, Place),
+    /// Gives an edited run this activity, and a new number so that forms reset.
+    Adopt(Activity, u32),
+    /// Shows another branch.
+    Show(Place),
+    /// Renames a branch.
+    Rename(usize, String),
+    /// Drops a branch and all that branch from it.
+    Drop(usize),
+    /// Compares the shown run with another branch, or with itself until the next command.
+    Compare(Place),
+    /// Compares the shown run with itself under another setting.
+    Vary(Variant),
+    /// Swaps the two runs.
+    Swap,
+    /// Ends the comparison.
+    Part,
+}
+
+impl Document {
+    /// Applies a change.
+    ///
+    /// # Errors
+    ///
+    /// Why it is impossible. The document is then unchanged.
+    pub fn apply(&mut self, edit: Edit) -> Result<(), String> {
+        let mut next = self.clone();
+        next.0.is_edited |= matches!(
+            edit,
+            Edit::Add(_)
+                | Edit::Annotate(_)
+                | Edit::Advance(..)
+                | Edit::Postpone(..)
+                | Edit::Replace(..)
+                | Edit::Adopt(..)
+        );
+        let is_annotation = matches!(edit, Edit::Annotate(_));
+        match edit {
+            Edit::Add(commands) => next.add(&commands)?,
+            Edit::Comment(line, comments) => {
+                let mut script = self.run.get().script().clone();
+                script.lines[line].comments.extend(comments);
+                next.annotate(&script);
+            }
+            Edit::Annotate(mut script) => {
+                self.activity.mark_title(&mut script);
+                next.0.run = self.run.copy();
+                next.annotate(&script);
+            }
+            Edit::Advance(line, to) => next.advance(line, to)?,
+            Edit::Postpone(from, by) => {
+                let mut tree = Tree::clone(&self.tree);
+                tree.postpone(from, by);
+                next.replace(tree, self.place);
+            }
+            Edit::Replace(tree, place) => next.replace(tree, place),
+            Edit::Adopt(activity, opened) => (next.0.activity, next.0.opened) = (activity, opened),
+            Edit::Show(place) => next.show(place),
+            // The trunk has this name in every list.
+            Edit::Rename(_, name) if name.trim() == say::runs::ORIGINAL => {
+                return Err(words::unfit(BranchError::Name));
+            }
+            Edit::Rename(index, name) => {
+                Rc::make_mut(&mut next.0.tree).rename(index, &name).map_err(words::unfit)?;
+            }
+            Edit::Drop(index) => next.drop_branch(index),
+            Edit::Compare(place) => next.compare(place),
+            Edit::Vary(variant) => {
+                // The parser knows which settings exclude each other.
+                let text = variant.apply(&self.tree.script(self.place)).to_string();
+                let checked = text.parse::<Script>();
+                checked.map_err(|wrong| say::health::impossible(variant.name(), wrong.expected))?;
+                next.0.comparison =
+                    Some(Comparison::of(&self.tree, self.place, false, Some(variant)));
+            }
+            Edit::Swap => next.swap(),
+            Edit::Part => next.0.comparison = None,
+        }
+        // Commands in the tour or in a lesson are part of taking it.
+        let is_guided = next.is_lesson() || next.activity.chapter().is_some() && !is_annotation;
+        next.0.identity.is_work |= !is_guided && next.tree != self.tree;
+        *self = next;
+        Ok(())
+    }
+
+    /// The index of a branch in the list of all.
+    pub fn row(&self, place: Place) -> Option<usize> {
+        self.tree.places().iter().position(|(other, _)| *other == place)
+    }
+
+    /// Whether choosing so many tokens replays the run. No membership change turns an evenly spaced
+    /// token into a hashed one.
+    pub fn must_rehash(&self, tokens: u16, now: Moment) -> bool {
+        self.tree.trunk().setup.layout.even
+            && tokens == 1
+            && self.run.get().view_at(now).ring.strategy() == (Strategy::RandomRanges { tokens })
+            && self.tree.branches().is_empty()
+            && self.study().is_none()
+            && self.comparison.is_none()
+    }
+
+    /// The change that replays it with hashed tokens.
+    pub fn rehashing(&self) -> Edit {
+        let mut script = self.tree.trunk().clone();
+        script.setup.layout.even = false;
+        Edit::Replace(Tree::begin(script), Place::Trunk)
+    }
+
+    /// The change that notes a mode and a view on the step that has just begun, if it needs one.
+    pub fn noting(&self, look: Look, now: Moment) -> Option<Edit> {
+        if self.is_lesson() || (look.mode, look.view) == (self.activity.base_look().mode, None) {
+            return None;
+        }
+        let mut note = Note::default();
+        look.note(&mut note);
+        let has_begun = |line: &Line| matches!(line.trigger, Trigger::At(at) if at <= now);
+        let line = self.run.get().script().lines.iter().rposition(has_begun)?;
+        Some(Edit::Comment(line, note.comments(None)))
+    }
+
+    fn add(&mut self, commands: &[(Moment, Command)]) -> Result<(), String> {
+        for (at, command) in commands {
+            let act = if self.is_about_to_fork() { Tree::fork } else { Tree::act };
+            let Contents { tree, place, run, comparison, .. } = &mut self.0;
+            *place = act(Rc::make_mut(tree), *place, *at, command.clone()).map_err(words::unfit)?;
+            comparison.iter_mut().for_each(|other| other.follow(*place, *at, command));
+            if commands.len() <= FEW {
+                *run = run.with_command(*at, command.clone());
+            }
+        }
+        if let Some((last, _)) = commands.last().filter(|_| commands.len() > FEW) {
+            let known = self.run.known_until().max(last.time);
+            self.0.run = SharedRun::play_beyond(self.tree.script(self.place), known);
+        }
+        let refusals = refusals(&self.run);
+        let mut lines = commands.iter().filter_map(|(at, command)| self.line_of(*at, command));
+        let own = lines.find_map(|line| refusals.iter().find(|it| it.line == line));
+        own.map_or(Ok(()), |it| Err(refused(it)))
+    }
+
+    /// The index of the last line that gives a command at a moment.
+    pub fn line_of(&self, at: Moment, command: &Command) -> Option<usize> {
+        let is_it = |line: &Line| line.trigger == Trigger::At(at) && line.command == *command;
+        self.run.get().script().lines.iter().rposition(is_it)
+    }
+
+    fn advance(&mut self, index: usize, to: Moment) -> Result<(), String> {
+        let mut script = self.tree.script(self.place);
+        let line = script.lines.remove(index);
+        let index = script.insert(to, line.command);
+        script.lines[index].comments = line.comments;
+        let (tree, place) = match self.tree.branches() {
+            [] => (Tree::begin(script), Place::Trunk),
+            _ => self.tree.rewritten(self.place, script).ok_or("A “when” line cannot be moved.")?,
+        };
+        self.replace(tree, place);
+        Ok(())
+    }
+
+    fn annotate(&mut self, script: &Script) {
+        let tree = Rc::make_mut(&mut self.0.tree);
+        for (old, new) in self.0.run.get().script().lines.iter().zip(&script.lines) {
+            if old.comments != new.comments {
+                tree.comment(self.0.place, old, new.comments.clone());
+            }
+        }
+        if script.about != tree.trunk().about {
+            *tree = tree.titled(script.about.clone());
+        }
+        self.run.annotate(script);
+    }
+
+    /// Replays the shown run and its comparison from a changed tree.
+    fn replace(&mut self, new: Tree, shown: Place) {
+        let Contents { tree, place, run, comparison, .. } = &mut self.0;
+        let has_same_places = new.branches().len() == tree.branches().len();
+        *comparison = comparison.take().and_then(|it| match it.variant {
+            Some(_) => Some(Comparison::of(&new, shown, false, it.variant)),
+            None => has_same_places.then(|| Comparison::of(&new, it.place, it.is_first, None)),
+        });
+        *run = SharedRun::play_beyond(new.script(shown), run.known_until());
+        (*tree, *place) = (Rc::new(new), shown);
+    }
+
+    fn show(&mut self, shown: Place) {
+        let Contents { tree, place, run, comparison, activity, .. } = &mut self.0;
+        (*place, *run) = (shown, simulate(tree.script(shown), Time::ZERO, activity));
+        if let Some(variant) = comparison.as_ref().and_then(|it| it.variant) {
+            *comparison = Some(Comparison::of(tree, shown, false, Some(variant)));
+        }
+    }
+
+    fn drop_branch(&mut self, index: usize) {
+        let old = self.0.clone();
+        // The new tree, the new place of a branch, and whether that branch survives.
+        let dropped = |place: Place| {
+            let mut tree = Tree::clone(&old.tree);
+            let moved = tree.drop_branch(index, place);
+            let survives = tree.script(moved) == old.tree.script(place);
+            (tree, moved, survives)
+        };
+        let (tree, place, survives) = dropped(old.place);
+        (self.0.tree, self.0.place) = (Rc::new(tree), place);
+        self.0.comparison = self.0.comparison.take().and_then(|comparison| {
+            let (_, other, survives) = dropped(comparison.place);
+            let are_two = other != place || comparison.place == old.place;
+            (survives && are_two).then_some(Comparison { place: other, ..comparison })
+        });
+        if !survives {
+            self.show(place);
+        }
+    }
+
+    fn compare(&mut self, place: Place) {
+        self.0.comparison = Some(match place == self.place {
+            true => Comparison { place, run: self.run.clone(), is_first: true, variant: None },
+            false => {
+                Comparison::of(&self.tree, place, self.row(place) < self.row(self.place), None)
+            }
+        });
+    }
+
+    fn swap(&mut self) {
+        let Contents { place, run, comparison: Some(other), .. } = &mut self.0 else { return };
+        swap(place, &mut other.place);
+        swap(run, &mut other.run);
+        other.is_first = !other.is_first;
+    }
+}

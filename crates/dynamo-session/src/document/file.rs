@@ -1,0 +1,58 @@
+//! A document as a file or a link, and the script of a new one.
+
+use dynamo_sim::link::Link;
+use dynamo_sim::recorded::Recorded;
+use dynamo_sim::{Bookmark, Saved, Script, Setup, Time, Tree};
+
+use super::Document;
+use crate::selection::Mode;
+use crate::selection::opening::plain_mode;
+use crate::tour::famous;
+use crate::trace::shared::SharedRun;
+
+/// The horizon of a new run.
+const FRESH_RUN: Time = Time(10_000_000);
+
+/// A run without commands.
+pub fn fresh(setup: Setup) -> Saved {
+    extensible(Script { until: Some(FRESH_RUN), ..Script::new(setup) })
+}
+
+/// A run to which later commands are added, instead of making branches.
+pub fn extensible(script: Script) -> Saved {
+    Saved { tree: Tree::begin(script.clone()), ..script.into() }
+}
+
+/// The mode in which a script opens.
+pub fn default_mode(script: &Script, has_key: bool) -> Mode {
+    famous::of(script)
+        .and_then(|it| it.staging)
+        .map_or(plain_mode(script, has_key), |it| it.look.mode)
+}
+
+impl Document {
+    /// The script with its branches. It does not hash the trace, so it is cheap.
+    pub fn unrecorded(&self, bookmark: Bookmark) -> Saved {
+        let tree = Tree::clone(&self.tree);
+        Saved { tree, shown: self.place, bookmark: Some(bookmark), recorded: None }
+    }
+
+    /// What a saved file contains.
+    pub fn saved(&self, bookmark: Bookmark) -> Saved {
+        Saved { recorded: recording(self.own_run()), ..self.unrecorded(bookmark) }
+    }
+
+    /// What a link contains: only the shown run.
+    pub fn link(&self, bookmark: Bookmark) -> Link {
+        let mut script = self.run.get().script().clone();
+        if let Some(title) = self.title().filter(|_| !self.is_as_described()) {
+            script.about = vec![format!("# {title}")];
+        }
+        Link { script, bookmark: Some(bookmark), recorded: recording(&self.run) }
+    }
+}
+
+/// The recording of a partial run would differ from its replay.
+fn recording(run: &SharedRun) -> Option<Recorded> {
+    (!run.is_partial()).then(|| Recorded::of(&run.get()))
+}

@@ -1,0 +1,111 @@
+//! The earlier states of this tab: those that Undo and Redo lead to, and the latest one of each
+//! document that has been open.
+
+use std::rc::Rc;
+
+use dynamo_core::Key;
+use dynamo_sim::{Bookmark, Saved};
+
+use super::player::Player;
+use super::{Handle, Shelved};
+use crate::selection::Selection;
+use crate::selection::opening::plain_mode;
+use crate::trace::index::FIRST_WORKLOAD_KEY;
+use crate::trace::order::Way;
+
+/// The maximum number of changes that can be undone.
+const UNDO_STEPS: usize = 100;
+
+/// Browsers keep about half as many history entries.
+const MOST_SHELVED: usize = 100;
+
+/// A state that can be returned to.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Snapshot {
+    pub document: Shelved,
+    pub player: Player,
+    pub selection: Rc<Selection>,
+    /// The document of free play.
+    pub own: Handle,
+}
+
+impl Snapshot {
+    /// A stored run, which is not simulated until it is restored.
+    pub fn of(saved: Saved, opened: u32) -> Self {
+        let Bookmark { moment, key, .. } = saved.bookmark.unwrap_or_default();
+        let script = saved.tree.script(saved.shown);
+        let mode = plain_mode(&script, key.is_some());
+        let focus = key.or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok());
+        Snapshot {
+            document: Shelved::own(saved.tree, saved.shown, moment.time, opened),
+            player: Player::at(moment),
+            selection: Rc::new(Selection { mode, focus, ..Selection::default() }),
+            own: opened,
+        }
+    }
+}
+
+// With `Eq`, `Rc` compares pointers first.
+impl Eq for Snapshot {}
+
+/// The stacks of Undo and Redo.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct History {
+    undo: Vec<Rc<Snapshot>>,
+    redo: Vec<Rc<Snapshot>>,
+}
+
+impl History {
+    /// Whether there is a state in this direction.
+    pub fn has(&self, way: Way) -> bool {
+        !if way == Way::Back { &self.undo } else { &self.redo }.is_empty()
+    }
+
+    /// Records the state before a change.
+    pub fn record(&mut self, mut snapshot: Snapshot) {
+        // Otherwise undo would continue a compound action that was interrupted.
+        snapshot.player.take_stages();
+        self.redo.clear();
+        self.undo.push(Rc::new(snapshot));
+        if self.undo.len() > UNDO_STEPS {
+            self.undo.remove(0);
+        }
+    }
+
+    /// Trades the current state for the nearest one in this direction.
+    pub fn travel(&mut self, way: Way, current: Snapshot) -> Option<Rc<Snapshot>> {
+        let History { undo, redo } = self;
+        let (from, to) = if way == Way::Back { (undo, redo) } else { (redo, undo) };
+        let snapshot = from.pop()?;
+        to.push(Rc::new(current));
+        Some(snapshot)
+    }
+}
+
+/// The documents that were open, each as it was left. Free play, the tour, a trial and the browser's
+/// history hold only a handle, so none of them can bring back an older state.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Shelf(Rc<Vec<Rc<Snapshot>>>);
+
+impl Shelf {
+    pub fn get(&self, handle: Handle) -> Option<Rc<Snapshot>> {
+        self.0.iter().find(|it| it.document.identity.handle == handle).cloned()
+    }
+
+    /// Replaces the state of a document, and forgets the oldest ones that are not `pinned`.
+    pub fn put(&mut self, snapshot: Snapshot, pinned: [Option<Handle>; 2]) {
+        let shelf = Rc::make_mut(&mut self.0);
+        let mut ages = (0..shelf.len()).rev();
+        shelf.retain(|old| {
+            let (handle, is_recent) =
+                (old.document.identity.handle, ages.next() < Some(MOST_SHELVED));
+            handle != snapshot.document.identity.handle
+                && (is_recent || pinned.contains(&Some(handle)))
+        });
+        shelf.push(Rc::new(snapshot));
+    }
+
+    pub fn remove(&mut self, handle: Handle) {
+        Rc::make_mut(&mut self.0).retain(|it| it.document.identity.handle != handle);
+    }
+}

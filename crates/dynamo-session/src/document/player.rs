@@ -1,0 +1,212 @@
+//! The player: the current simulation time, and how it advances.
+
+mod captions;
+mod deadline;
+mod pace;
+mod speed;
+
+use std::collections::VecDeque;
+use std::mem::{replace, take};
+
+use dynamo_core::RequestId;
+use dynamo_sim::{Command, Moment};
+
+use crate::trace::search::Search;
+use crate::trace::stops::Stop;
+use captions::Reading;
+pub use speed::{Rate, STILL_FRAME, Speed};
+
+/// The only part of the state that changes with every frame.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Player {
+    playhead: Moment,
+    transport: Transport,
+    speed: Speed,
+    rate: Rate,
+    /// The user's last request, and the end of its effects.
+    request: Option<(RequestId, Moment)>,
+    reading: Reading,
+    /// In free play, the real time that is left for the motion of an action, in milliseconds.
+    deadline: Option<f64>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+enum Transport {
+    /// Time stands still, perhaps on the way to a stop.
+    Paused(Option<Course>),
+    /// It runs to the end of the script, or for as long as there is traffic.
+    Free,
+    /// It runs to a stop.
+    To(Course),
+    /// It skips ahead until an event is found.
+    Searching(Search),
+}
+
+impl Default for Transport {
+    fn default() -> Self {
+        Transport::Paused(None)
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+struct Course {
+    stop: Stop,
+    queue: Stages,
+}
+
+/// The later stages of a compound action. Each starts once the previous one has had all its effects.
+pub type Stages = VecDeque<Vec<Command>>;
+
+impl Player {
+    /// Paused at a moment.
+    pub(crate) fn at(playhead: Moment) -> Self {
+        Player { playhead, ..Player::default() }
+    }
+
+    /// The current moment.
+    pub fn playhead(&self) -> Moment {
+        self.playhead
+    }
+
+    /// Whether playback runs.
+    pub fn is_playing(&self) -> bool {
+        matches!(self.transport, Transport::Free | Transport::To(_))
+    }
+
+    /// Whether it runs without a stop.
+    pub(crate) fn is_free(&self) -> bool {
+        self.transport == Transport::Free
+    }
+
+    /// The stop that playback runs to, or has been paused before.
+    pub fn stop(&self) -> Option<&Stop> {
+        self.course().map(|it| &it.stop)
+    }
+
+    /// Whether further stages of a compound action follow that stop.
+    pub(crate) fn has_stages(&self) -> bool {
+        self.course().is_some_and(|it| !it.queue.is_empty())
+    }
+
+    /// The running search for an event to stop at.
+    pub fn search(&self) -> Option<Search> {
+        if let Transport::Searching(search) = self.transport { Some(search) } else { None }
+    }
+
+    /// The chosen speed.
+    pub fn speed(&self) -> Speed {
+        self.speed
+    }
+
+    /// The rate at which time passes now.
+    pub fn rate(&self) -> Rate {
+        self.rate
+    }
+
+    /// The user's last request, until its effects are over. Its result is the one that is shown.
+    pub fn request(&self) -> Option<RequestId> {
+        self.request.filter(|(_, end)| self.playhead <= *end).map(|(request, _)| request)
+    }
+
+    fn course(&self) -> Option<&Course> {
+        match &self.transport {
+            Transport::To(course) | Transport::Paused(Some(course)) => Some(course),
+            _ => None,
+        }
+    }
+
+    /// Leaves the player paused without a stop.
+    fn take_course(&mut self) -> Option<Course> {
+        match take(&mut self.transport) {
+            Transport::To(course) | Transport::Paused(Some(course)) => Some(course),
+            _ => None,
+        }
+    }
+
+    fn set_course(&mut self, course: Option<Course>, is_playing: bool) {
+        self.transport = match (course, is_playing) {
+            (Some(course), true) => Transport::To(course),
+            (None, true) => Transport::Free,
+            (course, false) => Transport::Paused(course),
+        };
+    }
+
+    /// Plays or pauses, and keeps the stop.
+    pub(crate) fn set_playing(&mut self, is_playing: bool) {
+        let course = self.take_course();
+        self.set_course(course, is_playing);
+    }
+
+    /// Sets the stop and the stages behind it. A paused player stays paused.
+    pub(crate) fn set_stop(&mut self, stop: Stop, queue: Stages) {
+        self.set_course(Some(Course { stop, queue }), self.is_playing());
+    }
+
+    /// Forgets the stop and the stages behind it.
+    pub(crate) fn clear_stop(&mut self) {
+        self.set_course(None, self.is_playing());
+        self.deadline = None;
+    }
+
+    /// Plays to a stop, and then continues any compound action.
+    pub(crate) fn play_to(&mut self, stop: Stop) {
+        let queue = self.take_stages();
+        (self.transport, self.deadline) = (Transport::To(Course { stop, queue }), None);
+    }
+
+    /// Removes the stages that have not begun.
+    pub(crate) fn take_stages(&mut self) -> Stages {
+        match &mut self.transport {
+            Transport::To(course) | Transport::Paused(Some(course)) => take(&mut course.queue),
+            _ => Stages::new(),
+        }
+    }
+
+    /// Moves the playhead, and keeps the stop.
+    pub(crate) fn move_to(&mut self, moment: Moment) {
+        self.playhead = moment;
+    }
+
+    /// The same, but never backward.
+    pub(crate) fn skip_to(&mut self, moment: Moment) {
+        self.playhead = self.playhead.max(moment);
+    }
+
+    /// Moves to a moment and stops waiting for a result.
+    pub(crate) fn jump(&mut self, moment: Moment) {
+        self.clear_stop();
+        (self.playhead, self.request) = (moment, None);
+        self.reading.clear();
+    }
+
+    /// Begins or continues a search, or ends it.
+    pub(crate) fn set_search(&mut self, search: Option<Search>) {
+        match search {
+            Some(search) => self.transport = Transport::Searching(search),
+            None if self.search().is_some() => self.transport = Transport::default(),
+            None => {}
+        }
+    }
+
+    pub(crate) fn set_speed(&mut self, speed: Speed) {
+        self.speed = speed;
+    }
+
+    /// Notes the user's request, whose effects end at the stop.
+    pub(crate) fn follow(&mut self, request: Option<RequestId>) {
+        self.request = request.zip(self.stop().map(|it| it.end));
+    }
+
+    /// Takes over what belongs to the user and not to a run: the speed, and what has been read.
+    pub(crate) fn keep_habits(&mut self, other: &Player) {
+        self.speed = other.speed;
+        self.reading.remember(&other.reading);
+    }
+
+    /// Returns to an earlier state. An action that was playing runs on to its result.
+    pub(crate) fn restore(&mut self, earlier: &Player) {
+        let present = replace(self, earlier.clone());
+        self.keep_habits(&present);
+        self.set_playing(matches!(earlier.transport, Transport::To(_)));
+    }
+}

@@ -1,0 +1,253 @@
+//! Advances playback: slow near events, fast where nothing happens.
+
+use dynamo_core::Duration;
+use dynamo_sim::script::Workload;
+use dynamo_sim::{Moment, Time};
+use itertools::Itertools;
+
+use super::Player;
+use super::captions::next_caption;
+use super::speed::{Rate, SLOWEST, STILL_FRAME, Speed};
+use crate::document::Document;
+use crate::selection::Mode;
+use crate::trace::shared::SharedRun;
+use crate::trace::stops;
+
+/// At this distance from an event, time passes twice as fast as next to it; in milliseconds.
+const DOUBLES_AT: f64 = 2.5;
+/// Next to an event of a workload, one second of the run takes this many real seconds.
+const SLOWEST_LOADED: f64 = 50.0;
+/// The highest rate while no further event is known.
+const IDLE: f64 = 2.0;
+/// About how long the idle time at the end of a run takes to play, in milliseconds.
+const IDLE_TAIL: f64 = 500.0;
+/// After this many events without a new line of the script, automatic speed rises: a workload
+/// repeats itself. No example has as many.
+const SPEED_UP_AFTER: f64 = 250.0;
+/// Automatic speed plays at most this many workload requests per real second. Frames stall with more.
+const MOST_REQUESTS: f64 = 100.0;
+/// If events at more instants than this fall into one frame, they are shown together.
+const MOST_IN_A_FRAME: usize = 3;
+/// The longest step of one frame, so that time does not jump after the tab was suspended; in
+/// milliseconds.
+const LONGEST_FRAME: f64 = 100.0;
+
+/// How many times faster than One key the other modes play, and how they play a single request or
+/// the spread of a change.
+const OVERVIEW_PACE: f64 = 10.0;
+const FOLLOWED_PACE: f64 = 2.0;
+/// About how long all transfers of a change take to play, in milliseconds, and their lowest pace.
+const TRAVEL: f64 = 3_000.0;
+const SLOWEST_TRAVEL: f64 = 0.5;
+/// Transfers and gossip within this time belong to one change.
+const NEARBY: Duration = Duration::seconds(2);
+
+/// The automatic rate at this distance from the nearest event, in milliseconds. A hop takes long
+/// enough to be followed, and any idle time less than a second. A workload's hops are not followed.
+fn automatic_rate(distance: f64, is_loaded: bool) -> f64 {
+    let distance = distance / DOUBLES_AT;
+    if is_loaded {
+        (1.0 + distance) / SLOWEST_LOADED
+    } else {
+        (1.0 + distance * distance) / SLOWEST
+    }
+}
+
+/// The shown run and, when two runs are compared, the second run.
+fn runs(document: &Document, run: &SharedRun) -> Vec<SharedRun> {
+    let known = run.known_until();
+    let comparison = document
+        .comparison
+        .as_ref()
+        .filter(|comparison| comparison.variant.is_none())
+        .map(|comparison| comparison.run.clone().known_to(known));
+    [Some(run.clone()), comparison].into_iter().flatten().collect()
+}
+
+/// The last event at or before a time, and the next one after it.
+fn around(runs: &[SharedRun], time: Time) -> (Option<Moment>, Option<Moment>) {
+    let (mut before, mut next) = (None, None);
+    for run in runs {
+        let told = &run.index().told;
+        let index = told.partition_point(|moment| moment.time <= time);
+        before = before.max(index.checked_sub(1).map(|index| told[index]));
+        next = [next, told.get(index).copied()].into_iter().flatten().min();
+    }
+    (before, next)
+}
+
+/// How many times faster than usual automatic speed is, because nothing new has begun for long.
+fn hurry(run: &SharedRun, now: Moment) -> f64 {
+    (run.index().told_since_act(now) as f64 / SPEED_UP_AFTER).max(1.0)
+}
+
+/// The number of instants at which something happens in this stretch of time.
+fn instants(run: &SharedRun, from: Time, until: Time) -> usize {
+    let told = &run.index().told;
+    let count = |time| told.partition_point(|moment| moment.time <= time);
+    told[count(from)..count(until)].iter().dedup_by(|one, other| one.time == other.time).count()
+}
+
+/// The previous microsecond.
+fn just_before(time: Time) -> Time {
+    Time(time.as_micros().saturating_sub(1))
+}
+
+impl Player {
+    /// Plays on for so many milliseconds of real time, and returns the run as far as it is simulated.
+    /// At automatic speed a frame shows one event, unless many fall into it, and playback waits until a
+    /// caption has been read.
+    pub(crate) fn tick(&mut self, document: &Document, mode: Mode, millis: f64) -> SharedRun {
+        let millis = millis.clamp(0.0, LONGEST_FRAME);
+        let now = self.playhead;
+        let soon = now.time + Duration::millis(500);
+        let run = document.run.clone().known_to(soon);
+        run.work_ahead(soon);
+        let reading = self.read_caption(&document.run, millis);
+        let runs = runs(document, &run);
+        let speed = match self.speed {
+            Speed::Automatic if self.is_live(&document.run) => Speed::Fixed(1, 1),
+            chosen => chosen,
+        };
+        let is_automatic = speed == Speed::Automatic;
+        let (before, next) = around(&runs, now.time);
+        let far = |other: Option<Moment>| {
+            other.map_or(f64::INFINITY, |other| now.time.0.abs_diff(other.time.0) as f64 / 1_000.0)
+        };
+        let mut rate = match speed {
+            Speed::Fixed(run, real) => f64::from(run) / f64::from(real),
+            _ => automatic_rate(far(before).min(far(next)), run.index().loads.at(now).is_some()),
+        };
+        let pace = if is_automatic { self.pace(&document.run, mode) } else { 1.0 };
+        let hurry = match mode {
+            _ if !is_automatic => 1.0,
+            Mode::Keys | Mode::Gossip if run.index().loads.at(now).is_none() => pace,
+            _ => hurry(&run, now).max(pace),
+        };
+        // A workload speeds up to real time at most.
+        let fastest = pace * MOST_REQUESTS / run.index().loads.rate(now).max(MOST_REQUESTS);
+        rate = (rate * hurry.min(1.0)).max((rate * hurry).min(fastest));
+        if is_automatic && next.is_none() {
+            // Nothing more happens until the run ends. Behind its end there is no reason to speed up.
+            let left =
+                run.horizon().min(run.known_until()).since(now.time).as_micros() as f64 / 1_000.0;
+            rate = rate.min(IDLE.max(left / IDLE_TAIL));
+        }
+        if is_automatic && run.index().loads.at(now).is_none() {
+            // A frame must not jump from idle time past the next events.
+            rate = rate.min(hurry / SLOWEST + far(next) / millis.max(1.0) / 2.0);
+        }
+        let is_compound = self.has_stages();
+        let caption =
+            next_caption(&run, now).filter(|_| is_automatic && !is_compound && mode == Mode::Key);
+        if let Some(caption) = caption
+            && reading > 0.0
+        {
+            rate = rate.min(caption.time.since(now.time).as_micros() as f64 / 1_000.0 / reading);
+        }
+        let length = Duration::micros((rate * millis * 1_000.0).round() as u64);
+        let mut time = now.time + length.max(Duration::micros(u64::from(rate > 0.0)));
+        if let (true, Some(next)) = (is_automatic && pace == 1.0, next)
+            && instants(&run, now.time, time) <= MOST_IN_A_FRAME
+        {
+            time = time.min(next.time);
+        }
+        if is_automatic && (caption.is_none() || reading <= 0.0) {
+            time = time.max(self.due_after(&run, millis).unwrap_or(time));
+        }
+        // At the highest speeds, a frame reaches beyond what has been played.
+        let run = run.known_to(time);
+        let end = self.end_of_run(document, &run, time);
+        let time = end.unwrap_or(time);
+        // Shows the events of an instant as soon as time reaches it, but captions one by one.
+        let last = around(&self::runs(document, &run), time).0.filter(|moment| moment.time == time);
+        let mut playhead = last.unwrap_or(Moment::at(time)).max(now);
+        if let Some(caption) = caption.filter(|caption| playhead >= *caption) {
+            playhead = if reading > 0.0 {
+                Moment::at(just_before(caption.time)).max(now)
+            } else {
+                caption
+            };
+        }
+        self.rate = Rate(rate);
+        self.advance(playhead, end.is_some());
+        run
+    }
+
+    /// How many times faster than usual the run plays. All keys and Gossip do not draw most events, so
+    /// they hurry, except while their subject is in flight.
+    fn pace(&self, run: &SharedRun, mode: Mode) -> f64 {
+        let awaited = self.stop().map_or(1.0, |stop| stop.pace);
+        let (index, now, time) = (run.index(), self.playhead, self.playhead.time);
+        let travel =
+            |from, until| index.chronicle.transfer_time(from, until).as_micros() as f64 / 1_000.0;
+        // A short workload of writes only fills the cluster, and is not there to be watched.
+        let is_batch = |it: Workload| {
+            it.reads == dynamo_sim::rate::Rate::NEVER && it.length < Duration::seconds(1)
+        };
+        match mode {
+            Mode::Key => awaited,
+            _ if index.loads.at(now).is_some_and(|it| !is_batch(it)) => awaited,
+            Mode::Keys if travel(time, time + Duration::millis(2)) > 0.0 => {
+                let all = travel(Time(time.0.saturating_sub(NEARBY.as_micros())), time + NEARBY);
+                (all * SLOWEST / TRAVEL).max(SLOWEST_TRAVEL)
+            }
+            Mode::Gossip if index.chronicle.is_spreading(time, time + NEARBY) => FOLLOWED_PACE,
+            _ if index.chronicle.requested(run.events_at(now)).is_some() => {
+                awaited.max(FOLLOWED_PACE)
+            }
+            _ => awaited.max(OVERVIEW_PACE),
+        }
+    }
+
+    /// Jumps to the next caption, without motion in between.
+    pub(crate) fn still(&mut self, document: &Document, mode: Mode) -> SharedRun {
+        let reading = self.read_caption(&document.run, STILL_FRAME.into());
+        if self.is_live(&document.run) {
+            let time = self.playhead.time + Duration::millis(STILL_FRAME.into());
+            let run = document.run.clone().known_to(time);
+            let end = self.end_of_run(document, &run, time);
+            self.advance(Moment::at(end.unwrap_or(time)), end.is_some());
+            return run;
+        }
+        // The other modes describe states and not events, so their stills are further apart.
+        let skipped = Duration::millis(if mode == Mode::Key { 0 } else { 250 });
+        if reading > 0.0 && !self.has_stages() && mode == Mode::Key {
+            return document.run.clone();
+        }
+        let run = document.run.clone().known_to(self.playhead.time + Duration::millis(500));
+        let behind = |run: &SharedRun| {
+            let mut moments = run.index().steps.cues().iter().map(|it| it.moment);
+            let now = self.playhead;
+            moments.find(|moment| *moment > now && moment.time >= now.time + skipped)
+        };
+        let next = runs(document, &run).iter().filter_map(behind).min();
+        let next = next.unwrap_or(Moment::at(run.known_until()));
+        let next = if self.is_overdue(STILL_FRAME.into()) {
+            self.stop().map_or(next, |it| it.end)
+        } else {
+            next
+        };
+        let end = self.end_of_run(document, &run, next.time);
+        self.advance(end.filter(|end| *end != next.time).map_or(next, Moment::at), end.is_some());
+        run
+    }
+
+    /// Whether traffic without a set end is running.
+    pub fn is_live(&self, run: &SharedRun) -> bool {
+        run.index().loads.is_live(self.playhead)
+    }
+
+    fn end_of_run(&self, document: &Document, run: &SharedRun, to: Time) -> Option<Time> {
+        let is_endless = self.is_live(&document.run) && !document.has_planned_end();
+        stops::end_of_run(run, self.playhead.time, to, is_endless || self.stop().is_some())
+    }
+
+    /// Moves the playhead, but not past the stop.
+    fn advance(&mut self, to: Moment, pauses: bool) {
+        self.skip_to(self.stop().map_or(to, |stop| to.min(stop.end)));
+        if pauses {
+            self.set_playing(false);
+        }
+    }
+}

@@ -1,0 +1,139 @@
+//! Changes, deletes and moves steps. The later steps keep their order, notes and branches.
+
+use dynamo_scene::steps::{Step, lines};
+use dynamo_sim::{Command, Moment, Place, Script, Tree};
+use itertools::Itertools;
+
+use super::revision::BRANCHES_STAY;
+use super::{Document, Edit};
+use crate::commands::forms::numbered;
+use crate::course::loose_notes::Lifted;
+use crate::trace::order::{self, boundaries, next_millisecond, start};
+use crate::trace::problems::{no_longer_apply, refusals, refused};
+use crate::trace::shared::SharedRun;
+
+/// A document after a change of its steps.
+pub struct Rearranged {
+    /// The result.
+    pub document: Document,
+    /// Whether it has lost its other branches, and so must not replace the old document.
+    pub is_new: bool,
+    /// What the change has broken or deleted.
+    pub notices: Vec<String>,
+    /// The step to show.
+    pub step: Option<usize>,
+}
+
+impl Document {
+    /// Gives other commands to a step of the `listed` run. Those missing at the end are deleted.
+    pub(crate) fn with_commands(
+        &self,
+        listed: &SharedRun,
+        index: usize,
+        commands: &[Command],
+    ) -> Result<Rearranged, String> {
+        let step = &listed.index().steps.all()[index];
+        let own: Vec<usize> = lines(listed.get().trace(), step).collect();
+        let Some((changed, deleted)) = own.split_at_checked(commands.len()) else {
+            return Err("Remove the added line. To insert a step, select the step before it and choose Add steps.".into());
+        };
+        let mut result = self.rearranged(&|next| {
+            let mut script = next.tree.trunk().clone();
+            for (line, command) in changed.iter().zip(commands) {
+                let old = &mut script.lines[*line].command;
+                *old = numbered(&self.tree, command, old);
+            }
+            let mut indices = 0..;
+            script.lines.retain(|_| indices.next().is_some_and(|it| !deleted.contains(&it)));
+            next.isolate(script)?;
+            next.reflow(boundaries(listed), step.start)
+        })?;
+        if let Some(it) =
+            refusals(&result.document.run).iter().find(|it| changed.contains(&it.line))
+        {
+            return Err(refused(it));
+        }
+        if commands.is_empty() && result.notices.is_empty() {
+            result.notices.push(format!("Deleted “{}”. Undo restores it.", step.label));
+        }
+        Ok(Rearranged { step: index.checked_sub(usize::from(commands.is_empty())), ..result })
+    }
+
+    /// Lets a step of the `listed` run trade places with its neighbour.
+    pub(crate) fn with_move(
+        &self,
+        listed: &SharedRun,
+        index: usize,
+        other: usize,
+    ) -> Option<Rearranged> {
+        let (run, steps) = (listed.get(), listed.index().steps.all());
+        let (to, moved) = (start(listed, &steps[index.min(other)])?, &steps[index.max(other)]);
+        let commands: Vec<_> = lines(run.trace(), moved)
+            .filter_map(|it| order::timed(&run.script().lines[it]))
+            .collect();
+        // `boundaries` may simulate further.
+        drop(run);
+        let (first, last) = (commands.first()?.0, commands.last()?.0);
+        let offset = |at: Moment| at.time.since(first.time);
+        let by = next_millisecond(to.time + offset(last)).since(to.time);
+        let later = |at: Moment| Moment { time: at.time + by, ..at };
+        let result = self.rearranged(&|next| {
+            next.apply(Edit::Postpone(to, by))?;
+            for (at, command) in &commands {
+                if let Some(line) = next.line_of(later(*at), command) {
+                    next.apply(Edit::Advance(line, Moment { time: to.time + offset(*at), ..to }))?;
+                }
+            }
+            let mut kept = boundaries(listed);
+            kept.retain(|it| *it != first && *it != to);
+            kept.iter_mut().filter(|it| **it > to).for_each(|it| *it = later(*it));
+            let index = kept.partition_point(|it| *it < to);
+            kept.splice(index..index, [to, later(to)]);
+            next.reflow(kept, to)
+        });
+        let (result, is_given) = (result.ok()?, |step: &Step| !step.commands.is_empty());
+        let rank = steps[..other].iter().filter(|it| is_given(it)).count();
+        let step = result.document.run.index().steps.all().iter().positions(is_given).nth(rank);
+        Some(Rearranged { step, ..result })
+    }
+
+    /// Replaces the tree with a single run.
+    fn isolate(&mut self, script: Script) -> Result<(), String> {
+        let tree = if self.tree.is_begun() { Tree::begin } else { Tree::new };
+        self.apply(Edit::Replace(tree(script), Place::Trunk))
+    }
+
+    /// `change` gets the shown run without the other branches, and so cannot affect them.
+    fn rearranged(
+        &self,
+        change: &dyn Fn(&mut Document) -> Result<(), String>,
+    ) -> Result<Rearranged, String> {
+        let (mut document, (script, notes)) = (self.clone(), Lifted::off(&self.run));
+        document.isolate(script)?;
+        change(&mut document)?;
+        let new = document.run.clone();
+        let (script, missing) = notes.put_back(&new);
+        document.apply(Edit::Annotate(Box::new(script.clone())))?;
+        let mut is_new = false;
+        if !self.tree.branches().is_empty() {
+            let until = self.run.get().script().until;
+            let end = new.index().steps.all().last().map(|it| it.end.time);
+            // All branches share the end, so it moves only if it must.
+            let whole =
+                self.with_branches(if until > end { Script { until, ..script } } else { script });
+            is_new = whole.is_none();
+            let (tree, place) =
+                whole.unwrap_or_else(|| (Tree::clone(&document.tree), Place::Trunk));
+            document = self.clone();
+            document.apply(Edit::Replace(tree, place))?;
+        }
+
+        let (mut rejected, known) = (refusals(&new), refusals(&self.run));
+        rejected.retain(|it| known.iter().all(|other| other.act != it.act));
+        let mut notices = Vec::new();
+        notices.extend(is_new.then(|| BRANCHES_STAY.into()));
+        notices.extend((!rejected.is_empty()).then(|| no_longer_apply(&rejected)));
+        notices.extend(missing);
+        Ok(Rearranged { document, is_new, notices, step: None })
+    }
+}

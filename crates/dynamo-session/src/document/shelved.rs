@@ -1,0 +1,71 @@
+//! A document without its runs: traces are large, and the scripts reproduce them.
+
+use std::rc::Rc;
+
+use dynamo_lab::health::variant::Variant;
+use dynamo_sim::{Place, Time, Tree};
+
+use super::comparison::Comparison;
+use super::{Contents, Document, Identity, simulate};
+use crate::document::activity::Activity;
+
+/// A document that is put aside.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Shelved {
+    tree: Rc<Tree>,
+    place: Place,
+    known_until: Time,
+    comparison: Option<(Place, bool, Option<Variant>)>,
+    activity: Activity,
+    opened: u32,
+    is_edited: bool,
+    /// Which document it is.
+    pub identity: Identity,
+}
+
+impl Shelved {
+    /// The user's own run as it was stored, which is not simulated until it is restored.
+    pub fn own(tree: Tree, place: Place, known_until: Time, opened: u32) -> Self {
+        let (tree, activity) = (Rc::new(tree), Activity::Own);
+        let identity = Identity { is_work: true, ..Identity::new(opened) };
+        Shelved {
+            tree,
+            place,
+            known_until,
+            comparison: None,
+            activity,
+            opened,
+            is_edited: false,
+            identity,
+        }
+    }
+
+    /// Whether its shown run has commands.
+    pub fn has_commands(&self) -> bool {
+        !self.tree.script(self.place).lines.is_empty()
+    }
+
+    /// Simulates its runs again.
+    pub fn restore(&self) -> Document {
+        let Shelved { tree, place, known_until, comparison, activity, opened, is_edited, identity } =
+            self.clone();
+        let run = simulate(tree.script(place), known_until, &activity);
+        let comparison = comparison.map(|(other, is_first, variant)| match variant {
+            None if other == place => Comparison { place, run: run.clone(), is_first, variant },
+            None => Comparison::of(&tree, other, is_first, None),
+            Some(_) => Comparison::of(&tree, place, is_first, variant),
+        });
+        Document(Contents { tree, place, run, comparison, activity, opened, is_edited, identity })
+    }
+}
+
+impl Document {
+    /// Puts it aside.
+    pub fn shelve(&self) -> Shelved {
+        let Contents { tree, place, run, comparison, activity, opened, is_edited, identity } =
+            self.0.clone();
+        let comparison = comparison.map(|it| (it.place, it.is_first, it.variant));
+        let known_until = run.known_until();
+        Shelved { tree, place, known_until, comparison, activity, opened, is_edited, identity }
+    }
+}

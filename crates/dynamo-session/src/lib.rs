@@ -1,0 +1,26 @@
+//! The state of the playground page, without a browser. [`session::Session`] holds it, and every
+//! change is an action for its reducer. ARCHITECTURE.md describes the folders.
+//!
+//! This crate is internal to the page, and its API may change in any release.
+
+pub mod address;
+pub mod commands;
+pub mod course;
+pub mod document;
+pub mod files;
+pub mod merge;
+pub mod selection;
+pub mod session;
+pub mod shown;
+pub mod sort;
+pub mod storage;
+pub mod tour;
+pub mod trace;
+pub mod words;
+
+#[cfg(test)]
+extern crate self as dynamo_session;
+
+#[cfg(test)]
+#[path = "../tests/main.rs"]
+mod integration;

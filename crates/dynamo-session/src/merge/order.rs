@@ -1,0 +1,49 @@
+//! Puts the entries of several lists in one order.
+
+use dynamo_scene::json::Matched;
+
+use crate::sort::InOrder;
+
+/// For each item, whether two lists disagree on its place among the items that both have.
+pub fn moved(all: &[Matched<'_>], orders: &[Vec<usize>]) -> Vec<bool> {
+    let mut moved = vec![false; all.len()];
+    let shared = |one: usize, other: usize| {
+        orders[one].iter().filter(move |it| all[**it].1[other].is_some())
+    };
+    for one in 0..orders.len() {
+        for other in 0..one {
+            for (mine, theirs) in shared(one, other).zip(shared(other, one)) {
+                moved[*mine] |= mine != theirs;
+            }
+        }
+    }
+    moved
+}
+
+/// The entries of the first column, with those of the others inserted before their successors.
+pub fn arranged(orders: &[Vec<usize>], columns: &[usize]) -> Vec<usize> {
+    let mut all = Vec::new();
+    for column in columns {
+        let mut next = all.len();
+        for entry in orders[*column].iter().rev() {
+            match all.iter().position(|it| it == entry) {
+                Some(at) => next = at,
+                None => all.insert(next, *entry),
+            }
+        }
+    }
+    all
+}
+
+/// Like [`arranged`], but if the columns are equally long and every entry has the same index in all
+/// of them, entries stay in the order of those indices. Two replaced items then cannot swap.
+pub fn arranged_in_place(orders: &[Vec<usize>], columns: &[usize]) -> Vec<usize> {
+    let all = arranged(orders, columns);
+    let lists = || columns.iter().map(|it| &orders[*it]).filter(|it| !it.is_empty());
+    let index = |entry: &usize| lists().find_map(|list| list.iter().position(|it| it == entry));
+    let length = lists().next().map(Vec::len);
+    let is_in_place = lists().all(|list| {
+        Some(list.len()) == length && list.iter().enumerate().all(|(at, it)| index(it) == Some(at))
+    });
+    if is_in_place { all.into_iter().in_order(index).collect() } else { all }
+}

@@ -1,0 +1,290 @@
+//! Compares versions of a value as a table, and writes a value from one cell of each row.
+
+use std::hash::{DefaultHasher, Hash, Hasher};
+use std::ops::Range;
+
+use dynamo_core::collections::Set;
+use dynamo_scene::json::{self, Entry, Matching, Notation, canonical, syntax_error, unquoted};
+use itertools::Itertools;
+
+use super::lists::Lists;
+use super::order::{arranged, arranged_in_place, moved};
+use super::prose;
+use super::row::{Cell, Kind, Row, shortened};
+use crate::sort::InOrder;
+
+/// Values that are nested deeper than this are chosen as a whole.
+const DEEPEST: usize = 8;
+
+/// A row for each part of a value, and a column for each version.
+pub struct Table {
+    pub rows: Vec<Row>,
+    pub lists: Lists,
+    ids: Set<u64>,
+    /// How many of the sources are siblings. A typed value follows them.
+    siblings: usize,
+    /// The columns from which a result can be made. They are ordered by their texts, so that the
+    /// order of the siblings has no effect.
+    sources: Vec<usize>,
+    root: Option<Part>,
+}
+
+struct Part {
+    /// As each source has written it.
+    texts: Vec<Cell>,
+    rows: Range<usize>,
+    shape: Shape,
+}
+
+enum Shape {
+    /// The cells of its rows, one after the other.
+    Cells,
+    /// Its first row says whether it exists.
+    Optional(Box<Part>),
+    Entries {
+        punctuation: [String; 3],
+        /// Each with its prefix.
+        parts: Vec<(String, Part)>,
+        /// The order of the parts in each column.
+        orders: Vec<Vec<usize>>,
+        order_row: Option<usize>,
+        notation: Notation,
+    },
+}
+
+/// Where a part is within the value.
+#[derive(Clone, Default)]
+struct Path {
+    label: String,
+    depth: usize,
+    indent: usize,
+    /// How the list is matched of which it is an item.
+    matching: Option<Matching>,
+    within: Option<usize>,
+}
+
+impl Table {
+    /// Compares texts; `None` is a tombstone. The first `sources` decide what kind of value it is,
+    /// and the others are earlier versions, newest first.
+    pub fn of(
+        texts: &[Option<&str>],
+        siblings: usize,
+        sources: usize,
+        matchings: &[(String, Matching)],
+    ) -> Table {
+        let mut table = Table {
+            rows: Vec::new(),
+            lists: Lists::new(matchings),
+            ids: Set::new(),
+            siblings,
+            sources: (0..sources).in_order(|it| texts[*it]).collect(),
+            root: None,
+        };
+        table.root = Some(table.part(texts, &Path::default(), true));
+        table
+    }
+
+    fn row(&mut self, kind: Kind, path: &Path, cells: Vec<Cell>) -> usize {
+        let Path { label, indent, within, .. } = path.clone();
+        let mut hasher = DefaultHasher::new();
+        (&label, &cells[..self.siblings]).hash(&mut hasher);
+        // A list may repeat an item.
+        while !self.ids.insert(hasher.finish()) {
+            hasher.write_u8(0);
+        }
+        self.rows.push(Row { id: hasher.finish(), label, indent, kind, cells, within });
+        self.rows.len() - 1
+    }
+
+    fn part(&mut self, texts: &[Option<&str>], path: &Path, may_be_absent: bool) -> Part {
+        let (first, list) = (self.rows.len(), self.lists.all.len());
+        let shape = self.shape(texts, path, may_be_absent);
+        let own =
+            self.lists.all.get_mut(list).filter(|it| it.rows.is_empty() && it.label == path.label);
+        own.into_iter().for_each(|it| it.rows.end = self.rows.len());
+        let texts = cells(&texts[..self.sources.len()], |it| it.into());
+        Part { texts, rows: first..self.rows.len(), shape }
+    }
+
+    fn shape(&mut self, texts: &[Option<&str>], path: &Path, may_be_absent: bool) -> Shape {
+        let values: Vec<&str> = self.sources.iter().filter_map(|it| texts[*it]).collect();
+        let fits = |it: &Notation| {
+            path.depth < DEEPEST && values.iter().all(|value| it.entries(value).is_some())
+        };
+        let nested = [Notation::Object, Notation::Array].into_iter().find(fits);
+        let is_missing = may_be_absent
+            && self.sources.iter().any(|it| {
+                texts[*it].is_none() && path.within.is_none_or(|at| self.rows[at].has(*it))
+            });
+        let is_root = path.depth == 0;
+        let is_item = path.matching.as_ref().is_some_and(|it| *it != Matching::Position);
+        let are_equal = |all: &[&str]| {
+            all.windows(2).all(|it| it[0] == it[1] || canonical(it[0]) == canonical(it[1]))
+        };
+        if is_missing && (is_root || nested.is_some() && !are_equal(&values)) {
+            let within = Some(self.row(Kind::Presence, path, cells(texts, |_| String::new())));
+            let inner = Path { within, ..path.clone() };
+            return Shape::Optional(Box::new(self.part(texts, &inner, false)));
+        }
+        let all = texts.iter().flatten().copied().collect_vec();
+        if is_item && are_equal(&all) {
+            let rest = match (&path.matching, all.first()) {
+                (Some(Matching::Field(name)), Some(record)) => summary(record, Some(name)),
+                _ => None,
+            };
+            let cells = texts.iter().map(|it| it.map(|_| rest.clone().unwrap_or_default()));
+            self.row(Kind::Item, path, cells.collect());
+        } else if let Some(notation) = nested.filter(|_| !is_missing) {
+            let matching = (notation == Notation::Array).then(|| self.array(texts, path));
+            return self.entries(notation, matching, texts, path);
+        } else if !is_root || values.iter().all(|it| syntax_error(it).is_none()) {
+            let is_string = texts.iter().flatten().all(|it| it.starts_with('"'));
+            self.row(
+                if is_string { Kind::String } else { Kind::Json },
+                path,
+                cells(texts, canonical),
+            );
+        } else {
+            if self.lists.text(self.rows.len(), &values) == Matching::Whole {
+                return self.entries(Notation::Commas, Some(Matching::Whole), texts, path);
+            }
+            let oldest = texts[self.sources.len()..].iter().flatten().next_back();
+            self.words(oldest.unwrap_or(&values[0]), texts, path);
+        }
+        Shape::Cells
+    }
+
+    fn array(&mut self, texts: &[Option<&str>], path: &Path) -> Matching {
+        let items = |column: usize| json::items(texts[column]?);
+        // A typed value has no say, so that the table does not change with every letter.
+        let siblings = self.sources.iter().filter(|it| **it < self.siblings);
+        let earlier = (self.sources.len()..texts.len()).filter_map(items).collect();
+        let versions = [siblings.filter_map(|it| items(*it)).collect(), earlier];
+        self.lists.array(self.rows.len(), &path.label, versions)
+    }
+
+    fn words(&mut self, reference: &str, texts: &[Option<&str>], path: &Path) {
+        let runs = prose::runs(reference, texts);
+        let mut place = String::from(if runs.len() > 1 { "the start" } else { "" });
+        for cells in runs {
+            let mut all = cells.iter().flatten();
+            let label = match all.next().filter(|first| all.all(|it| it == *first)) {
+                Some(equal) => {
+                    let words = prose::words(equal);
+                    let end = words[words.len().saturating_sub(3)..].concat();
+                    place = format!("after “{}”", shortened(&end));
+                    format!("“{}”", shortened(equal))
+                }
+                None => place.clone(),
+            };
+            self.row(Kind::Words, &Path { label, ..path.clone() }, cells);
+        }
+    }
+
+    fn entries(
+        &mut self,
+        notation: Notation,
+        matching: Option<Matching>,
+        texts: &[Option<&str>],
+        path: &Path,
+    ) -> Shape {
+        let lists = texts.iter().map(|text| match &matching {
+            Some(it) if notation == Notation::Array => Some(it.entries(&json::items((*text)?)?)),
+            _ => notation.entries((*text)?),
+        });
+        let lists: Vec<Vec<Entry<'_>>> = lists.map(Option::unwrap_or_default).collect();
+        let columns: Vec<usize> =
+            self.sources.iter().copied().chain(self.sources.len()..texts.len()).collect();
+        let (all, orders) = json::matched(&lists, &columns);
+        let longest = self.sources.iter().copied().max_by_key(|it| lists[*it].len()).unwrap_or(0);
+        let punctuation = notation.punctuation(texts[longest].unwrap_or(""), &lists[longest]);
+        let name = |at: usize| match unquoted(&all[at].0.name) {
+            name if name.is_empty() => "\"\"".into(),
+            name if matching == Some(Matching::Whole) => {
+                summary(all[at].0.value, None).unwrap_or(name)
+            }
+            name => name,
+        };
+        let child = |name: String| {
+            let (joint, name) = match &matching {
+                Some(Matching::Position) => ("", format!("[{name}]")),
+                _ if path.depth == 0 => ("", name),
+                Some(_) => (": ", name),
+                None => (".", name),
+            };
+            let begins_list = matching.is_some() && path.indent == 0;
+            Path {
+                label: format!("{}{joint}{name}", path.label),
+                depth: path.depth + 1,
+                indent: if begins_list { path.label.len() + joint.len() } else { path.indent },
+                matching: matching.clone(),
+                within: path.within,
+            }
+        };
+        let mut parts = Vec::new();
+        for (at, (entry, texts)) in all.iter().enumerate() {
+            parts.push((entry.prefix.into(), self.part(texts, &child(name(at)), true)));
+        }
+        let mut order_row = None;
+        if notation != Notation::Object {
+            let moved = moved(&all, &orders[..self.sources.len()]);
+            let cell = |(order, text): (&Vec<usize>, &Option<&str>)| {
+                let names = order.iter().filter(|it| moved[**it]).map(|it| name(*it));
+                text.map(|_| names.collect_vec().join("\n"))
+            };
+            if moved.contains(&true) {
+                let cells = orders.iter().zip(texts).map(cell).collect();
+                order_row = Some(self.row(Kind::Order, &child("order".into()), cells));
+            }
+        }
+        Shape::Entries { punctuation, parts, orders, order_row, notation }
+    }
+
+    /// The value with these cells, formatted like the `model` column if there is one.
+    pub fn write(&self, cells: &[Cell], model: Option<usize>) -> Cell {
+        let columns: Vec<usize> = model.into_iter().chain(self.sources.iter().copied()).collect();
+        self.write_part(self.root.as_ref()?, cells, &columns)
+    }
+
+    fn write_part(&self, part: &Part, cells: &[Cell], columns: &[usize]) -> Cell {
+        let agrees = |column: usize, row: usize| self.rows[row].cells[column] == cells[row];
+        let mut equal = columns.iter().filter(|it| part.rows.clone().all(|row| agrees(**it, row)));
+        if let Some(text) = equal.find_map(|it| part.texts[*it].clone()) {
+            return Some(text);
+        }
+        match &part.shape {
+            Shape::Cells => cells[part.rows.clone()].iter().map(Option::as_deref).collect(),
+            Shape::Optional(inner) => {
+                cells[part.rows.start].as_ref().and_then(|_| self.write_part(inner, cells, columns))
+            }
+            Shape::Entries {
+                punctuation: [open, comma, close],
+                parts,
+                orders,
+                order_row,
+                notation,
+            } => {
+                let lead = columns.iter().find(|it| order_row.is_none_or(|row| agrees(**it, row)));
+                let ranked: Vec<usize> = lead.into_iter().chain(columns).copied().collect();
+                let arrange =
+                    if *notation == Notation::Array { arranged_in_place } else { arranged };
+                let written = arrange(orders, &ranked).into_iter().filter_map(|at| {
+                    Some(parts[at].0.clone() + &self.write_part(&parts[at].1, cells, columns)?)
+                });
+                Some(format!("{open}{}{close}", written.collect::<Vec<_>>().join(comma)))
+            }
+        }
+    }
+}
+
+/// The fields of a record, except one, without the punctuation of JSON.
+fn summary(record: &str, omitted: Option<&String>) -> Option<String> {
+    let fields = json::fields(record)?.into_iter().filter(|it| Some(&it.name) != omitted);
+    let text =
+        fields.map(|it| format!("{} {}", it.name, unquoted(&canonical(it.value)))).join(", ");
+    Some(text).filter(|it| !it.is_empty())
+}
+
+fn cells(texts: &[Option<&str>], cell: fn(&str) -> String) -> Vec<Cell> {
+    texts.iter().map(|it| it.map(cell)).collect()
+}

@@ -1,0 +1,170 @@
+//! The selection: what the user is looking at.
+
+pub mod look;
+pub mod opening;
+pub mod step_view;
+pub mod tab;
+pub mod tool;
+pub mod why;
+
+use std::rc::Rc;
+
+use dynamo_core::{Key, NodeId};
+use dynamo_scene::Pick;
+pub use dynamo_scene::overview::Mode;
+use dynamo_scene::steps::Step;
+use dynamo_sim::Moment;
+use dynamo_sim::explain::Question;
+
+use crate::merge::{Draft, Merging};
+use crate::selection::look::Look;
+use crate::selection::tab::Tab;
+use crate::selection::tool::Tool;
+use crate::trace::shared::SharedRun;
+
+/// What is selected, highlighted and open.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Selection {
+    /// What the stage is about.
+    pub mode: Mode,
+    /// The focused key.
+    pub focus: Option<Key>,
+    /// Whether that key has been typed since the last command.
+    pub is_typed: bool,
+    /// The selected node, client, key, message or request.
+    pub pick: Option<Pick>,
+    /// The client whose reach All keys shows.
+    pub client: Option<dynamo_core::ClientId>,
+    /// What the text under the pointer refers to. The ring highlights it.
+    pub lit: Option<Pick>,
+    /// The node whose local view the ring shows. Without one, it shows the actual state.
+    pub eyes: Option<NodeId>,
+    /// The question that the open explanation answers.
+    pub why: Option<Question>,
+    /// The live view that the user, a lesson or a link has chosen.
+    pub view: Option<Tab>,
+    /// The open tool. It takes the place of the live views.
+    pub tool: Option<Tool>,
+    /// Whether the view or the diagram takes the stage, if the user has chosen.
+    pub enlarged: Option<bool>,
+    /// Whether a click on the ring marks nodes and clients for a partition.
+    pub cutting: bool,
+    /// The open merge table.
+    pub merging: Option<Merging>,
+    /// The last choices in that table.
+    pub(super) draft: Rc<Draft>,
+    pub(super) before_why: BeforeWhy,
+}
+
+/// What was shown before the explanation was opened.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(super) struct BeforeWhy {
+    pub moment: Moment,
+    /// The moment of the explanation's step that was chosen last.
+    pub explained: Moment,
+    pub mode: Mode,
+    pub was_live: bool,
+}
+
+impl Selection {
+    /// A mode and a key, with nothing selected.
+    pub fn of(mode: Mode, focus: Option<Key>) -> Self {
+        Selection { mode, focus, ..Selection::default() }
+    }
+
+    pub(super) fn select(&mut self, pick: Option<Pick>) {
+        if let Some(Pick::Key(key)) = &pick {
+            self.follow(key.clone());
+        }
+        // The selection and an explanation share a card.
+        self.why.take_if(|_| pick.is_some());
+        self.pick = pick;
+    }
+
+    /// Shows the versions of a key.
+    pub(super) fn follow(&mut self, key: Key) {
+        self.show_mode(Mode::Key);
+        self.focus = Some(key);
+    }
+
+    /// Focuses a key as it is typed, in any mode.
+    pub(super) fn type_key(&mut self, key: Key) {
+        self.pick.take_if(|it| matches!(it, Pick::Key(_)));
+        (self.focus, self.is_typed) = (Some(key), true);
+    }
+
+    /// Focuses the key of a step. One key draws only that key, and All keys highlights it.
+    pub(super) fn follow_step(&mut self, step: &Step) {
+        if self.mode != Mode::Gossip && step.key.is_some() && step.key != self.focus {
+            (self.focus, self.is_typed) = (step.key.clone(), false);
+        }
+    }
+
+    /// Shows the local view of a node, or the actual state.
+    pub(super) fn view_from(&mut self, node: Option<NodeId>) {
+        self.show_mode(if node.is_some() { Mode::Key } else { self.mode });
+        self.eyes = node;
+    }
+
+    /// Opens the merge table, and closes what would cover it.
+    pub(super) fn open_merge(&mut self, merging: Merging) {
+        self.follow(merging.key.clone());
+        self.view = self.view.map(|_| Tab::Versions);
+        (self.tool, self.pick, self.why, self.merging) = (None, None, None, Some(merging));
+    }
+
+    /// Replaces the choices in that table.
+    pub(super) fn choose(&mut self, draft: Rc<Draft>) {
+        self.merging.iter_mut().for_each(|it| it.draft = draft.clone());
+        self.draft = draft;
+    }
+
+    /// Opens an explanation in One key, the only mode that draws the messages of a request.
+    pub(super) fn ask_why(&mut self, run: &SharedRun, question: Question, before: BeforeWhy) {
+        self.show_mode(Mode::Key);
+        self.focus = why::workload_key(run, &question).or(self.focus.take());
+        (self.why, self.before_why) = (Some(question), before);
+    }
+
+    /// How the run is shown.
+    pub fn look(&self) -> Look {
+        Look { mode: self.mode, view: self.view, enlarged: self.enlarged }
+    }
+
+    pub(super) fn show(&mut self, look: Look) {
+        self.show_mode(look.mode);
+        (self.view, self.enlarged) = (look.view, look.enlarged);
+    }
+
+    /// Changes the mode, and closes what only another one can show.
+    pub(super) fn show_mode(&mut self, mode: Mode) {
+        if mode != self.mode {
+            self.pick.take_if(|pick| !matches!(pick, Pick::Node(_)));
+            (self.mode, self.eyes, self.why, self.is_typed) = (mode, None, None, false);
+            self.view = self.view.map(|it| it.in_mode(mode));
+        }
+    }
+
+    /// Forgets what a new command outdates. Event IDs are valid in one run only.
+    pub(super) fn forget_command(&mut self) {
+        (self.why, self.is_typed) = (None, false);
+    }
+
+    /// Closes the card, or else the tool.
+    pub(super) fn close(&mut self) {
+        if self.pick.take().is_none() {
+            (self.tool, self.cutting) = (None, false);
+        }
+    }
+
+    pub(super) fn show_view(&mut self, view: Tab) {
+        self.show_mode(view.mode(self.mode));
+        (self.view, self.tool) = (Some(view), None);
+    }
+
+    /// Drops references to events, whose IDs are valid in one run only.
+    pub(super) fn forget_events(&mut self) {
+        self.pick.take_if(|pick| matches!(pick, Pick::Message(_)));
+        self.why = None;
+    }
+}

@@ -1,0 +1,59 @@
+//! How a run is shown. Examples, lessons, steps and the tour all ask for one of these.
+
+use dynamo_scene::overview::Mode;
+use dynamo_scene::steps::notes::Note;
+
+use crate::selection::tab::Tab;
+use crate::trace::shared::SharedRun;
+
+/// The mode of the stage and the view beside it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Look {
+    /// What the stage is about.
+    pub mode: Mode,
+    /// The view, unless it is the default one of the mode.
+    pub view: Option<Tab>,
+    /// Whether the view takes the stage. Without a value, the layout decides.
+    pub enlarged: Option<bool>,
+}
+
+impl Look {
+    /// A mode with its default view.
+    pub const fn of(mode: Mode) -> Look {
+        Look { mode, view: None, enlarged: None }
+    }
+
+    /// The same mode, with a view beside the stage.
+    pub const fn with(self, view: Tab) -> Look {
+        Look { view: Some(view), ..self }
+    }
+
+    /// What a step remembers. An automatic step otherwise looks like the one before it.
+    pub fn of_step(run: &SharedRun, index: usize, base: Look) -> Option<Look> {
+        let (played, steps) = (run.get(), run.index().steps.all());
+        for step in steps[..=index].iter().rev() {
+            let look = Look::noted(&Note::of(&played, steps, step), base);
+            if look.is_some() || !step.commands.is_empty() {
+                return look;
+            }
+        }
+        None
+    }
+
+    /// What a step's note asks for, if anything.
+    pub fn noted(note: &Note, base: Look) -> Option<Look> {
+        let (mode, view) = (note.mode.unwrap_or(base.mode), Tab::named(&note.view));
+        let look = Look { view, ..Look::of(view.map_or(mode, |it| it.mode(mode))) };
+        (note.mode.is_some() || view.is_some()).then_some(look)
+    }
+
+    /// Makes a step's note ask for it.
+    pub fn note(self, note: &mut Note) {
+        (note.mode, note.view) = (Some(self.mode), self.view.map(Tab::name).unwrap_or_default());
+    }
+
+    /// The same, with the view on the stage.
+    pub const fn enlarged(self) -> Look {
+        Look { enlarged: Some(true), ..self }
+    }
+}

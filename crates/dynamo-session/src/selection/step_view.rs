@@ -1,0 +1,160 @@
+//! What a lesson's step asks the live views and the health chart to show.
+
+use dynamo_core::Versioning;
+use dynamo_lab::health::variant::Variant;
+use dynamo_lessons::{Act, Lesson};
+use dynamo_sim::{Command, Script, Setup};
+
+use crate::selection::Mode;
+use crate::selection::look::Look;
+use crate::selection::tab::Tab;
+
+/// A way to version a key.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Scheme {
+    /// Dots, plain clocks or timestamps.
+    pub versions: Versioning,
+    /// The most entries of a plain clock.
+    pub entries: u16,
+}
+
+impl Scheme {
+    /// The scheme of a cluster.
+    pub fn of(setup: &Setup) -> Self {
+        Scheme { versions: setup.config.versions, entries: setup.config.clock_pairs }
+    }
+
+    /// The same script under this scheme.
+    pub fn apply(self, script: &Script) -> Script {
+        let mut script = script.clone();
+        let config = &mut script.setup.config;
+        (config.versions, config.clock_pairs) = (self.versions, self.entries);
+        script
+    }
+}
+
+/// The options of a step's `dynamo-view` block. Outside a lesson there are none.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct StepView {
+    /// The step, if it has options.
+    pub step: Option<usize>,
+    /// Whether this step or an earlier one has a block.
+    pub has_block: bool,
+    /// The mode of the stage.
+    pub mode: Mode,
+    /// The view beside it.
+    pub tab: Option<Tab>,
+    /// The clocks that are entered in the Versions view.
+    pub clocks: Option<[String; 2]>,
+    /// Whether the Versions view shows contexts in place of clocks.
+    pub shows_contexts: bool,
+    /// The scheme that the Versions view compares the run's own with.
+    pub scheme: Option<Scheme>,
+    /// Whether the Merkle view keeps the last repair although the replicas differ again.
+    pub before_repair: bool,
+    /// Workloads that only the health chart's run has, so that they do not disturb other steps.
+    pub traffic: Vec<Command>,
+    /// The setting of a second run with that traffic.
+    pub variant: Option<Variant>,
+    /// Whether a script with a workload is shown without its health chart.
+    pub hides_health: bool,
+    /// Whether the view takes the stage, with the ring as an inset.
+    pub takes_stage: bool,
+    /// The earlier exercise, from 0, whose solved run a step without an action shows.
+    pub solution: Option<usize>,
+}
+
+impl StepView {
+    /// How the step is shown, given the reader's own choices.
+    pub fn look(&self, own: Look) -> Look {
+        let view = if self.has_block { self.tab } else { own.view.map(|it| it.in_mode(self.mode)) };
+        Look { mode: self.mode, view, ..own }
+    }
+
+    /// The view beside a presented step. The ring shows the replicas too, and the text needs room.
+    pub fn tab_on_slide(&self) -> Option<Tab> {
+        self.tab.filter(|it| self.takes_stage || *it != Tab::Replicas)
+    }
+
+    /// The options at a step of a lesson, whose parser has checked them.
+    pub fn of(lesson: &Lesson, step: usize) -> Self {
+        let script = |line: String| format!("dynamo 1\n{line}\n").parse::<Script>().ok();
+        let (mut it, mut is_large) = (StepView::default(), None);
+        let (view, options, mut mode) = (lesson.view_at(step), lesson.view_options_at(step), None);
+        (it.tab, it.has_block) = (view.map(Tab::from), view.is_some() || !options.is_empty());
+        for (name, value) in options {
+            it.step = Some(step);
+            match (name.as_str(), value.as_str()) {
+                ("mode", _) => mode = Mode::named(&value),
+                ("messages", _) => it.tab = Some(Tab::Messages),
+                ("chart", "latency") => it.tab = Some(Tab::Traffic),
+                ("chart", _) => it.tab = Some(Tab::Load),
+                ("clocks", _) => {
+                    it.clocks = value.split_once(" vs ").map(|(a, b)| [a.into(), b.into()]);
+                }
+                ("compare", "mode=sloppy") => it.variant = Some(Variant::Sloppy(true)),
+                ("compare", "mode=strict") => it.variant = Some(Variant::Sloppy(false)),
+                ("compare", _) => {
+                    let implied = if value.starts_with("clock") { "versions=clocks" } else { "" };
+                    let other = script(format!("setup {implied} {value}"));
+                    it.scheme = other.map(|other| Scheme::of(&other.setup));
+                }
+                ("solution", _) if lesson.steps.get(step).is_some_and(|it| it.act == Act::Read) => {
+                    it.solution =
+                        value.parse().ok().filter(|it| (1..=step).contains(it)).map(|it| it - 1);
+                }
+                ("contexts", _) => it.shows_contexts = true,
+                ("trees", _) => it.before_repair = true,
+                ("layout", _) => is_large = Some(value == "stage"),
+                ("health", _) => it.hides_health = true,
+                ("traffic", _) => {
+                    let lines = script(format!("at 0s workload {value}")).map(|it| it.lines);
+                    it.traffic.extend(lines.into_iter().flatten().map(|line| line.command));
+                }
+                _ => {}
+            }
+        }
+        it.mode = mode.or(it.tab.map(|tab| tab.mode(Mode::Key))).unwrap_or_default();
+        // The stage says all that the list of Gossip does.
+        it.tab = it.tab.filter(|tab| {
+            tab.mode(it.mode) == it.mode && (*tab != Tab::Gossip || is_large == Some(false))
+        });
+        // The stage shows none of these, so a step that selects one is about it.
+        let is_subject = matches!(it.tab, Some(Tab::Messages | Tab::Merkle | Tab::Traffic))
+            || it.clocks.is_some()
+            || it.scheme.is_some();
+        // Exercises are solved on the ring.
+        let is_watched = lesson.steps.get(step).is_some_and(|it| !matches!(it.act, Act::Goal(_)));
+        it.takes_stage = is_watched && it.tab.is_some() && is_large.unwrap_or(is_subject);
+        it
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_view_takes_the_stage_if_the_step_is_about_it() {
+        for (block, expected) in [
+            ("replicas", false),
+            ("versions", false),
+            ("merkle", true),
+            ("messages", true),
+            ("gossip", false),
+            ("replicas\nchart hashing", false),
+            ("replicas\nchart latency", true),
+            ("versions\ncompare versions=clocks", true),
+            ("versions\nlayout stage", true),
+            ("merkle\nlayout side", false),
+        ] {
+            let text = format!(
+                "# Title\n```dynamo\ndynamo 1\nsetup nodes=3\n```\n## One\n## Two\n\
+                 ```dynamo-view\n{block}\n```\n## Three\n"
+            );
+            let lesson: Lesson = text.parse().expect("a lesson");
+            let steps = [0, 1, 2, 3].map(|step| StepView::of(&lesson, step).takes_stage);
+            assert_eq!(steps, [false, expected, expected, false], "{block}");
+        }
+    }
+}

@@ -1,0 +1,117 @@
+//! Switches between branches, edits them, and compares two runs.
+
+use dynamo_lab::health::variant::Variant;
+use dynamo_sim::explain::Question;
+use dynamo_sim::{EventId, Place};
+use dynamo_words as say;
+
+use super::Session;
+use crate::document::Edit;
+use crate::words;
+
+impl Session {
+    /// Shows another branch at the same moment.
+    pub(super) fn switch(&mut self, place: Place) {
+        if place == self.document.place || self.document.row(place).is_none() {
+            return;
+        }
+        match &self.document.comparison {
+            Some(comparison) if comparison.place == place => self.change(Edit::Swap),
+            _ => {
+                self.change(Edit::Show(place));
+                if !self.is_unloaded(self.playhead()) {
+                    self.seek(self.playhead().max(self.document.run.start()));
+                }
+            }
+        }
+    }
+
+    pub(super) fn switch_by(&mut self, rows: isize) {
+        let document = &self.document;
+        let next = document.row(document.place).and_then(|row| row.checked_add_signed(rows));
+        if let Some(place) = next.and_then(|row| Some(document.tree.places().get(row)?.0)) {
+            self.switch(place);
+        }
+    }
+
+    pub(super) fn rename(&mut self, index: usize, name: String) -> Result<(), String> {
+        let mut next = self.clone();
+        next.checkpoint();
+        next.document_mut().apply(Edit::Rename(index, name))?;
+        if next.document.tree != self.document.tree {
+            *self = next;
+        }
+        Ok(())
+    }
+
+    pub(super) fn drop_branch(&mut self, index: usize) {
+        let old = self.document.clone();
+        let Some(branch) = old.tree.branches().get(index) else { return };
+        self.checkpoint();
+        self.change(Edit::Drop(index));
+        if !self.document.run.is_same_run(old.own_run()) {
+            self.seek(self.playhead().max(self.document.run.start()));
+        }
+        self.say(words::dropped(&branch.name), false);
+    }
+
+    pub(super) fn fork(&mut self) {
+        self.leave_variant();
+        self.change(Edit::Compare(self.document.place));
+        self.player.set_playing(false);
+        self.say(say::compare::FORKED.to_string(), false);
+    }
+
+    pub(super) fn compare(&mut self, place: Place) {
+        self.leave_variant();
+        if place != self.document.place && self.document.row(place).is_some() {
+            self.change(Edit::Compare(place));
+            self.player.set_playing(false);
+        }
+    }
+
+    /// Lets commands go to the other of two compared branches.
+    pub(super) fn swap(&mut self) {
+        if self.document.comparison.as_ref().is_some_and(|it| it.place != self.document.place) {
+            self.change(Edit::Swap);
+        }
+    }
+
+    pub(super) fn vary(&mut self, variant: Variant) -> Result<(), String> {
+        self.close_why();
+        self.leave_variant();
+        self.document_mut().apply(Edit::Vary(variant))
+    }
+
+    /// Shows the second run and explains one of its responses.
+    pub(super) fn ask_why_in_other(&mut self, id: EventId) {
+        self.close_why();
+        match self.document.comparison.as_ref().and_then(|it| it.variant) {
+            Some(_) => self.swap_variant(),
+            None => self.swap(),
+        }
+        self.ask_why(Question::Event(id));
+    }
+
+    /// Shows the script's own run again.
+    pub(super) fn leave_variant(&mut self) {
+        if self.document.shown_variant().is_some() {
+            self.swap_variant();
+        }
+    }
+
+    fn swap_variant(&mut self) {
+        self.change(Edit::Swap);
+        self.simulate_to(self.playhead().time);
+    }
+
+    /// Simulates the second run up to the current moment.
+    pub(super) fn sync_comparison(&mut self) {
+        if self.selection.why.is_none() {
+            self.leave_variant();
+        }
+        if let Some(document) = self.document.synced(self.playhead().time) {
+            self.document = document.into();
+        }
+    }
+}

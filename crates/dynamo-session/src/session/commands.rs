@@ -1,0 +1,283 @@
+//! Applies the user's commands at the moment on screen, and plays them to their result.
+
+use dynamo_core::{Change, ClientId, Duration};
+use dynamo_sim::script::OperationCommand;
+use dynamo_sim::{Command, Moment};
+
+use super::Session;
+use crate::commands::presets::{Preset, partition};
+use crate::commands::routing;
+use crate::document::Edit;
+use crate::document::player::Stages;
+use crate::selection::Mode;
+use crate::selection::look::Look;
+use crate::trace::stops::{self, Awaited, Stop};
+use crate::trace::{cluster, hold, order, problems};
+
+impl Session {
+    /// The state after a command, without any time passing.
+    ///
+    /// # Errors
+    ///
+    /// The reason why the command is rejected.
+    pub fn with_command(&self, command: Command) -> Result<Session, String> {
+        let mut next = self.clone();
+        next.act(command)?;
+        next.follow_lesson();
+        next.follow_loading(self);
+        Ok(next)
+    }
+
+    /// The state at the result of the action that is playing, with all of its stages.
+    pub fn at_result(&self) -> Session {
+        let mut next = self.clone();
+        next.skip_to_result();
+        next.follow_lesson();
+        next
+    }
+
+    pub(super) fn act(&mut self, command: Command) -> Result<(), String> {
+        self.checkpoint();
+        self.insert(command)?;
+        self.player.jump(self.playhead());
+        Ok(())
+    }
+
+    /// Starts a command at the moment on screen, unless it depends on something that is unfinished.
+    pub(super) fn submit(&mut self, command: Command) -> Result<(), String> {
+        let is_join = matches!(command, Command::Membership { change: Change::Join(_), .. });
+        let may_wait = self.player.stop().is_some() && (!is_join || self.document.is_lesson());
+        if may_wait && cluster::depends_on_membership(&self.view(), &command) {
+            self.wait_for_membership();
+        }
+        if let Some(request) = command.request() {
+            self.wait_for_client(request.client);
+        }
+        match order::just_given(&self.document.run, self.playhead(), &command) {
+            Some(moment) => self.play_given(&command, moment),
+            None => self.submit_all(vec![vec![command]])?,
+        }
+        Ok(())
+    }
+
+    pub(super) fn submit_request(&mut self, mut request: OperationCommand) -> Result<(), String> {
+        if self.document.is_lesson() {
+            return self.submit(Command::Operation(request));
+        }
+        self.wait_for_client(request.request.client);
+        let view = self.view();
+        if let Some(cut) = routing::confine(&view, request.request.client, request.via) {
+            return self.submit_all(vec![vec![cut, Command::Operation(request)]]);
+        }
+        request.via = request.via.or_else(|| routing::other_coordinator(&view, &request));
+        self.submit(Command::Operation(request))
+    }
+
+    /// Starts a one-click action.
+    pub(super) fn submit_preset(&mut self, preset: Preset) -> Result<(), String> {
+        match preset {
+            Preset::CrashReplica | Preset::Partition => {}
+            Preset::Conflict | Preset::Weight(..) => self.finish_step(),
+            _ if self.document.is_lesson() || self.player.has_stages() => self.skip_to_result(),
+            Preset::AddNode => {}
+            Preset::Replicas(_) | Preset::Tokens(_) | Preset::RemoveNode(_) => {
+                self.wait_for_membership();
+            }
+        }
+        let Some(key) = self.preset_key() else { return Ok(()) };
+        let stages = preset.stages(&self.view(), &key)?;
+        if stages.is_empty() {
+            return Ok(());
+        }
+        self.submit_all(stages)?;
+        if preset == Preset::Partition {
+            partition::warning(&self.view(), &key).into_iter().for_each(|it| self.say(it, false));
+        }
+        Ok(())
+    }
+
+    /// Gives every node so many tokens.
+    pub(super) fn set_tokens(&mut self, tokens: u16) -> Result<(), String> {
+        if !self.document.must_rehash(tokens, self.playhead()) {
+            return self.submit_preset(Preset::Tokens(tokens));
+        }
+        self.skip_to_result();
+        self.checkpoint();
+        self.change(self.document.rehashing());
+        self.say(
+            "The run now starts from hashed tokens, as in Dynamo. They were evenly spaced.".into(),
+            false,
+        );
+        Ok(())
+    }
+
+    /// Starts stages of commands, which are undone as a whole.
+    pub(super) fn submit_all(&mut self, stages: Vec<Vec<Command>>) -> Result<(), String> {
+        self.checkpoint();
+        let (mut stages, mut queue) = (stages.into_iter(), self.player.take_stages());
+        let first = stages.next().unwrap_or_default();
+        queue.extend(stages);
+        self.start(first, queue)?;
+        self.present();
+        self.play_to_verdict();
+        Ok(())
+    }
+
+    /// Begins to show an action. In free play that is short, because the user repeats it.
+    pub(super) fn present(&mut self) {
+        if self.chapter().is_none() && !self.document.is_lesson() {
+            self.player.set_deadline();
+        }
+        self.player.restart_caption(&self.document.run);
+    }
+
+    fn wait_for_membership(&mut self) {
+        if self.player.stop().is_some_and(Stop::changes_membership) {
+            self.skip_to_result();
+        }
+    }
+
+    /// A client waits for its own response, so that it does not conflict with itself. In a lesson it
+    /// waits for those of the others, too, and a compound action needs its clients until it ends.
+    pub(super) fn wait_for_client(&mut self, client: ClientId) {
+        if self.player.has_stages() {
+            self.skip_to_result();
+        } else if !self.document.is_lesson() {
+            let response = stops::response(&self.document.run, &self.view(), client);
+            self.simulate_to(response.time);
+            self.player.skip_to(response);
+        } else if let Some(response) = self.player.stop().map(|it| it.response) {
+            self.player.skip_to(response);
+        }
+    }
+
+    fn play_given(&mut self, command: &Command, moment: Moment) {
+        let mut awaited = Awaited::default();
+        if moment > self.playhead() && awaited.add(&self.view(), command) {
+            let mut run = self.document.run.clone();
+            let stop = Stop::result(&mut run, moment, awaited).before_next_command(&run, moment);
+            self.extend(run);
+            self.player.play_to(stop);
+        }
+        self.player.skip_to(moment);
+    }
+
+    pub(super) fn skip_to_result(&mut self) {
+        while let Some(end) = self.player.stop().map(|it| it.end) {
+            self.player.skip_to(end);
+            self.settle();
+        }
+    }
+
+    /// Skips to the end of what is going on, where an action of several stages can begin.
+    pub(super) fn finish_step(&mut self) {
+        self.skip_to_result();
+        self.player.move_to(self.document.after_requests(self.playhead()));
+    }
+
+    /// Goes to a free time between two steps, and returns the boundaries of the steps.
+    pub(super) fn make_room(&mut self, span: Duration) -> Result<Vec<Moment>, String> {
+        let now = self.playhead();
+        let (free, boundaries) = self.rewrite(|it| it.make_room(now, span))?;
+        self.player.move_to(free);
+        Ok(boundaries)
+    }
+
+    /// Starts the next stage when it is due, or pauses at the result.
+    pub(super) fn settle(&mut self) {
+        let Some(stop) = self.player.stop().filter(|it| it.end <= self.playhead()) else { return };
+        // Traffic goes on after the result of a command, but not after a presented step.
+        let goes_on = !stop.awaited.is_empty() && self.is_live();
+        let mut queue = self.player.take_stages();
+        if let Some(commands) = queue.pop_front() {
+            self.attempt(|it| it.start(commands, queue));
+            return self.player.restart_caption(&self.document.run);
+        }
+        self.player.clear_stop();
+        self.player.set_playing(goes_on);
+        self.play_to_verdict();
+    }
+
+    /// Gives the commands of one stage, and plays to their result.
+    fn start(&mut self, commands: Vec<Command>, queue: Stages) -> Result<(), String> {
+        let mut runs_freely = self.is_live() || self.player.is_free();
+        let mut awaited = self.player.stop().map(|it| it.awaited.clone()).unwrap_or_default();
+        let (mut request, mut plays) = (None, self.player.is_playing());
+        let is_step = match commands.first() {
+            Some(command @ Command::Message(..)) => hold::released(&self.view(), command).is_some(),
+            _ => true,
+        };
+        let later = if is_step { self.make_room(Duration::ZERO)? } else { Vec::new() };
+        let (is_inserted, has_commands) = (!later.is_empty(), !commands.is_empty());
+        for mut command in commands {
+            if let Command::Operation(it) = &mut command {
+                let run = self.document.run.get();
+                it.request.operation = run.script().next_operation(it.request.client);
+                request = Some(it.request);
+            }
+            let view = self.view();
+            cluster::check_quorum(&view, &command)?;
+            plays |= awaited.add(&view, &command);
+            if let Command::Workload(workload) = &command {
+                if !workload.is_off() && !self.document.is_lesson() {
+                    let enlarged = self.selection.enlarged;
+                    self.selection_mut().show(Look { enlarged, ..Look::of(Mode::Keys) });
+                }
+                // A workload has no single result: it is there to be watched.
+                (plays, runs_freely) = (true, true);
+            }
+            self.insert(command)?;
+        }
+        if has_commands {
+            self.remember_look();
+        }
+        let now = self.playhead();
+        self.rewrite(|it| it.reflow(later, now))?;
+        self.player.set_playing(plays);
+        if runs_freely && queue.is_empty() {
+            self.player.clear_stop();
+        } else if !awaited.is_empty() {
+            // Every command changes the future, and with it the result of those before it.
+            let mut run = self.document.run.clone();
+            let mut stop = Stop::result(&mut run, now, awaited);
+            if (request.is_some() || is_inserted) && !self.document.is_lesson() {
+                stop = stop.before_next_command(&run, now);
+            }
+            self.extend(run);
+            self.player.set_stop(if queue.is_empty() { stop } else { stop.hurried() }, queue);
+            self.player.follow(request);
+        }
+        Ok(())
+    }
+
+    /// Adds a command at the current moment, and shows what it does at once.
+    fn insert(&mut self, command: Command) -> Result<(), String> {
+        let at = self.playhead();
+        let before = self.clone();
+        self.add(vec![(at, command.clone())])?;
+        if let Some(line) = self.document.redundant_line(&before.document.run, at, &command) {
+            *self = before;
+            self.document_mut().apply(Edit::Advance(line, at))?;
+            self.selection_mut().forget_events();
+        }
+        if let Some(line) = self.document.line_of(at, &command) {
+            self.player.move_to(stops::instant(&self.document.run, line, at));
+        }
+        if let Command::Operation(operation) = command {
+            self.selection_mut().focus = Some(operation.key);
+        }
+        Ok(())
+    }
+
+    /// Adds commands to the script, and reports later ones that they make impossible.
+    pub(super) fn add(&mut self, commands: Vec<(Moment, Command)>) -> Result<(), String> {
+        let old = self.document.run.clone();
+        self.document_mut().apply(Edit::Add(commands))?;
+        self.selection_mut().forget_command();
+        let refused = problems::newly_refused(&old, &self.document.run);
+        if !refused.is_empty() {
+            self.say(problems::no_longer_apply(&refused), false);
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,140 @@
+//! Applies changes of the steps, their notes and the title, and shows each step as its note asks.
+
+use dynamo_sim::{Command, Moment, Script};
+
+use super::Session;
+use crate::course::loose_notes::LooseNote;
+use crate::course::outline::{self, Outline};
+use crate::document::Edit;
+use crate::document::rearrange::Rearranged;
+use crate::selection::look::Look;
+use crate::trace::order::{self, Way};
+
+impl Session {
+    /// The commands of the step with this index.
+    pub fn step_commands(&self, index: usize) -> Vec<Command> {
+        order::commands(&self.document.run, index)
+    }
+
+    /// The state after a step has got other commands. Those that are missing at the end are deleted.
+    ///
+    /// # Errors
+    ///
+    /// The reason why one of them is rejected.
+    pub fn with_commands(&self, index: usize, commands: &[Command]) -> Result<Session, String> {
+        let listed = &self.document.run;
+        if index >= listed.index().steps.all().len() || commands == self.step_commands(index) {
+            return Ok(self.clone());
+        }
+        let next = self.editable();
+        let result = next.document.with_commands(listed, index, commands)?;
+        Ok(next.rearranged(result, self.step_look()))
+    }
+
+    /// The state after a step has traded places with its neighbour.
+    pub fn with_move(&self, index: usize, way: Way) -> Option<Session> {
+        let (listed, next) = (&self.document.run, self.editable());
+        let result =
+            next.document.with_move(listed, index, order::neighbour(listed, index, way)?)?;
+        Some(next.rearranged(result, self.step_look()))
+    }
+
+    fn editable(&self) -> Session {
+        let mut next = self.clone();
+        next.checkpoint();
+        next.leave_text();
+        next
+    }
+
+    fn rearranged(mut self, result: Rearranged, look: Option<Look>) -> Session {
+        let Rearranged { mut document, is_new, notices, step } = result;
+        if is_new {
+            self.detach();
+            self.note_own();
+        }
+        *document.identity_mut() = self.document.identity;
+        self.rewrite(|old| *old = document);
+        if !notices.is_empty() {
+            self.say(notices.join(" "), false);
+        }
+        self.pause_at(Moment::default());
+        step.into_iter().for_each(|it| self.go_to(it));
+        self.follow_look(look);
+        self.sync_comparison();
+        self.into_work()
+    }
+
+    /// The state after the user has deleted a note whose step is missing.
+    pub fn without_note(&self, note: &LooseNote) -> Session {
+        let (mut next, mut script) = (self.clone(), self.document.own_run().get().script().clone());
+        note.remove(&mut script);
+        next.checkpoint();
+        next.change(Edit::Annotate(Box::new(script)));
+        next
+    }
+
+    /// The steps of the shown run with their notes.
+    pub fn outline(&self) -> Outline {
+        Outline::of(self.document.own_run(), self.document.activity.base_look())
+    }
+
+    /// The state after the texts, questions or looks of the outline have changed. If it `continues`
+    /// the last change, as the next key in a field does, one Undo reverts both.
+    pub fn with_outline(&self, change: &dyn Fn(&mut Outline), continues: bool) -> Session {
+        let (old, mut next) = (self.outline(), self.clone());
+        let mut new = old.clone();
+        change(&mut new);
+        let script = new.annotated(&old, self.document.own_run());
+        if script != *self.document.own_run().get().script() {
+            next.annotate(script, continues);
+            next.player.set_playing(false);
+            next.follow_look(self.step_look());
+        }
+        next
+    }
+
+    /// The state after the title or the description of the run has changed.
+    pub fn with_title(&self, title: &str, description: &str, continues: bool) -> Session {
+        let about = outline::about(title, description);
+        let script = Script { about, ..self.document.own_run().get().script().clone() };
+        let mut next = self.clone();
+        next.annotate(script, continues);
+        next
+    }
+
+    fn annotate(&mut self, script: Script, continues: bool) {
+        if !continues {
+            self.checkpoint();
+        }
+        self.leave_variant();
+        self.change(Edit::Annotate(Box::new(script)));
+    }
+
+    pub(super) fn current_step(&self) -> Option<usize> {
+        self.document.run.index().steps.current(self.playhead())
+    }
+
+    /// What the current step remembers.
+    pub fn step_look(&self) -> Option<Look> {
+        Look::of_step(&self.document.run, self.current_step()?, self.document.activity.base_look())
+    }
+
+    /// Between steps that look alike, the user's own choice stays.
+    pub(super) fn follow_look(&mut self, before: Option<Look>) {
+        let look = self.step_look();
+        if look != before && !self.document.is_lesson() && self.selection.why.is_none() {
+            let look = Look {
+                enlarged: self.selection.enlarged,
+                ..look.unwrap_or(self.document.activity.base_look())
+            };
+            self.selection_mut().show(look);
+        }
+    }
+
+    /// Notes the mode and the view on the step that the user has just begun.
+    pub(super) fn remember_look(&mut self) {
+        if let Some(edit) = self.document.noting(self.selection.look(), self.playhead()) {
+            self.change(edit);
+        }
+    }
+}

@@ -1,0 +1,228 @@
+//! Undo and Redo, and the ways between the documents that have been open in this tab.
+
+use std::rc::Rc;
+
+use dynamo_sim::{Bookmark, Saved};
+use dynamo_words as say;
+
+use super::Session;
+use crate::document::Handle;
+use crate::document::activity::Activity;
+use crate::document::history::Snapshot;
+use crate::selection::Selection;
+use crate::trace::order::Way;
+
+impl Session {
+    /// Whether there is something to undo.
+    pub fn can_undo(&self) -> bool {
+        self.history.has(Way::Back)
+    }
+
+    /// Whether there is something to redo.
+    pub fn can_redo(&self) -> bool {
+        self.history.has(Way::Forward)
+    }
+
+    /// Records the state before a change of the document.
+    pub(super) fn checkpoint(&mut self) {
+        self.leave_variant();
+        let snapshot = self.snapshot();
+        Rc::make_mut(&mut self.history).record(snapshot);
+        self.notice = None;
+    }
+
+    pub(super) fn undo(&mut self) {
+        let is_done = self.travel(Way::Back);
+        self.say(if is_done { say::act::UNDONE } else { say::act::NOTHING_TO_UNDO }.into(), false);
+    }
+
+    pub(super) fn redo(&mut self) {
+        let is_done = self.travel(Way::Forward);
+        let text = if is_done { say::controls::REDONE } else { say::controls::NOTHING_TO_REDO };
+        self.say(text.into(), false);
+    }
+
+    fn travel(&mut self, way: Way) -> bool {
+        let current = self.snapshot();
+        let Some(snapshot) = Rc::make_mut(&mut self.history).travel(way, current) else {
+            return false;
+        };
+        self.restore(&snapshot);
+        self.own = snapshot.own;
+        true
+    }
+
+    /// The open run and what is shown of it.
+    pub(super) fn snapshot(&self) -> Snapshot {
+        Snapshot {
+            document: self.document.shelve(),
+            player: self.player.clone(),
+            selection: self.selection.clone(),
+            own: self.own,
+        }
+    }
+
+    pub(super) fn restore(&mut self, snapshot: &Snapshot) {
+        self.shelve();
+        let document = snapshot.document.restore();
+        // The mode belongs to a document, and is not a change of it.
+        if document.opened != self.document.opened {
+            self.selection_mut().show_mode(snapshot.selection.mode);
+        }
+        self.document = Rc::new(document);
+        self.player.restore(&snapshot.player);
+        let selection = self.selection_mut();
+        selection.focus = snapshot.selection.focus.clone();
+        (selection.pick, selection.why) = (None, None);
+    }
+
+    /// The open document.
+    pub fn handle(&self) -> Handle {
+        self.document.identity.handle
+    }
+
+    /// The document of free play.
+    pub fn own(&self) -> Handle {
+        self.own
+    }
+
+    /// Whether that one is open.
+    pub fn is_own(&self) -> bool {
+        matches!(self.document.activity, Activity::Own)
+    }
+
+    /// Whether a document can be returned to.
+    pub fn has(&self, handle: Handle) -> bool {
+        handle == self.handle() || self.shelf.get(handle).is_some()
+    }
+
+    /// The run at the result of the last action, with all of its stages. Unlike [`Session::saved`], it
+    /// does not hash the trace, so it is cheap enough for every change.
+    pub fn autosave(&self) -> Saved {
+        if self.player.has_stages() {
+            return self.at_result().autosave();
+        }
+        let now = self.bookmark();
+        let moment = self.player.stop().map_or(now.moment, |it| it.end);
+        self.document.unrecorded(Bookmark { moment, pick: None, ..now })
+    }
+
+    /// The same state, in which the open document is the user's work.
+    pub fn into_work(mut self) -> Session {
+        self.document_mut().identity_mut().is_work = true;
+        self
+    }
+
+    /// The same state, with a stored run waiting in free play.
+    pub fn with_own(mut self, saved: Saved) -> Session {
+        self.opened += 1;
+        self.own = self.opened;
+        self.shelf.put(Snapshot::of(saved, self.opened), [Some(self.own), self.tour]);
+        self
+    }
+
+    /// The state in which a stored run is open.
+    pub fn with_stored(&self, saved: Saved, is_own: bool) -> Session {
+        let mut next = self.clone();
+        let activity = if is_own { Activity::Own } else { Activity::of(&saved) };
+        next.open(saved, activity);
+        next.follow_look(None);
+        next.sync_comparison();
+        next.into_work()
+    }
+
+    /// The same state as a correction of another one, which adds nothing to undo.
+    pub fn in_place_of(mut self, other: &Session) -> Session {
+        self.selection_mut().tool = other.selection.tool;
+        Session { history: other.history.clone(), ..self }
+    }
+
+    /// The state after a document was deleted. Only Undo leads back to it.
+    pub fn without(&self, handle: Handle) -> Session {
+        let mut next = self.clone();
+        // After Undo, free play can refer to a document that was deleted earlier.
+        if handle == self.own || !self.has(self.own) {
+            next.reset_own();
+        }
+        next.revisit(if handle == self.handle() { next.own } else { self.handle() });
+        next.shelf.remove(handle);
+        next.tour.take_if(|it| *it == handle);
+        next.in_place_of(self)
+    }
+
+    /// Whether a run with commands waits in free play.
+    pub(super) fn has_run_aside(&self) -> bool {
+        !self.is_own() && self.shelf.get(self.own).is_some_and(|it| it.document.has_commands())
+    }
+
+    /// Records the state of the open document, before another one takes its place.
+    pub(super) fn shelve(&mut self) {
+        if self.chapter().is_some() {
+            self.tour = Some(self.handle());
+        }
+        self.shelf.put(self.snapshot(), [Some(self.own), self.tour]);
+    }
+
+    /// Continues the open run as a new document, and leaves the old one as it is.
+    pub(super) fn detach(&mut self) {
+        self.shelve();
+        self.renew_handle();
+    }
+
+    fn renew_handle(&mut self) {
+        self.opened += 1;
+        let handle = self.opened;
+        let identity = self.document_mut().identity_mut();
+        (identity.handle, identity.is_work) = (handle, false);
+    }
+
+    /// A lesson replaces its script from step to step, so its text and what the user has made of its
+    /// run are never the same document.
+    pub(super) fn separate_lesson(&mut self, before: &Session) {
+        let has_switched = self.document.is_lesson() != before.document.is_lesson();
+        if has_switched && self.handle() == before.handle() && before.document.identity.is_work {
+            let mut left = before.clone();
+            left.shelve();
+            left.checkpoint();
+            (self.shelf, self.history) = (left.shelf, left.history);
+            self.renew_handle();
+        }
+    }
+
+    /// Puts the text of a lesson aside, before its steps are edited.
+    pub(super) fn leave_text(&mut self) {
+        if let Activity::Lesson(study) = self.document.activity.clone() {
+            self.detach();
+            self.document_mut().set_activity(Activity::Sandbox(study));
+        }
+    }
+
+    pub(super) fn note_own(&mut self) {
+        if self.is_own() {
+            self.own = self.handle();
+        }
+    }
+
+    pub(super) fn return_to_own(&mut self) {
+        match self.has(self.own) {
+            true => self.revisit(self.own),
+            false => self.reset_own(),
+        }
+        self.selection_mut().tool = None;
+    }
+
+    /// Restores a document with its view. An action that was interrupted plays on to its result.
+    pub(super) fn revisit(&mut self, handle: Handle) {
+        self.selection_mut().tool = None;
+        let Some(snapshot) = self.shelf.get(handle).filter(|_| handle != self.handle()) else {
+            return;
+        };
+        self.checkpoint();
+        self.restore(&snapshot);
+        self.note_own();
+        self.player.set_playing(self.player.stop().is_some());
+        let selection = Selection::clone(&snapshot.selection);
+        *self.selection_mut() =
+            Selection { pick: None, lit: None, why: None, tool: None, cutting: false, ..selection };
+    }
+}

@@ -1,0 +1,265 @@
+//! Plays a lesson, and passes what the student does to the gradebook.
+
+use std::rc::Rc;
+
+use dynamo_lessons::practice::Problem;
+use dynamo_sim::{Moment, Place, Saved, Script, Tree};
+
+use super::Session;
+use crate::course::exercise::{self, Exercise};
+use crate::course::gradebook::Gradebook;
+use crate::course::paging::{self, Phase, Turn};
+use crate::course::results::Results;
+use crate::course::study::{Reader, Study};
+use crate::document::Edit;
+use crate::document::activity::Activity;
+use crate::selection::step_view::StepView;
+use crate::trace::order::{self, Way};
+
+impl Session {
+    /// Whether the event of the lesson's step has happened, or its goal is reached.
+    pub fn is_step_over(&self) -> bool {
+        let is_over = |study: &Study| study.is_over(&self.document.run, self.playhead());
+        self.document.study().is_some_and(is_over)
+    }
+
+    pub(super) fn open_lesson(&mut self, study: Study, step: usize) {
+        self.open(Saved::from(study.lesson.script_at(step)), Activity::Lesson(study));
+        self.notice = None;
+        let selection = self.selection_mut();
+        (selection.tool, selection.view) = (None, None);
+        self.turn_to(step);
+    }
+
+    /// Returns to the start of an exercise if a command now could not count toward it.
+    pub(super) fn rewind_exercise(&mut self) -> bool {
+        let (document, now) = (&self.document, self.playhead());
+        let watched = (document.place == Place::Trunk).then(|| document.tree.trunk());
+        let missed = document.exercise().filter(|it| it.is_out_of_time(now, watched));
+        let Some(Exercise { start, .. }) = missed else { return false };
+        self.pause_at(start);
+        true
+    }
+
+    /// Plays on if waiting completes the student's attempt, so that it is never called wrong.
+    pub(super) fn play_to_verdict(&mut self) {
+        let Some(exercise) = self.document.exercise() else { return };
+        if self.player.is_playing() || self.document.place == Place::Trunk || self.is_step_over() {
+            return;
+        }
+        let mut run = self.document.run.clone();
+        let end = exercise.completion(&mut run, self.playhead());
+        self.extend(run);
+        if let Some(end) = end {
+            self.play_to(end);
+            self.player.set_deadline();
+        }
+    }
+
+    pub(super) fn turn_to(&mut self, step: usize) {
+        let Some(mut study) = self.document.study().cloned() else { return };
+        study.turn_to(step, self.grades.hints(&study, step));
+        self.document_mut().set_activity(Activity::Lesson(study.clone()));
+        if study.practice.is_some() {
+            return self.load_problem();
+        }
+        let (moment, view) = (study.begins(study.step), StepView::of(&study.lesson, study.step));
+        let key = study.key(study.step);
+        self.continue_with(study.lesson.script_at(study.step));
+        self.switch(Place::Trunk);
+        self.pause_at(moment);
+        if let Some(exercise) = view.solution.and_then(|it| Exercise::at(&study, it)) {
+            // Turning a page is nothing to undo.
+            let history = self.history.clone();
+            let end = self.solve(&exercise);
+            self.pause_at(end);
+            self.history = history;
+        }
+        let selection = self.selection_mut();
+        selection.focus = key.or(selection.focus.take());
+        (selection.why, selection.pick) = (None, None);
+        selection.show(view.look(selection.look()));
+    }
+
+    /// Loads the script of a step, which has the solutions of earlier exercises.
+    fn continue_with(&mut self, script: Script) {
+        let (old, trunk) = (self.document.run.clone(), self.document.tree.trunk());
+        if script.lines == trunk.lines {
+            return;
+        }
+        let has_acted = self.document.place != Place::Trunk;
+        if has_acted && exercise::replaces_attempt(&script, trunk, old.get().script()) {
+            self.say("The lesson continues from its author's solution.".into(), false);
+        }
+        self.change(Edit::Replace(Tree::new(script), Place::Trunk));
+    }
+
+    /// Applies Play to the lesson. False if it is an ordinary Play.
+    pub(super) fn play_step(&mut self) -> bool {
+        let (document, now) = (self.document.clone(), self.playhead());
+        let Some(study) = document.lesson() else { return false };
+        match study.practice {
+            _ if self.is_lecture() => self.turn_slide(Way::Forward),
+            Some(_) if now.time >= document.run.horizon() => self.play_problem(),
+            None if let Some(turn) = paging::play(study, now) => self.turn(study, turn),
+            _ => return false,
+        }
+        true
+    }
+
+    pub(super) fn turn_lesson(&mut self, study: &Study, way: Way) {
+        if self.is_lecture() {
+            return self.turn_slide(way);
+        }
+        self.turn(study, paging::page(study, way, self.playhead(), self.player.is_playing()));
+    }
+
+    fn turn(&mut self, study: &Study, Turn { step, phase }: Turn) {
+        if let Some(step) = step {
+            self.turn_to(step);
+        }
+        match phase {
+            Phase::Start => {}
+            Phase::Playing => self.read(Reader::GoesOn),
+            Phase::End => self.pause_at(study.ends(step.unwrap_or(study.step))),
+        }
+    }
+
+    pub(super) fn read(&mut self, reader: Reader) {
+        let Some(study) = self.document.study().cloned() else { return };
+        let (step, end) = (study.step, study.ends(study.step));
+        match reader {
+            Reader::Predicts(options) => {
+                self.document_mut().change_study(&|it| it.prediction = Some(options.clone()));
+            }
+            Reader::Answers(number, response) => {
+                let Some(task) = study.tasks.iter().find(|it| it.number == number) else { return };
+                let is_right = response == task.solution;
+                self.grade(&|results| results.note(number, is_right, Some(response.clone())));
+                self.play_problem();
+            }
+            Reader::AsksForHint => {
+                self.document_mut().change_study(&|it| it.hints += 1);
+                self.grade(&|results| results.note_hints(step + 1, study.hints + 1));
+            }
+            Reader::GoesOn if study.practice.is_some() => self.play_problem(),
+            Reader::Turns(step) => self.turn_to(step),
+            Reader::StartsOver => {
+                let start = study.begins(step);
+                self.switch(Place::Trunk);
+                self.pause_at(start);
+            }
+            Reader::Leaves => {
+                // A newcomer who skips the first lesson has nothing to undo.
+                let history = (!self.can_undo()).then(|| self.history.clone());
+                self.return_to_own();
+                self.history = history.unwrap_or_else(|| self.history.clone());
+            }
+            Reader::PlaysFreely(true) => self.document_mut().set_activity(Activity::Sandbox(study)),
+            Reader::PlaysFreely(false) => self.turn_to(step),
+            Reader::GoesOn => {
+                self.switch(Place::Trunk);
+                self.play_to(end);
+            }
+            Reader::GivesUp => {
+                if let Some(exercise) = Exercise::at(&study, step) {
+                    self.grade(&|results| results.note(step + 1, false, None));
+                    let end = self.solve(&exercise);
+                    self.pause_at(exercise.goal.from);
+                    self.play_to(end);
+                }
+            }
+        }
+    }
+
+    /// Plays the run of an answered problem.
+    fn play_problem(&mut self) {
+        let problem = self.document.study().and_then(Study::problem);
+        if let Some(start) = problem.map(|it| it.start).filter(|_| !self.is_asking()) {
+            self.load_problem();
+            self.pause_at(Moment::at(start));
+            self.play_to(Moment::at(self.document.run.horizon()));
+        }
+    }
+
+    /// Applies the solution of an exercise, and returns the moment of its result.
+    fn solve(&mut self, exercise: &Exercise<'_>) -> Moment {
+        self.switch(Place::Trunk);
+        for (at, command) in exercise.goal.solution.iter().filter_map(order::timed) {
+            self.seek(at);
+            let command = exercise::renumbered(command, self.document.run.get().script());
+            // Being rejected may be the point of a command.
+            if let Ok(next) = self.with_command(command) {
+                *self = next;
+            }
+        }
+        exercise.end_of_solution(&self.document.run, self.playhead())
+    }
+
+    /// The results of a lesson, which need not be open.
+    pub fn results(&self, study: &Study) -> Rc<Results> {
+        self.grades.of(study)
+    }
+
+    /// Whether a practice problem is open and unanswered. Its run is not loaded until then.
+    pub fn is_asking(&self) -> bool {
+        self.document.study().is_some_and(|it| self.grades.is_problem_open(it))
+    }
+
+    /// Whether a practice set is open at a step that has no run to show.
+    pub fn is_text_only(&self) -> bool {
+        let study = self.document.study().filter(|it| it.practice.is_some());
+        !self.is_lecture() && (self.is_asking() || study.is_some_and(|it| it.problem().is_none()))
+    }
+
+    /// Whether the page may offer a ready-made request or setting, which could be the solution of an
+    /// exercise. An exercise also earns its point while its text is put aside.
+    pub fn has_shortcuts(&self) -> bool {
+        !self.document.is_lesson()
+            && !self.document.study().is_some_and(|it| self.grades.is_exercise_open(it))
+    }
+
+    /// Changes the results of the open lesson, unless it is being presented.
+    pub(super) fn grade(&mut self, change: &dyn Fn(&mut Results)) {
+        if let Some(study) = self.document.study().filter(|_| !self.is_lecture()) {
+            self.grades.change(study, change);
+        }
+    }
+
+    /// Records the step, and a goal that has been reached.
+    pub(super) fn follow_lesson(&mut self) {
+        if let Some(study) = self.document.study().filter(|_| !self.is_lecture()) {
+            self.grades.follow(study, &self.document.run, self.player.playhead());
+        }
+    }
+
+    pub(super) fn restore_results(&mut self, id: Rc<str>, stored: Results) {
+        let was_asking = self.is_asking();
+        self.grades.restore(id, stored);
+        if was_asking != self.is_asking() {
+            self.load_problem();
+        }
+    }
+
+    pub(super) fn forget_results(&mut self) {
+        self.grades = Gradebook::default();
+        self.load_problem();
+    }
+
+    /// In a practice set, shows the end of the problem's run if it is answered, and else an empty
+    /// cluster.
+    pub(super) fn load_problem(&mut self) {
+        let Some(study) = self.document.study().cloned().filter(|it| it.practice.is_some()) else {
+            return;
+        };
+        let problem: Option<&Problem> = study.problem().filter(|_| !self.is_asking());
+        let script = Script::clone(problem.map_or(&study.lesson.script, |it| &it.script));
+        let (history, end) = (self.history.clone(), Moment::end_of(script.horizon()));
+        self.open(Saved::from(script), self.document.activity.clone());
+        (self.history, self.notice) = (history, None);
+        let selection = self.selection_mut();
+        (selection.focus, selection.view) =
+            problem.map(|it| (it.key.clone(), it.view.into())).unzip();
+        self.pause_at(end);
+    }
+}

@@ -1,0 +1,135 @@
+//! Adds commands that come with their own times: demonstrations, batches and faults of one message.
+
+use dynamo_core::Duration;
+use dynamo_sim::script::MessageFault;
+use dynamo_sim::{EventId, Moment, hold};
+
+use super::Session;
+use crate::commands::batch::Batch;
+use crate::commands::message_faults::{commands, is_changeable};
+use crate::commands::plan::Plan;
+use crate::course::study::Study;
+use crate::document::activity::Activity;
+use crate::selection::Mode;
+use crate::trace::order;
+use crate::trace::stops::Stop;
+
+const ON_A_COPY: &str = "This demonstration runs on a copy. Undo returns to your document.";
+
+impl Session {
+    /// The state after the last command of the run and its results, where a [`Plan`] begins.
+    pub fn at_end(&self) -> Session {
+        let mut next = self.clone();
+        next.go_to_end();
+        next
+    }
+
+    fn go_to_end(&mut self) {
+        self.close_why();
+        self.leave_variant();
+        self.skip_to_result();
+        let mut run = self.document.run.clone();
+        let end = Stop::unfinished(&mut run, self.after_last_command()).end;
+        self.extend(run);
+        // On a millisecond of its own, the first command is a step of its own.
+        self.seek(Moment::at(order::next_millisecond(end.time)));
+    }
+
+    /// The current moment, or that of the script's last command if it is later.
+    pub(super) fn after_last_command(&self) -> Moment {
+        self.playhead().max(order::last_command(&self.document.run))
+    }
+
+    /// Plays a demonstration. It extends a plain run, but only a copy of a run with a text of the
+    /// user's. Like an example, that copy is not stored until the user edits it.
+    pub(super) fn perform(&mut self, plan: &Plan) -> Result<(), String> {
+        self.close_why();
+        self.skip_to_result();
+        self.checkpoint();
+        let is_copy = self.document.has_own_text();
+        if is_copy && self.document.identity.is_work {
+            self.detach();
+            if self.is_own() {
+                self.document_mut().set_activity(Activity::Opened);
+            }
+            self.say(ON_A_COPY.into(), false);
+        }
+        self.go_to_end();
+        self.add(plan.commands.clone())?;
+        self.document_mut().identity_mut().is_work &= !is_copy;
+        self.simulate_to(plan.end.time);
+        self.player.play_to(Stop::at(plan.end));
+        self.present();
+        Ok(())
+    }
+
+    /// Puts new keys `k1`, `k2` and so on, one after the other.
+    pub(super) fn add_keys(&mut self, count: u16) -> Result<(), String> {
+        self.finish_step();
+        self.checkpoint();
+        let later = self.make_room(Batch::span(count))?;
+        let now = self.playhead();
+        let Batch { commands, awaited, end } = Batch::of(&self.document.run, now, count)?;
+        self.add(commands)?;
+        self.remember_look();
+        self.rewrite(|it| it.reflow(later, now))?;
+        if !self.is_live() {
+            let mut run = self.document.run.clone();
+            self.player.play_to(Stop::result(&mut run, end, awaited));
+            self.extend(run);
+        }
+        self.player.set_playing(true);
+        self.present();
+        Ok(())
+    }
+
+    /// Keeps all later commands, and plays from the message to the new result.
+    pub(super) fn what_if(&mut self, id: EventId, delay: Option<Duration>) -> Result<(), String> {
+        let now = self.playhead();
+        let at = self.inject(id, delay.map_or(MessageFault::Lose, MessageFault::Delay))?;
+        self.play_unfinished(now.max(Moment::at(at.time + delay.unwrap_or_default())));
+        Ok(())
+    }
+
+    /// Holds a message, and plays to the response of its request.
+    pub(super) fn hold(&mut self, id: EventId) -> Result<(), String> {
+        self.inject(id, hold::HOLD)?;
+        // Its controls are on the ring.
+        let selection = self.selection_mut();
+        selection.show_mode(Mode::Key);
+        selection.enlarged = selection.enlarged.map(|_| false);
+        self.play_unfinished(self.playhead());
+        Ok(())
+    }
+
+    /// Adds a fault and goes to its moment, which it returns.
+    fn inject(&mut self, id: EventId, fault: MessageFault) -> Result<Moment, String> {
+        let commands = {
+            let run = self.document.run.get();
+            let is_changeable = is_changeable(&run, id, fault == MessageFault::Lose);
+            commands(&run, id, self.playhead(), fault).filter(|_| is_changeable)
+        };
+        let commands = commands.ok_or("This message is lost anyway. Select one that arrives.")?;
+        let at = commands[commands.len() - 1].0;
+        self.checkpoint();
+        self.add(commands)?;
+        self.selection_mut().forget_events();
+        // In the past, the stages of a compound action would follow the wrong result.
+        if at != self.playhead() {
+            self.seek(at);
+        }
+        if self.document.is_lesson() && !self.document.lesson().is_some_and(Study::is_at_exercise) {
+            let text = "The lesson describes the run without this fault. Undo returns to it.";
+            self.say(text.into(), false);
+        }
+        Ok(at)
+    }
+
+    fn play_unfinished(&mut self, at: Moment) {
+        let mut run = self.document.run.clone();
+        let end = Stop::unfinished(&mut run, at).end;
+        self.extend(run);
+        self.play_to(end);
+        self.present();
+    }
+}

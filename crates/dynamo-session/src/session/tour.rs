@@ -1,0 +1,191 @@
+//! Says what the tour's picture shows, offers the next step, and takes it.
+
+use std::rc::Rc;
+
+use dynamo_core::NodeId;
+use dynamo_sim::{Command, EventId, Moment, View};
+
+use super::{Merge, Session};
+use crate::document::activity::Activity;
+use crate::document::file::extensible;
+use crate::selection::tool::Tool;
+use crate::tour::chapter::Chapter;
+use crate::tour::insight::Insight;
+use crate::tour::prediction::{Guess, Prediction};
+use crate::tour::staged::{self, Rehearsal};
+use crate::tour::suggestion::{Step, Suggestion, suggest};
+use crate::trace::order::Way;
+use crate::trace::shared::SharedRun;
+use crate::trace::stops::Stop;
+
+impl Session {
+    /// The step that follows the result of the action that is playing.
+    pub fn suggestion(&self) -> Option<Suggestion> {
+        let Activity::Chapter(chapter, example) = self.document.activity else { return None };
+        let mut result = self.clone();
+        result.skip_to_result();
+        let run = &result.document.run;
+        let view = run.get().view_at(result.playhead());
+        Some(suggest(run, &view, result.selection.focus.as_ref()?, chapter, example.is_some()))
+    }
+
+    /// The nodes whose power buttons take the next step of the tour.
+    pub fn marked_nodes(&self) -> Vec<NodeId> {
+        let next = (!self.player.is_playing()).then(|| self.suggestion()).flatten();
+        next.map(|it| it.step.switched()).unwrap_or_default()
+    }
+
+    /// Whether the tour has done no more than its opening put.
+    pub fn is_first_screen(&self) -> bool {
+        self.chapter() == Some(Chapter::Handoff)
+            && self.document.run.get().script().lines.len() == 1
+    }
+
+    /// What the picture shows. While a step plays, that is only the question which it answers.
+    pub fn insight(&self) -> Option<Insight> {
+        let (chapter, run) = (self.chapter()?, &self.document.run);
+        Some(if self.player.is_playing() {
+            let heading = self.asked.unwrap_or(chapter.row().heading).into();
+            if self.is_first_screen() {
+                Insight::opening()
+            } else {
+                Insight { heading, ..Insight::default() }
+            }
+        } else if self.selection.merging.as_ref().is_some_and(|it| self.is_merging(it.read)) {
+            Insight::merging()
+        } else {
+            let verdict = self.guess.as_ref().and_then(|it| it.at(run, self.playhead()));
+            let key = self.selection.focus.as_ref()?;
+            Insight { verdict, ..Insight::of(run, &self.view(), key, chapter) }
+        })
+    }
+
+    pub(super) fn follow_suggestion(&mut self) -> Result<(), String> {
+        self.follow_with(None)
+    }
+
+    /// Takes the next step. Without an answer, its prediction is skipped.
+    pub(super) fn follow_with(&mut self, answer: Option<usize>) -> Result<(), String> {
+        self.skip_to_result();
+        let Some(suggestion) = self.suggestion() else { return Ok(()) };
+        // Time may have been running freely, but a step ends at its result.
+        self.player.set_playing(false);
+        let look = suggestion.look(self.selection.look());
+        self.selection_mut().show(look);
+        let asked = suggestion.prediction.zip(answer).map(|it| (it, self.view()));
+        // These only complete a step that was paused or rewound.
+        self.guess.take_if(|_| !matches!(suggestion.step, Step::Resume | Step::Advance));
+        self.take(suggestion.step, suggestion.chapter)?;
+        self.asked = Some(suggestion.question);
+        if let Some(((prediction, answer), before)) = asked {
+            self.guess = self.judge(prediction, answer, &before).map(Rc::new);
+        }
+        Ok(())
+    }
+
+    fn judge(&self, prediction: Prediction, answer: usize, before: &View) -> Option<Guess> {
+        let (result, key) = (self.at_result(), self.selection.focus.as_ref()?);
+        let verdict = prediction.verdict(answer, before, &result.view(), key);
+        Some(Guess { verdict, run: result.document.run.clone(), end: result.playhead() })
+    }
+
+    fn take(&mut self, step: Step, chapter: Chapter) -> Result<(), String> {
+        match step {
+            Step::Do(stages) => return self.submit_all(stages),
+            Step::Race => return self.race(1, false),
+            Step::Repeat => return self.enter_with(Chapter::Quorums, |it| it.race(2, true)),
+            // In a new run, the coordinator suspects nobody and tries the put.
+            Step::TimeOut => return self.enter_with(Chapter::Quorums, Session::time_out),
+            Step::Timestamps => return self.replay_with_timestamps(),
+            Step::Merge(read) if self.is_merging(read) => return self.merge(Merge::Put),
+            Step::Merge(read) => return self.open_union(read),
+            Step::Preset(preset) => return self.submit_preset(preset),
+            Step::AddKeys(count) => return self.add_keys(count),
+            Step::Resume => self.resume(),
+            Step::Advance => self.advance(Way::Forward),
+            Step::Enter(chapter) => self.enter(chapter),
+            Step::End => self.selection_mut().tool = Some(Tool::Lessons),
+            Step::Open(example) => {
+                self.play_example(example)?;
+                self.guide(chapter);
+            }
+        }
+        Ok(())
+    }
+
+    fn resume(&mut self) {
+        self.seek(self.after_last_command());
+        let mut run = self.document.run.clone();
+        self.player.play_to(Stop::resumed(&mut run, self.playhead()));
+        self.extend(run);
+    }
+
+    /// Begins a chapter again with one more step, and makes that a single change to undo.
+    fn enter_with(
+        &mut self,
+        chapter: Chapter,
+        step: fn(&mut Session) -> Result<(), String>,
+    ) -> Result<(), String> {
+        self.enter(chapter);
+        self.skip_to_result();
+        let history = self.history.clone();
+        step(self)?;
+        self.history = history;
+        Ok(())
+    }
+
+    fn race(&mut self, quorum: u8, reads: bool) -> Result<(), String> {
+        let Some(key) = self.preset_key() else { return Ok(()) };
+        let plan = staged::race(self.clone(), &key, quorum, reads)?;
+        self.checkpoint();
+        self.add(plan.commands)?;
+        self.play_to(plan.end);
+        self.present();
+        Ok(())
+    }
+
+    fn time_out(&mut self) -> Result<(), String> {
+        let Some(key) = self.preset_key() else { return Ok(()) };
+        self.submit_all(vec![staged::timeout(&self.view(), &key)])
+    }
+
+    /// Detours are left out, because they may have no conflict.
+    fn replay_with_timestamps(&mut self) -> Result<(), String> {
+        let mut rehearsal = self.clone();
+        rehearsal.enter(Chapter::Conflicts);
+        let (script, [start, end]) = staged::with_timestamps(rehearsal)?;
+        self.open(extensible(script), Activity::Chapter(Chapter::Conflicts, None));
+        self.simulate_to(end.time);
+        self.pause_at(start);
+        self.play_to(end);
+        self.present();
+        Ok(())
+    }
+}
+
+impl Rehearsal for Session {
+    fn position(&self) -> (&SharedRun, Moment) {
+        (&self.document.run, self.playhead())
+    }
+
+    fn next_step(&self) -> Option<Step> {
+        self.suggestion().map(|it| it.step)
+    }
+
+    fn give(&mut self, stages: Vec<Vec<Command>>) -> Result<(), String> {
+        self.submit_all(stages)
+    }
+
+    fn request(&mut self, request: Command) -> Result<(), String> {
+        self.submit(request)
+    }
+
+    fn hold_message(&mut self, sent: EventId) -> Result<(), String> {
+        self.hold(sent)
+    }
+
+    fn finish(&mut self) -> Moment {
+        self.skip_to_result();
+        self.playhead()
+    }
+}

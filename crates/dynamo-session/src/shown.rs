@@ -1,0 +1,196 @@
+//! What the panels show: the run at the current moment.
+
+pub mod cover;
+pub mod exercise;
+pub mod health;
+pub mod pair;
+pub mod sight;
+
+use std::rc::Rc;
+
+use dynamo_core::{Key, NodeId, RequestId, Zone};
+use dynamo_scene::Pick;
+pub use dynamo_scene::letters::letter;
+use dynamo_scene::steps::explanation::Reason;
+use dynamo_scene::words::Names;
+use dynamo_sim::view::RequestView;
+use dynamo_sim::{EventId, Place, Tree, View};
+use dynamo_words as say;
+
+use crate::merge::Merging;
+use crate::selection::Mode;
+use crate::selection::step_view::StepView;
+use crate::selection::tab::Tab;
+use crate::selection::why::Why;
+use crate::shown::health::Report;
+use crate::shown::pair::Beside;
+use crate::sort::InOrder;
+use crate::trace::shared::SharedRun;
+use crate::words;
+
+/// The run at the current moment, with the selection and the key in focus.
+#[derive(Clone, Debug)]
+pub struct Shown {
+    /// The run that was opened, with its branches.
+    pub tree: Rc<Tree>,
+    /// Which run of the tree is shown.
+    pub place: Place,
+    /// The run.
+    pub run: SharedRun,
+    /// The view of the run at the current moment.
+    pub view: Rc<View>,
+    /// How many records that view includes.
+    pub events: usize,
+    /// The mode of the stage.
+    pub mode: Mode,
+    /// The key in focus: its versions have colours.
+    pub focus: Option<Key>,
+    /// The selection.
+    pub pick: Option<Pick>,
+    /// The client whose reach All keys shows.
+    pub client: Option<dynamo_core::ClientId>,
+    /// The node whose view is shown. Without one, the actual state is shown.
+    pub eyes: Option<NodeId>,
+    /// The open merge table, while its client holds the siblings.
+    pub merging: Option<Merging>,
+    /// The open explanation.
+    pub why: Option<Rc<Why>>,
+    /// The second run, if two runs are compared.
+    pub comparison: Option<Rc<Beside>>,
+    /// What clients have experienced, if the run has a workload.
+    pub report: Option<Rc<Report>>,
+    /// What the step of a lesson asks the views to show.
+    pub step_view: Rc<StepView>,
+}
+
+/// Panels are rendered only at events and at the ends of steps.
+impl PartialEq for Shown {
+    fn eq(&self, other: &Self) -> bool {
+        self.run == other.run
+            && self.place == other.place
+            && self.tree == other.tree
+            && self.events == other.events
+            && self.step_place() == other.step_place()
+            && self.mode == other.mode
+            && self.focus == other.focus
+            && self.pick == other.pick
+            && self.client == other.client
+            && self.eyes == other.eyes
+            && self.merging == other.merging
+            && self.comparison == other.comparison
+            && self.report == other.report
+            && self.step_view == other.step_view
+            && same_why(self.why.as_ref(), other.why.as_ref())
+    }
+}
+
+/// Whether both are the same explanation.
+pub fn same_why(one: Option<&Rc<Why>>, other: Option<&Rc<Why>>) -> bool {
+    match (one, other) {
+        (Some(one), Some(other)) => Rc::ptr_eq(one, other),
+        (one, other) => one.is_none() && other.is_none(),
+    }
+}
+
+impl Shown {
+    /// A step or an explanation's picture can end without an event.
+    fn step_place(&self) -> (usize, bool) {
+        (self.run.index().steps.over(self.view.moment), self.reason().is_some())
+    }
+
+    /// The view beside the stage: the chosen one, or else the first of the mode.
+    pub fn tab(&self, chosen: Option<Tab>) -> Tab {
+        let is_watched =
+            self.mode == Mode::Keys && self.report.as_ref().is_some_and(|it| !it.is_added);
+        chosen.unwrap_or(if is_watched { Tab::Traffic } else { Tab::of(self.mode)[0] })
+    }
+
+    /// The zones, if there are several.
+    pub fn zones(&self) -> Vec<Zone> {
+        let mut zones: Vec<Zone> = Vec::new();
+        for member in self.view.ring.members() {
+            if !zones.contains(&member.zone) {
+                zones.push(member.zone.clone());
+            }
+        }
+        if zones.len() > 1 { zones } else { Vec::new() }
+    }
+
+    /// The events of the open explanation, with their step numbers.
+    pub fn because(&self) -> &[(EventId, Option<usize>)] {
+        self.why.as_ref().map_or(&[], |why| &why.events)
+    }
+
+    /// The step of the open explanation whose picture this is.
+    pub fn reason(&self) -> Option<&Reason> {
+        self.why.as_ref()?.reasons.iter().find(|it| it.moment == self.view.moment)
+    }
+
+    /// The step number of an event in the open explanation.
+    pub fn step(&self, id: EventId) -> Option<usize> {
+        self.because().iter().find(|(other, _)| *other == id)?.1
+    }
+
+    /// The number of a version, which gives its letter and colour: the place of its put in the
+    /// order in which the key's puts were stored.
+    pub fn version(&self, key: &Key, request: RequestId) -> Option<usize> {
+        self.view.minted.get(key)?.iter().position(|minted| *minted == request)
+    }
+
+    /// A key's puts so far, oldest first.
+    pub fn puts<'a>(&'a self, key: &'a Key) -> impl DoubleEndedIterator<Item = &'a RequestView> {
+        let requests = self.view.requests.values().map(|request| &**request);
+        let puts = requests.filter(|request| request.started.key == *key && is_put(request));
+        puts.in_order(|request| request.event)
+    }
+
+    /// The value that a put wrote; `None` if it deleted.
+    pub fn value(&self, request: RequestId) -> Option<String> {
+        written(&self.view, request)
+    }
+
+    /// The display names of the nodes.
+    pub fn names(&self) -> Names<'_> {
+        Names::of(&self.view)
+    }
+
+    /// The nodes, in order.
+    pub fn nodes(&self) -> Vec<NodeId> {
+        self.view.nodes.keys().copied().collect()
+    }
+}
+
+/// The value that a put wrote; `None` if it deleted.
+pub fn written(view: &View, request: RequestId) -> Option<String> {
+    match &view.requests.get(&request)?.started.access {
+        dynamo_sim::trace::Access::Put { value, .. } => {
+            value.as_ref().map(|value| value.as_str().to_string())
+        }
+        dynamo_sim::trace::Access::Get { .. } => None,
+    }
+}
+
+/// Whether a request writes.
+pub fn is_put(request: &RequestView) -> bool {
+    matches!(request.started.access, dynamo_sim::trace::Access::Put { .. })
+}
+
+/// One of the two runs.
+pub struct Side {
+    /// Its name.
+    pub name: String,
+    /// Its view.
+    pub view: Rc<View>,
+    /// Whether commands go to it.
+    pub is_shown: bool,
+}
+
+/// Both runs, in the order in which they are drawn.
+pub fn sides(shown: &Shown, beside: &Beside) -> [Side; 2] {
+    let name = words::run_name(&shown.tree, shown.place);
+    let name = if beside.place == shown.place { say::compare::NOT_YET.to_string() } else { name };
+    let here = Side { name, view: shown.view.clone(), is_shown: true };
+    let name = words::run_name(&shown.tree, beside.place);
+    let there = Side { name, view: beside.view.clone(), is_shown: false };
+    if beside.is_first { [there, here] } else { [here, there] }
+}

@@ -1,0 +1,128 @@
+//! The moment that a run or a lesson is about, for a gallery's card and for print.
+
+use dynamo_core::Key;
+use dynamo_core::collections::Set;
+use dynamo_lessons::Act;
+use dynamo_scene::steps::Subject;
+use dynamo_sim::script::Trigger;
+use dynamo_sim::{Moment, Run, Script, Time, View};
+
+use crate::course::study::{Reader, Study};
+use crate::document::file::default_mode;
+use crate::selection::opening::first_key;
+use crate::selection::step_view::StepView;
+use crate::selection::tab::Tab;
+use crate::selection::{Mode, Selection};
+use crate::session::{Action, Session};
+use crate::shown::sight::Sight;
+use crate::trace::cluster::is_changing;
+use crate::trace::shared::SharedRun;
+
+/// How many records are simulated for a picture on paper.
+pub const PRINTED_RECORDS: usize = 100_000;
+
+/// The lessons whose subject is not their most eventful state, each with the step that shows it.
+pub const COVERS: [(&str, usize); 10] = [
+    ("a-write-while-a-node-is-dead", 3),
+    ("the-hint-that-comes-home", 3),
+    ("when-the-keeper-dies-too", 2),
+    ("the-ring-and-its-walk", 3),
+    ("strong-and-weak-machines", 2),
+    ("gossip", 4),
+    ("who-seems-down-and-to-whom", 1),
+    ("a-node-joins", 5),
+    ("a-node-leaves", 2),
+    ("three-ways-to-cut-a-ring", 3),
+];
+
+/// The picture of a built-in lesson.
+pub fn of_lesson(name: &str, most_records: usize) -> Option<Sight> {
+    let lesson = dynamo_lessons::named(name)?.ok()?;
+    let Some(step) = COVERS.iter().find(|it| it.0 == name).map(|it| it.1 - 1) else {
+        return Some(of_script(lesson.script, most_records));
+    };
+    let selection = Selection::of(StepView::of(&lesson, step).mode, first_key(&lesson.script));
+    let mut run = Run::begin(lesson.script.clone());
+    let end = Study::new(None, lesson).ends(step);
+    run.approach(end.time + dynamo_core::Duration::micros(1), usize::MAX);
+    Some(Sight::at(&SharedRun::new(run), end, &selection))
+}
+
+/// Whether the open example is about a comparison of Merkle trees, and not about its fault.
+pub fn is_merkle(session: &Session) -> bool {
+    session
+        .document
+        .activity
+        .staging()
+        .is_some_and(|staging| staging.look.view == Some(Tab::Merkle))
+}
+
+/// The open run at the moment that it is about.
+pub fn of_session(session: &Session) -> Session {
+    let run = &session.document.run;
+    let differs =
+        run.index().steps.all().iter().position(|step| step.subject == Subject::TreesDiffer);
+    session.reduce(match differs.filter(|_| is_merkle(session)) {
+        Some(step) => Action::GoTo(step),
+        None => {
+            let script = run.get().script().clone();
+            Action::Seek(of_script(script, PRINTED_RECORDS).view.moment)
+        }
+    })
+}
+
+/// The open lesson at the end of a step, or of the solution of an exercise.
+pub fn of_step(session: &Session, step: usize) -> Session {
+    let start = session.reduce(Action::Read(Reader::Turns(step)));
+    let Some(study) = session.document.study() else { return start };
+    if !matches!(study.lesson.steps[step].act, Act::Goal(_)) {
+        return start.reduce(Action::Seek(study.ends(step)));
+    }
+    let solved = start.reduce(Action::Read(Reader::GivesUp));
+    solved.reduce(Action::Seek(solved.player.stop().map_or(solved.playhead(), |it| it.end)))
+}
+
+/// How much there is to see: faults, hints, and versions of the key that differ.
+fn interest(view: &View, key: Option<&Key>) -> usize {
+    let nodes = || view.nodes.values();
+    let hints = nodes().flat_map(|it| it.hints()).filter(|it| Some(it.1) == key).map(|it| it.2);
+    let stored = nodes().filter_map(|node| node.replica(key?)).chain(hints);
+    let versions =
+        stored.flat_map(|it| it.siblings()).map(|(_, it)| it.request).collect::<Set<_>>().len();
+    let features = [
+        !view.links.cuts.is_empty(),
+        nodes().any(|it| !it.is_up()),
+        nodes().any(|it| it.hints().next().is_some()),
+        is_changing(view),
+    ];
+    2 * versions.min(3) + features.into_iter().filter(|it| *it).count()
+}
+
+/// The most interesting of the states before each command and at the end.
+pub fn of_script(script: Script, most_records: usize) -> Sight {
+    let (key, end, mode) = (first_key(&script), script.horizon(), default_mode(&script, false));
+    let commands = script.lines.iter().filter_map(|line| match line.trigger {
+        Trigger::At(moment) => moment.time.as_micros().checked_sub(1).map(Time),
+        Trigger::When(_) => None,
+    });
+    let times: Set<_> = commands.chain([end]).collect();
+    let mut run = Run::begin(script);
+    let mut cursor = run.cursor();
+    let mut best = (0, Moment::default());
+    for time in times {
+        if !run.approach(time, most_records.saturating_sub(run.trace().len())) {
+            break;
+        }
+        cursor.seek(&run, Moment::end_of(time));
+        let interest = interest(cursor.view(), key.as_ref());
+        // In All keys, a membership change is at its best when its keys have moved.
+        let has_moved = mode == Mode::Keys && cursor.view().age > 0;
+        if has_moved || interest >= best.0 {
+            best = (interest, Moment::end_of(time));
+        }
+        if has_moved {
+            break;
+        }
+    }
+    Sight::at(&SharedRun::new(run), best.1, &Selection::of(mode, key))
+}

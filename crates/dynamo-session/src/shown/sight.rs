@@ -1,0 +1,202 @@
+//! The ring of a run at one time, as shapes for the stage and for exported pictures.
+
+use std::rc::Rc;
+
+use dynamo_core::{Key, NodeId, RequestId};
+use dynamo_scene::layout::Size;
+use dynamo_scene::stage::{Drawing, Geometry, POWER, Quorums, Trail};
+use dynamo_scene::steps::Kind;
+use dynamo_scene::{Item, LAYERS, Layer, Pick, Touch};
+use dynamo_sim::{EventId, Moment, View};
+
+use crate::selection::{Mode, Selection};
+use crate::session::Session;
+use crate::tour::chapter::Chapter;
+use crate::trace::flags;
+use crate::trace::shared::SharedRun;
+
+/// A view of the run, and how it is drawn.
+#[derive(Clone, Debug)]
+pub struct Sight {
+    /// The run.
+    pub run: SharedRun,
+    /// The view.
+    pub view: Rc<View>,
+    /// How many records the view includes.
+    pub events: usize,
+    /// Whether it is one frame of an animation.
+    pub is_animated: bool,
+    /// Whether a workload passes too quickly for single messages to be followed.
+    pub is_fast: bool,
+    /// The mode.
+    pub mode: Mode,
+    /// The key in focus: its versions have letters.
+    pub focus: Option<Key>,
+    /// Whether it has been typed since the last command.
+    pub is_typed: bool,
+    /// The selection.
+    pub pick: Option<Pick>,
+    /// The client whose reach All keys shows.
+    pub client: Option<dynamo_core::ClientId>,
+    /// The node whose view is shown. Without one, the actual state is shown.
+    pub eyes: Option<NodeId>,
+    /// The quorums that an explanation outlines.
+    pub quorums: Option<Quorums>,
+    /// Whether it may offer a request, such as "Get through n3".
+    pub has_shortcuts: bool,
+    /// The nodes whose power buttons are marked.
+    pub marked: Vec<NodeId>,
+}
+
+/// The room that a stage has, and whether its nodes can be crashed on it.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Frame {
+    /// Its size.
+    pub size: Size,
+    /// Whether nodes have a power button.
+    pub has_power: bool,
+}
+
+impl PartialEq for Sight {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.view, &other.view)
+            && self.is_animated == other.is_animated
+            && self.is_fast == other.is_fast
+            && self.has_selection_of(other)
+    }
+}
+
+impl Sight {
+    /// A session's run at a moment, with its selection.
+    pub fn of(session: &Session, moment: Moment) -> Self {
+        let has_shortcuts = session.has_shortcuts();
+        Sight { has_shortcuts, ..Sight::at(&session.document.run, moment, &session.selection) }
+    }
+
+    /// A run at a moment, with a selection.
+    pub fn at(run: &SharedRun, moment: Moment, selection: &Selection) -> Self {
+        let view = Rc::new(run.get().view_at(moment));
+        Sight::new(run, view, run.events_at(moment), selection)
+    }
+
+    /// A view of a run that includes this many records, with a selection.
+    pub fn new(run: &SharedRun, view: Rc<View>, events: usize, selection: &Selection) -> Self {
+        Sight {
+            run: run.clone(),
+            view,
+            events,
+            is_animated: false,
+            is_fast: false,
+            mode: selection.mode,
+            focus: selection.focus.clone(),
+            is_typed: selection.is_typed,
+            pick: selection.pick.clone(),
+            client: selection.client,
+            eyes: selection.eyes,
+            quorums: None,
+            has_shortcuts: true,
+            marked: Vec::new(),
+        }
+    }
+
+    /// The caption below it.
+    pub fn caption(&self, held: Option<EventId>) -> Option<String> {
+        self.run.caption_in(self.mode, &self.view, self.pick.as_ref(), self.client, held)
+    }
+
+    /// The request of the step that has just ended, if One key would draw something later instead.
+    pub fn overlapped(&self) -> Option<RequestId> {
+        let (steps, view) = (&self.run.index().steps, &self.view);
+        let step = steps.resting(view.moment).filter(|_| self.mode == Mode::Key)?;
+        let request = *step.requests.first().filter(|_| step.requests.len() == 1)?;
+        let began = view.requests.get(&request)?.event;
+        let mut others = view.clients.keys().filter_map(|it| view.requests.last_of(*it));
+        // The caption of a read repair names its messages, which a fault or a handoff would erase.
+        let is_erased = || {
+            let mut trail = Trail::default();
+            trail.follow(self.run.get().trace(), view, step.key.as_ref(), None);
+            !trail.shows(view, request)
+        };
+        (others.any(|it| it.1.event > began) || step.kind == Kind::ReadRepair && is_erased())
+            .then_some(request)
+    }
+
+    /// Whether both have the same mode, key in focus, selection and local view.
+    pub fn has_selection_of(&self, other: &Sight) -> bool {
+        (self.mode, self.is_typed) == (other.mode, other.is_typed)
+            && self.focus == other.focus
+            && self.pick == other.pick
+            && self.client == other.client
+            && self.eyes == other.eyes
+            && self.quorums == other.quorums
+            && self.has_shortcuts == other.has_shortcuts
+            && self.marked == other.marked
+    }
+
+    /// Some layers. The trail is brought up to date if they need it.
+    pub fn layers<const N: usize>(
+        &self,
+        frame: Frame,
+        trail: &mut Trail,
+        wanted: [Layer; N],
+    ) -> [Vec<Item>; N] {
+        self.next_layers(frame, trail, &mut Geometry::default(), wanted)
+    }
+
+    /// The same for a frame of an animation, given the geometry of the frame before.
+    pub fn next_layers<const N: usize>(
+        &self,
+        frame: Frame,
+        trail: &mut Trail,
+        last: &mut Geometry,
+        wanted: [Layer; N],
+    ) -> [Vec<Item>; N] {
+        let (view, focus, pick) = (&*self.view, self.focus.as_ref(), self.pick.as_ref());
+        let has_tiles = self.mode == Mode::Key
+            && wanted.iter().any(|it| matches!(it, Layer::Nodes | Layer::Holds | Layer::Stops));
+        let flags =
+            if has_tiles { flags::of_clients(&self.run, view, self.events) } else { Vec::new() };
+        if has_tiles {
+            trail.follow(self.run.get().trace(), view, focus, pick);
+        }
+        let audit = has_tiles.then(|| self.run.audit());
+        let drawing = Drawing {
+            view,
+            size: Size { mode: self.mode, ..frame.size },
+            eyes: self.eyes,
+            focus,
+            pick,
+            trail: Some(trail),
+            puts: self.run.index().puts(focus),
+            flags: &flags,
+            discards: audit.as_ref().map_or(&[], |it| it.discards(self.events)),
+            overview: None,
+            quorums: self.quorums.as_ref(),
+            is_fast: self.is_fast,
+            is_animated: self.is_animated,
+            is_typed: self.is_typed,
+            has_power: frame.has_power,
+            has_shortcuts: self.has_shortcuts,
+            has_contexts: Chapter::of(self.run.get().script()).is_none_or(Chapter::has_contexts),
+        };
+        let mut layers = wanted.map(|_| Vec::new());
+        self.run.with_overview(self.mode, view, pick, self.client, &mut |overview| {
+            layers = Drawing { overview, ..drawing }.next_layers(wanted, last);
+        });
+        for id in self.marked.iter().map(|node| format!("{POWER}{node}")) {
+            let button = layers.iter_mut().flatten().find(|it| it.id == id);
+            button.into_iter().for_each(|it| it.class = format!("{} marked", it.class));
+        }
+        layers
+    }
+
+    /// All shapes, from the back to the front.
+    pub fn items(&self, frame: Frame) -> Vec<Item> {
+        self.layers(frame, &mut Trail::default(), LAYERS).into_iter().flatten().collect()
+    }
+
+    /// What a press on the item with this id does.
+    pub fn touch(&self, frame: Frame, id: &str) -> Option<Touch> {
+        self.items(frame).into_iter().find(|item| item.id == id)?.touch
+    }
+}

@@ -1,0 +1,268 @@
+//! The user's documents by ID: what is kept, forked and evicted. Each has one entry in storage, and
+//! the list is derived from the entries, because two tabs would race on a shared index.
+
+mod entry;
+mod recent;
+mod summary;
+
+use std::cmp::Reverse;
+
+use crate::sort::InOrder;
+pub use entry::{Content, Entry, Kind, Revision, revision};
+
+/// The start of the names of entries.
+const ENTRY: &str = "document.";
+/// The ID of the document that free play resumes: in this tab, and in a new one.
+pub(crate) const FREE_PLAY: &str = "free-play";
+/// So many documents without a text of the user's are kept.
+pub const RECENT: usize = 10;
+
+/// Who can read a stored text.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Scope {
+    /// All tabs, until the browser clears it.
+    Browser,
+    /// This tab, until it closes.
+    Tab,
+}
+
+/// Texts by name, and the clock that dates them.
+pub trait Storage {
+    /// The names of all texts.
+    fn names(&self, scope: Scope) -> Vec<String>;
+    /// One text.
+    fn read(&self, scope: Scope, name: &str) -> Option<String>;
+    /// Stores a text. If that fails, it returns false and the old text stays.
+    fn write(&self, scope: Scope, name: &str, text: &str) -> bool;
+    /// Removes a text.
+    fn remove(&self, scope: Scope, name: &str);
+    /// Milliseconds since 1970.
+    fn now(&self) -> u64;
+}
+
+/// The state of a document that a change starts from.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Version {
+    /// The document.
+    pub id: String,
+    /// Its revision.
+    pub revision: Revision,
+}
+
+/// Where a listed document is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Status {
+    /// In the browser's storage.
+    Stored,
+    /// Only in this tab, because that storage has refused it.
+    Unstored,
+    /// Deleted, which can be undone until the page closes.
+    Deleted,
+}
+
+/// A row of the list.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Listed {
+    /// The ID of the document.
+    pub id: String,
+    /// Its entry.
+    pub entry: Entry,
+    /// Where it is.
+    pub status: Status,
+}
+
+/// All documents, as one tab sees them.
+pub struct Library {
+    pub(crate) storage: Box<dyn Storage>,
+    /// Entries that the browser has refused, each with the stored version that it follows.
+    unstored: Vec<(Version, Entry)>,
+    deleted: Vec<Listed>,
+    /// Keeps the IDs of two tabs apart.
+    nonce: u32,
+    clock: u64,
+}
+
+fn name(id: &str) -> String {
+    format!("{ENTRY}{id}")
+}
+
+impl Library {
+    /// Opens the library. `nonce` is a random number.
+    pub fn new(storage: Box<dyn Storage>, nonce: u32) -> Self {
+        let mut library =
+            Library { storage, unstored: Vec::new(), deleted: Vec::new(), nonce, clock: 0 };
+        for id in library.ids(Scope::Tab) {
+            let text = library.storage.read(Scope::Tab, &name(&id)).unwrap_or_default();
+            let (base, entry) = text.split_once('\n').unwrap_or(("", &text));
+            let base = Version { id, revision: base.parse().unwrap_or(0) };
+            library.unstored.push((base, Entry::parse(entry)));
+        }
+        library.retry();
+        library
+    }
+
+    fn ids(&self, scope: Scope) -> Vec<String> {
+        let names = self.storage.names(scope);
+        names.iter().filter_map(|it| it.strip_prefix(ENTRY)).map(String::from).collect()
+    }
+
+    fn stored(&self, id: &str) -> Option<Entry> {
+        self.storage.read(Scope::Browser, &name(id)).map(|it| Entry::parse(&it))
+    }
+
+    /// The latest entry of a document.
+    pub fn get(&self, id: &str) -> Option<Entry> {
+        let unstored = self.unstored.iter().find(|it| it.0.id == id);
+        unstored.map(|it| it.1.clone()).or_else(|| self.stored(id))
+    }
+
+    /// Whether that entry exists only in this tab.
+    pub fn is_unstored(&self, id: &str) -> bool {
+        self.unstored.iter().any(|it| it.0.id == id)
+    }
+
+    /// All documents, the one that was changed last first.
+    pub fn list(&self) -> Vec<Listed> {
+        let (mut all, mut ids) = (self.deleted.clone(), self.ids(Scope::Browser));
+        ids.retain(|it| !self.is_unstored(it));
+        ids.extend(self.unstored.iter().map(|it| it.0.id.clone()));
+        all.retain(|it| !ids.contains(&it.id));
+        for id in ids {
+            let status = if self.is_unstored(&id) { Status::Unstored } else { Status::Stored };
+            all.extend(self.get(&id).map(|entry| Listed { id, entry, status }));
+        }
+        all.into_iter().in_order(|it| Reverse(it.entry.changed)).collect()
+    }
+
+    fn tick(&mut self) -> u64 {
+        self.clock = self.storage.now().max(self.clock + 1);
+        self.clock
+    }
+
+    fn new_id(&mut self) -> String {
+        format!("{}-{}", self.tick(), self.nonce)
+    }
+
+    /// Stores a change, or a new document. If the document is no longer at the version that the
+    /// change started from, both are kept, and the result has a new ID.
+    pub fn write(&mut self, base: Option<&Version>, mut entry: Entry) -> Version {
+        let mut base = base.cloned().unwrap_or_else(|| Version { id: self.new_id(), revision: 0 });
+        let old = self.get(&base.id);
+        if let Some(old) = old.as_ref().filter(|it| it.title == entry.title) {
+            entry.remark.clone_from(&old.remark);
+        } else if !entry.remark.is_empty() {
+            self.number(&base.id, &mut entry);
+        }
+        let is_stale = old.as_ref().is_some_and(|it| it.revision != base.revision);
+        if is_stale && entry.revision == base.revision {
+            // Only the view has changed, which is not worth a second document.
+            return base;
+        } else if is_stale && self.is_unstored(&base.id) {
+            base.id = self.new_id();
+        }
+        entry.changed = self.tick();
+        let base = self.take_unstored(&base.id).unwrap_or(base);
+        let (id, is_kept) = (base.id.clone(), entry.is_kept);
+        let version = self.put(base, entry);
+        if old.is_none_or(|it| it.is_kept && !is_kept) || version.id != id {
+            self.evict(&version.id);
+        }
+        version
+    }
+
+    /// Numbers a remark if another document has that name: "your copy 2". Each such name is stored
+    /// with its last holder, so that a click need not read all documents.
+    fn number(&self, id: &str, entry: &mut Entry) {
+        let remark = entry.remark.clone();
+        for number in 2_u32.. {
+            let key = format!("name.{}", revision(&entry.name()));
+            let holder = self.storage.read(Scope::Browser, &key).and_then(|it| self.get(&it));
+            if holder.is_none_or(|it| it.name() != entry.name()) {
+                self.storage.write(Scope::Browser, &key, id);
+                return;
+            }
+            entry.remark = format!("{remark} {number}");
+        }
+    }
+
+    /// The only writer of entries. It replaces no revision but that of `base`.
+    fn put(&mut self, mut base: Version, mut entry: Entry) -> Version {
+        if self
+            .stored(&base.id)
+            .is_some_and(|it| ![base.revision, entry.revision].contains(&it.revision))
+        {
+            (base.id, entry.remark) = (self.new_id(), "second version".into());
+            self.number(&base.id, &mut entry);
+        }
+        let version = Version { id: base.id.clone(), revision: entry.revision };
+        let (name, text) = (name(&base.id), entry.print());
+        if !self.storage.write(Scope::Browser, &name, &text) {
+            // The tab has a quota of its own, so the entry may still survive a reload.
+            self.storage.write(Scope::Tab, &name, &format!("{}\n{text}", base.revision));
+            self.unstored.push((base, entry));
+        }
+        version
+    }
+
+    fn take_unstored(&mut self, id: &str) -> Option<Version> {
+        let index = self.unstored.iter().position(|it| it.0.id == id)?;
+        self.storage.remove(Scope::Tab, &name(id));
+        Some(self.unstored.remove(index).0)
+    }
+
+    fn retry(&mut self) {
+        for (base, entry) in self.unstored.clone() {
+            self.take_unstored(&base.id);
+            self.put(base, entry);
+        }
+    }
+
+    /// Removes a document, unless it has changed since this version.
+    pub fn withdraw(&mut self, version: &Version) {
+        if self.get(&version.id).is_some_and(|it| it.revision == version.revision) {
+            let base = self.take_unstored(&version.id).unwrap_or_else(|| version.clone());
+            if self.stored(&base.id).is_some_and(|it| it.revision == base.revision) {
+                self.storage.remove(Scope::Browser, &name(&base.id));
+            }
+        }
+    }
+
+    /// Deletes a document, which may make room for those that are not stored.
+    pub(crate) fn delete(&mut self, id: &str) {
+        let Some(entry) = self.get(id) else { return };
+        self.withdraw(&Version { id: id.into(), revision: entry.revision });
+        self.deleted.retain(|it| it.id != id);
+        self.deleted.push(Listed { id: id.into(), entry, status: Status::Deleted });
+        self.retry();
+    }
+
+    /// The document that was deleted last.
+    pub(crate) fn last_deleted(&self) -> Option<String> {
+        self.deleted.last().map(|it| it.id.clone())
+    }
+
+    /// Undoes a deletion.
+    pub(crate) fn restore(&mut self, id: &str) {
+        let Some(index) = self.deleted.iter().position(|it| it.id == id) else { return };
+        let Listed { id, entry, .. } = self.deleted.remove(index);
+        let id = if self.is_unstored(&id) { self.new_id() } else { id };
+        self.put(Version { id, revision: entry.revision }, entry);
+        self.storage.remove(Scope::Browser, recent::EVICTABLE);
+    }
+
+    /// Adds what an earlier release has stored, unless it was added before. Returns its ID.
+    pub(crate) fn import(&mut self, entry: Entry) -> String {
+        let version = Version { id: entry.revision.to_string(), revision: entry.revision };
+        // The old key stays for its release, so a mark keeps a deleted document from returning.
+        let mark = format!("imported.{}", version.id);
+        if self.storage.read(Scope::Browser, &mark).is_none() {
+            if self.get(&version.id).is_none() {
+                self.write(Some(&version), entry);
+            }
+            if !self.is_unstored(&version.id) {
+                self.storage.write(Scope::Browser, &mark, "");
+            }
+        }
+        version.id
+    }
+}

@@ -1,0 +1,143 @@
+//! Makes the entry of a document: what the list says about it, and whether it is kept for good.
+
+use dynamo_lessons::{Act, Lesson};
+use dynamo_scene::stage::fitted;
+use dynamo_scene::steps::{Step, lines};
+use dynamo_sim::script::OperationKind;
+use dynamo_sim::{Command, Place, Saved};
+
+use super::{Content, Entry, Kind, revision};
+use crate::course::outline::Role;
+use crate::document::activity::Activity;
+use crate::session::Session;
+use crate::trace::shared::SharedRun;
+
+/// A run without a title is named after so many steps.
+const NAMING_STEPS: usize = 5;
+/// The width of a key or a value in such a name, in ems.
+const NAMING_WIDTH: f64 = 14.0;
+
+/// The counts that are not 0, as in "Lesson · 5 steps, 1 exercise".
+fn details(kind: &str, counts: &[(usize, &str)]) -> String {
+    let mut text = kind.to_string();
+    for (index, (count, noun)) in counts.iter().filter(|it| it.0 > 0).enumerate() {
+        let plural = if noun.ends_with("ch") { "es" } else { "s" };
+        text += if index == 0 { " · " } else { ", " };
+        text += &format!("{count} {noun}{}", if *count == 1 { "" } else { plural });
+    }
+    text
+}
+
+/// The names of the steps, with their values and each new key: `put cart “milk”`.
+fn labels(shared: &SharedRun) -> Vec<String> {
+    let (run, mut key) = (shared.get(), None);
+    let short = |text: &str| fitted(text, 1.0, NAMING_WIDTH);
+    let label = |step: &Step| {
+        let mut label = step.label.clone();
+        let first = lines(run.trace(), step).next().map(|it| &run.script().lines[it].command);
+        if let Some(Command::Operation(it)) = first {
+            if key.replace(it.key.clone()).as_ref() != Some(&it.key) {
+                label += &format!(" {}", short(it.key.as_str()));
+            }
+            if let OperationKind::Put { value: Some(value), .. } = &it.kind {
+                label += &format!(" “{}”", short(value.as_str()));
+            }
+        }
+        label
+    };
+    shared.index().steps.all().iter().take(NAMING_STEPS + 1).map(label).collect()
+}
+
+impl Entry {
+    /// The entry of the open document.
+    pub fn of(session: &Session) -> Entry {
+        let document = &session.document;
+        if let Some(study) = document.custom_lesson() {
+            return Entry::of_lesson(study.source().unwrap_or_default(), &study.lesson);
+        }
+        let steps = document.own_run().index().steps.all();
+        let mut labels = labels(document.own_run()).into_iter();
+        let entry = Entry::of_run(session.autosave(), &document.activity, &mut labels);
+        let items =
+            if entry.text.contains(" part=") { session.outline().items } else { Vec::new() };
+        let count = |role| items.iter().filter(|it| it.question.role == role).count();
+        let (predictions, exercises) = (count(Role::Predict), count(Role::Exercise));
+        let branches = document.tree.branches().len();
+        let counts = [
+            (steps.len(), "step"),
+            (predictions, "prediction"),
+            (exercises, "exercise"),
+            (branches, "branch"),
+        ];
+        Entry {
+            details: details(if predictions + exercises > 0 { "Lesson" } else { "Run" }, &counts),
+            ..entry
+        }
+    }
+
+    /// The entry of a file, which is not simulated for it.
+    pub fn of_file(text: &str) -> Entry {
+        let unreadable = Entry::unreadable(text);
+        match unreadable.content() {
+            Ok(Content::Lesson(lesson)) => Entry::of_lesson(text, &lesson),
+            Ok(Content::Run(saved)) => {
+                let activity = Some(Activity::of(&saved)).filter(|it| *it != Activity::Opened);
+                let (lines, branches) = (saved.script().lines, saved.tree.branches().len());
+                let kind = if text.contains(" part=") { "Lesson" } else { "Run" };
+                let details = details(kind, &[(lines.len(), "command"), (branches, "branch")]);
+                let mut labels =
+                    lines.iter().map(|it| it.command.to_string().chars().take(30).collect());
+                let entry = Entry::of_run(*saved, &activity.unwrap_or(Activity::Own), &mut labels);
+                Entry { details, text: text.into(), ..entry }
+            }
+            Err(_) => unreadable,
+        }
+    }
+
+    /// The entry of a text that was typed and not applied.
+    pub fn of_draft(text: &str) -> Entry {
+        let title =
+            text.lines().take(2).find_map(|it| it.strip_prefix("# ")).unwrap_or("Untitled").into();
+        Entry {
+            kind: Kind::Draft,
+            title,
+            details: "Draft, not applied".into(),
+            ..Entry::unreadable(text)
+        }
+    }
+
+    fn of_lesson(text: &str, lesson: &Lesson) -> Entry {
+        let exercises = lesson.steps.iter().filter(|it| matches!(it.act, Act::Goal(_))).count();
+        let details =
+            details("Lesson in Markdown", &[(lesson.steps.len(), "step"), (exercises, "exercise")]);
+        Entry { title: lesson.title.clone(), details, ..Entry::unreadable(text) }
+    }
+
+    fn of_run(
+        saved: Saved,
+        activity: &Activity,
+        labels: &mut dyn Iterator<Item = String>,
+    ) -> Entry {
+        let mut first: Vec<_> = (&mut *labels).take(NAMING_STEPS).collect();
+        first.extend(labels.next().map(|_| "…".into()));
+        let title = match saved.tree.trunk().title().filter(|it| !it.is_empty()) {
+            Some(title) => title.into(),
+            None if first.is_empty() => "Empty cluster".into(),
+            None => first.join(", "),
+        };
+        let is_own = *activity == Activity::Own;
+        Entry {
+            title,
+            changed: 0,
+            kind: if is_own { Kind::Own } else { Kind::Copy },
+            is_kept: activity.has_own_text(&saved.tree),
+            is_begun: is_own || saved.tree.is_begun(),
+            remark: String::new(),
+            details: String::new(),
+            text: saved.to_string(),
+            revision: revision(
+                &Saved { shown: Place::Trunk, bookmark: None, recorded: None, ..saved }.to_string(),
+            ),
+        }
+    }
+}

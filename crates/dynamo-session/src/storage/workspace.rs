@@ -1,0 +1,248 @@
+//! Connects one tab's session to the library. Every new state passes through [`Workspace::commit`]
+//! before it is shown, so no action has to save anything, and a panic finds nothing left to save.
+//!
+//! A stored document can be written only through its `Binding`. One with a text of the user's gets a
+//! binding only when the user opens it, writes that text, or reloads a tab that had the binding.
+
+mod draft;
+pub mod file;
+mod start;
+
+use std::rc::Rc;
+
+use dynamo_sim::{Place, Tree};
+
+use crate::course::study::Study;
+use crate::document::{Document, Handle};
+use crate::selection::tool::Tool;
+use crate::session::{Action, Notice, Session};
+use crate::storage::library::{Content, Entry, FREE_PLAY, Kind, Library, Scope, Version};
+pub use draft::Draft;
+pub use start::Arrival;
+
+/// In the tab's storage: whether free play is open, and the ID of the open document.
+const OPEN: &str = "open";
+/// In the tab's storage: which of these two documents were opened for editing.
+const EDITING: &str = "editing";
+
+/// The warning that comes with a button to save a file.
+pub const UNSTORED: &str =
+    "This run is not saved, because this browser's storage is full or blocked.";
+const FORKED: &str =
+    "Another tab has changed this document too. Both versions are in Examples, Your work.";
+
+/// What is stored of a document, in a form that is cheap to compare.
+#[derive(Clone, PartialEq)]
+enum Work {
+    Run(Rc<Tree>, Place),
+    Lesson(Rc<str>),
+}
+
+impl Work {
+    fn of(document: &Document) -> Option<Work> {
+        let text = document.custom_lesson().and_then(|it| it.text.clone());
+        let run = || Work::Run(document.tree.clone(), document.place);
+        document.identity.is_work.then(|| text.map_or_else(run, Work::Lesson))
+    }
+}
+
+/// The version that a document of the session was last read from or written to. A version of another
+/// tab gets a new handle, so that Undo cannot overwrite it.
+#[derive(Clone)]
+struct Binding {
+    handle: Handle,
+    version: Version,
+    /// The content of that version, unless it was deleted.
+    work: Option<Work>,
+    /// Its name, if it has a text of the user's.
+    name: Option<String>,
+}
+
+/// The library, and what one tab has open of it.
+pub struct Workspace {
+    library: Library,
+    bindings: Vec<Binding>,
+    /// The open document and that of free play at the last commit. `None` in an embed, which is never
+    /// started and stores nothing.
+    last: Option<(Rc<Document>, Handle)>,
+    /// The document with the last warning, and that warning until it is dismissed.
+    warning: Option<(Handle, Option<Notice>)>,
+    draft: Option<Draft>,
+}
+
+impl Workspace {
+    /// A workspace that stores no document until it is started.
+    pub fn new(library: Library) -> Self {
+        Workspace { library, bindings: Vec::new(), last: None, warning: None, draft: None }
+    }
+
+    /// The documents.
+    pub fn library(&self) -> &Library {
+        &self.library
+    }
+
+    /// The ID under which a document of the session is stored.
+    pub fn id(&self, handle: Handle) -> Option<&str> {
+        self.bindings.iter().find(|it| it.handle == handle).map(|it| it.version.id.as_str())
+    }
+
+    /// The name of a document with a text of the user's, if changes to it are stored.
+    pub fn editing(&self, handle: Handle) -> Option<&str> {
+        self.bindings.iter().find(|it| it.handle == handle)?.name.as_deref()
+    }
+
+    fn bind(&mut self, handle: Handle, version: Version, work: Option<Work>, is_kept: bool) {
+        let name = is_kept.then(|| self.library.get(&version.id)).flatten().map(|it| it.name());
+        self.bindings.retain(|it| it.handle != handle);
+        self.bindings.push(Binding { handle, version, work, name });
+    }
+
+    /// Handles the part of an action that concerns the library. True if nothing is left for the session.
+    pub fn intercept(&mut self, session: &Session, action: &Action) -> bool {
+        match (action, &mut self.warning) {
+            (Action::Quiet(number), Some((_, warning))) => {
+                drop(warning.take_if(|it| it.number == *number))
+            }
+            (Action::Undo, _) if session.selection.tool == Some(Tool::Work) => {
+                return self.library.last_deleted().map(|id| self.restore(&id)).is_some();
+            }
+            _ => {}
+        }
+        false
+    }
+
+    /// Stores what has changed, and returns the state to show.
+    pub fn commit(&mut self, mut session: Session) -> Session {
+        let Some((before, own)) = self.last.clone() else { return session };
+        let (handle, work) = (session.handle(), Work::of(&session.document));
+        let has_moved = handle != before.identity.handle || own != session.own();
+        if !has_moved && work == Work::of(&before) {
+            self.last = Some((session.document.clone(), own));
+            return session;
+        }
+        match (self.bindings.iter().find(|it| it.handle == handle).cloned(), work) {
+            (None, None) => {}
+            // Its first edit was undone.
+            (Some(binding), None) => {
+                self.library.withdraw(&binding.version);
+                self.bindings.retain(|it| it.handle != handle);
+            }
+            (Some(Binding { version, work: stored, name, .. }), work) if stored == work => {
+                // A plain run that another tab has made a lesson of was not opened for editing here.
+                let latest =
+                    self.library.get(&version.id).filter(|it| name.is_some() || !it.is_kept);
+                if latest.is_some_and(|it| it.revision != version.revision) {
+                    session = self.open(&session, &version.id).in_place_of(&session);
+                }
+            }
+            (binding, _) => {
+                let mut entry = Entry::of(&session);
+                let is_copy = binding.is_none() && entry.kind == Kind::Copy;
+                let titles =
+                    [before.tree.trunk().title(), before.study().map(|it| &*it.lesson.title)];
+                if is_copy && titles.contains(&Some(&entry.title)) {
+                    entry.remark = "your copy".into();
+                }
+                session = self.store(session, binding.map(|it| it.version), entry);
+            }
+        }
+        // Merely returning to free play must not displace the newer work of another tab.
+        if own != session.own() || session.is_own() && !has_moved {
+            let id = self.id(session.own()).unwrap_or_default();
+            self.library.storage.write(Scope::Browser, FREE_PLAY, id);
+        }
+        self.note(&session);
+        session
+    }
+
+    /// Notes what a reload returns to.
+    fn note(&mut self, session: &Session) {
+        self.last = Some((session.document.clone(), session.own()));
+        let handles = [session.own(), session.handle()];
+        let [own, open] = handles.map(|it| self.id(it).unwrap_or_default());
+        let editing = handles.map(|it| self.editing(it).and(self.id(it)).unwrap_or_default());
+        self.library.storage.write(Scope::Tab, EDITING, &editing.join(" "));
+        self.library.storage.write(Scope::Tab, FREE_PLAY, own);
+        self.library.storage.write(Scope::Tab, OPEN, &format!("{} {open}", session.is_own()));
+    }
+
+    fn store(&mut self, mut session: Session, base: Option<Version>, entry: Entry) -> Session {
+        let is_kept = entry.is_kept;
+        let version = self.library.write(base.as_ref(), entry);
+        if self.library.is_unstored(&version.id) {
+            session = self.warn(session);
+        } else {
+            self.warning = None;
+            session.notice.take_if(|it| it.text == UNSTORED);
+            if base.is_some_and(|it| it.id != version.id) {
+                session.say(FORKED.into(), true);
+            }
+        }
+        self.bind(session.handle(), version, Work::of(&session.document), is_kept);
+        session
+    }
+
+    /// An edit clears the notice, so the warning returns until it is dismissed for this document.
+    fn warn(&mut self, mut session: Session) -> Session {
+        match self.warning.as_ref().filter(|it| it.0 == session.handle()) {
+            Some((_, warning)) => session.notice = session.notice.or(warning.clone()),
+            None => {
+                session.say(UNSTORED.into(), true);
+                self.warning = Some((session.handle(), session.notice.clone()));
+            }
+        }
+        session
+    }
+
+    /// The state in which the latest version of a document is open.
+    pub fn open(&mut self, session: &Session, id: &str) -> Session {
+        let Some(entry) = self.library.get(id) else {
+            return session.reduce(Action::Fail("Another tab has deleted this document.".into()));
+        };
+        let version = Version { id: id.into(), revision: entry.revision };
+        if let Some(known) =
+            self.bindings.iter().find(|it| it.version == version && session.has(it.handle))
+        {
+            return session.reduce(Action::Revisit(known.handle));
+        }
+        let next = match entry.content() {
+            Ok(Content::Run(saved)) => {
+                session.reduce(Action::Tool(None)).with_stored(*saved, entry.kind == Kind::Own)
+            }
+            Ok(Content::Lesson(lesson)) => session
+                .reduce(Action::Study(Box::new(Study::custom(&entry.text, *lesson)), 0))
+                .into_work(),
+            Err(why) => return session.reduce(unreadable(&why)),
+        };
+        self.bind(next.handle(), version, Work::of(&next.document), entry.is_kept);
+        next
+    }
+
+    /// Deletes a document, and returns the state in which it is no longer open.
+    pub fn delete(&mut self, session: &Session, id: &str) -> Session {
+        self.library.delete(id);
+        self.draft.take_if(|it| it.version.id == id);
+        let mut next = session.clone();
+        for binding in self.bindings.iter_mut().filter(|it| it.version.id == id) {
+            // Undo can still lead to an earlier state of it, which must not replace a restored one.
+            (binding.work, binding.name, binding.version.revision) = (None, None, 0);
+            next = next.without(binding.handle);
+        }
+        if !self.id(next.handle()).is_some_and(|it| self.library.is_unstored(it)) {
+            self.warning = None;
+            next.notice.take_if(|it| it.text == UNSTORED);
+        }
+        next
+    }
+
+    /// Undoes a deletion.
+    pub fn restore(&mut self, id: &str) {
+        self.library.restore(id);
+    }
+}
+
+fn unreadable(why: &str) -> Action {
+    Action::Fail(format!(
+        "Your document cannot be read: {why}. In Your work, save it as a file to correct it."
+    ))
+}

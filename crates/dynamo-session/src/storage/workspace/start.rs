@@ -1,0 +1,228 @@
+//! What a tab begins with: the runs of earlier releases join the library, free play resumes a run
+//! without a text of the user's, and a reload returns to what was open.
+
+use std::rc::Rc;
+
+use dynamo_sim::{Saved, Tree};
+
+use super::{EDITING, OPEN, Work, Workspace, unreadable};
+use crate::course::study::Study;
+use crate::document::activity::Activity;
+use crate::document::route::Route;
+use crate::session::{Action, Session};
+use crate::storage::library::{Content, Entry, FREE_PLAY, Scope, Version, revision};
+
+/// In the tab's storage: the hash of the address when the page closed, then the file of what it
+/// showed. Of a stored document, only the bookmark is taken from there.
+const SHOWN: &str = "shown";
+/// The same, of earlier releases.
+const OLD_SHOWN: &str = "run";
+/// In the tab's storage: the revision of that text when it was imported.
+const OLD_SEEN: &str = "run-imported";
+
+const NOT_REOPENED: &str =
+    "The playground stopped twice, so your run was not reopened. It is in Examples, Your work.";
+
+/// How the page was loaded.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Arrival {
+    /// By a link, a bookmark or a typed address.
+    Visit,
+    /// By a reload, Back or Forward.
+    Reload,
+    /// After a panic.
+    Panic,
+    /// After a panic of the page that followed a panic.
+    SecondPanic,
+}
+
+/// Whether what a tab of an earlier release showed is more than its address opens.
+fn is_work(hash: &str, text: &str) -> bool {
+    let Ok(saved) = text.parse::<Saved>() else { return true };
+    let given = match (Route::parse(hash), Activity::of(&saved)) {
+        (Some(Ok(Route::Run(link))), _) => Some(link.script),
+        (_, Activity::Chapter(..)) => return false,
+        (_, Activity::Example(example)) => example.script().parse().ok(),
+        (Some(Ok(Route::Free | Route::Page(_) | Route::Example(..))), _) => None,
+        _ => return false,
+    };
+    given.map(Tree::new) != Some(saved.tree)
+}
+
+/// Whether it is an untouched cluster. Those of earlier releases have fewer settings than today's.
+fn is_blank(saved: Saved) -> bool {
+    let (text, blank) = (saved.tree.trunk().to_string(), Session::blank().to_string());
+    let is_default = |word| blank.split_whitespace().any(|it| it == word);
+    saved.tree.branches().is_empty() && text.split_whitespace().all(is_default)
+}
+
+/// Whether free play is all that the page shows, and has nothing in it.
+fn is_new_play(session: &Session) -> bool {
+    let is_empty = session.is_own() && session.document.tree.trunk().lines.is_empty();
+    is_empty && session.selection.tool.is_none() && session.notice.is_none()
+}
+
+impl Workspace {
+    /// Notes what the page shows when it closes.
+    pub fn close(&self, session: &Session, hash: &str) {
+        // Without its lesson, a lesson's script is of no use behind a gallery.
+        let is_lesson = session.document.lesson().is_some_and(|it| it.text.is_none());
+        let is_covered = session.selection.tool.is_some_and(|it| it.is_full_width());
+        let text = if is_lesson && is_covered { String::new() } else { session.text() };
+        let write =
+            |text: &str| self.library.storage.write(Scope::Tab, SHOWN, &format!("{hash}\n{text}"));
+        _ = write(&text) || write("");
+    }
+
+    fn read(&self, scope: Scope, name: &str) -> Option<String> {
+        self.library.storage.read(scope, name)
+    }
+
+    fn take(&self, name: &str) -> String {
+        let text = self.read(Scope::Tab, name);
+        self.library.storage.remove(Scope::Tab, name);
+        text.unwrap_or_default()
+    }
+
+    /// The ID of an imported run, which is empty for a cluster that nobody has touched.
+    fn import(&mut self, text: &str) -> String {
+        if text.is_empty() || text.parse().is_ok_and(is_blank) {
+            return String::new();
+        }
+        self.library.import(Entry::of_file(text))
+    }
+
+    /// Imports the keys of earlier releases. They stay, because release directories share the origin.
+    fn import_all(&mut self) {
+        if let Some(text) = self.read(Scope::Browser, "last-run") {
+            self.import(&text);
+        }
+        let [_, own] = [Scope::Browser, Scope::Tab].map(|scope| {
+            let id = self.import(&self.read(scope, "own-run")?);
+            if self.read(scope, FREE_PLAY).is_none() {
+                self.library.storage.write(scope, FREE_PLAY, &id);
+            }
+            Some(id)
+        });
+        let Some(shown) = self.read(Scope::Tab, OLD_SHOWN) else { return };
+        let draft = self.read(Scope::Tab, "draft").unwrap_or_default();
+        let seen = (revision(&shown) ^ revision(&draft)).to_string();
+        if self.read(Scope::Tab, OLD_SEEN).as_ref() == Some(&seen) {
+            return;
+        }
+        let (hash, text) = shown.split_once('\n').unwrap_or_default();
+        let id = if is_work(hash, text) { self.import(text) } else { String::new() };
+        let open = format!("{} {id}", own.is_none_or(|own| own == id));
+        for (name, text) in [(OLD_SEEN, &seen), (SHOWN, &shown), (OPEN, &open)] {
+            self.library.storage.write(Scope::Tab, name, text);
+        }
+        self.library.storage.remove(Scope::Tab, EDITING);
+        if !draft.is_empty() {
+            self.type_draft("", draft);
+        }
+    }
+
+    /// The first state of a page whose address asks for `begun`, and whether that is the state in
+    /// which the page closed.
+    pub fn start(&mut self, begun: Session, hash: &str, arrival: Arrival) -> (Session, bool) {
+        self.import_all();
+        let (shown, open) = (self.take(SHOWN), self.take(OPEN));
+        let is_known_tab = !open.is_empty() && arrival != Arrival::Visit;
+        let (was_own, open) = open.split_once(' ').map_or((true, ""), |it| (it.0 == "true", it.1));
+        let shown = shown.split_once('\n').filter(|it| it.0 == hash && arrival == Arrival::Reload);
+        let returns = shown.is_some() || arrival == Arrival::Panic;
+        let shared = self.read(Scope::Browser, FREE_PLAY);
+        let mut own = self.read(Scope::Tab, FREE_PLAY).or(shared.clone()).unwrap_or_default();
+        // In earlier releases, whatever a tab had open was being edited.
+        let editing = self.read(Scope::Tab, EDITING).unwrap_or(format!("{own} {open}"));
+        // An unreadable document goes on to its error message, and is never written.
+        let is_closed = |id: &str, entry: &Entry| {
+            let is_editing = is_known_tab && editing.split(' ').any(|it| it == id);
+            entry.is_kept && !is_editing && entry.content().is_ok()
+        };
+        let closed = self.library.get(&own).filter(|it| is_closed(&own, it));
+        if closed.is_some() {
+            own.clear();
+        }
+        let is_withheld =
+            arrival == Arrival::SecondPanic && !(if was_own { &own } else { open }).is_empty();
+        if is_withheld && was_own && Some(std::mem::take(&mut own)) == shared {
+            self.library.storage.write(Scope::Browser, FREE_PLAY, "");
+        }
+        if returns {
+            self.resume_draft();
+        }
+
+        let stored = |id: &str| {
+            Some((Some(id.to_string()), self.library.get(id).filter(|it| !is_closed(id, it))?))
+        };
+        let mut first = stored(open).filter(|_| returns);
+        if let Some(left) = shown.filter(|it| !it.1.is_empty()).map(|it| Entry::of_file(it.1)) {
+            match &mut first {
+                Some((_, entry)) if entry.revision == left.revision => entry.text = left.text,
+                Some(_) => {}
+                None => first = Some((None, Entry { is_begun: was_own && left.is_begun, ..left })),
+            }
+        }
+        let is_own = match &first {
+            Some((Some(id), _)) if *id == own => true,
+            Some(_) => begun.is_own() && was_own,
+            None => begun.is_own(),
+        };
+        let first = first.or_else(|| stored(&own).filter(|_| is_own));
+        // A lesson in the address starts again at its step.
+        let is_lesson = begun.document.study().is_some() && !hash.is_empty();
+        let mut session = if is_own && !is_lesson { begun } else { self.shelve_own(begun, own) };
+        if let Some((id, entry)) = first {
+            let is_open;
+            (is_open, session) = match entry.content() {
+                _ if is_lesson => (session.text() == entry.text, session),
+                Ok(Content::Run(saved)) => (true, session.resumed(*saved, is_own)),
+                Ok(Content::Lesson(lesson)) => {
+                    let study = Box::new(Study::custom(&entry.text, *lesson));
+                    (true, session.begun_by(Action::Study(study, 0)))
+                }
+                Err(why) if session.is_own() => {
+                    (false, session.begun_by(Action::FreePlay).reduce(unreadable(&why)))
+                }
+                Err(why) => (false, session.reduce(unreadable(&why))),
+            };
+            if let Some(id) = id.filter(|_| is_open) {
+                session = session.into_work();
+                if self.library.is_unstored(&id) {
+                    session = self.warn(session);
+                }
+                self.bind(
+                    session.handle(),
+                    Version { id, revision: entry.revision },
+                    Work::of(&session.document),
+                    entry.is_kept,
+                );
+            }
+        }
+        if is_withheld {
+            session.say(NOT_REOPENED.into(), true);
+        } else if let Some(entry) = closed.filter(|_| is_new_play(&session)) {
+            let text =
+                format!("This is a new cluster. “{}” is in Examples, Your work.", entry.name());
+            session.say(text, false);
+        }
+        self.note(&session);
+        (session, shown.is_some())
+    }
+
+    /// Lets the document of free play wait behind something else, without simulating it.
+    fn shelve_own(&mut self, session: Session, id: String) -> Session {
+        let Some(entry) = self.library.get(&id) else { return session };
+        let Ok(Content::Run(saved)) = entry.content() else { return session };
+        let work = Work::Run(Rc::new(saved.tree.clone()), saved.shown);
+        let session = session.with_own(*saved);
+        self.bind(
+            session.own(),
+            Version { id, revision: entry.revision },
+            Some(work),
+            entry.is_kept,
+        );
+        session
+    }
+}

@@ -1,0 +1,287 @@
+//! The gallery of ready-made runs. Their scripts are in `famous/`. Most have a transcript of the same
+//! name in `tests/transcripts`, which `cargo xtask transcripts --write` generates from the script.
+
+use dynamo_lab::health::variant::Variant;
+use dynamo_sim::{Script, Time};
+use dynamo_words as say;
+
+use crate::selection::Mode;
+use crate::selection::look::Look;
+use crate::selection::tab::Tab;
+
+/// A run of the gallery.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Famous {
+    /// Its name in links. It never changes, whatever the language or the title.
+    pub name: &'static str,
+    /// The script. Its first comment is the title, the other comments say what happens.
+    script: &'static str,
+    /// How the page presents it, if its script is not enough.
+    pub staging: Option<Staging>,
+}
+
+/// An example, from its name and the name of its script.
+macro_rules! famous {
+    ($name:literal, $file:literal) => {
+        Famous {
+            name: $name,
+            script: include_str!(concat!("famous/", $file, ".txt")),
+            staging: None,
+        }
+    };
+}
+
+/// The same traffic and partition under a sloppy and a strict quorum.
+pub const SLOPPY_AGAINST_STRICT: Famous = Famous {
+    name: "sloppy-against-strict",
+    script: include_str!("famous/sloppy-against-strict.txt"),
+    staging: Some(Staging { variant: Some(Variant::Sloppy(false)), ..ALL_KEYS }),
+};
+
+/// Anti-entropy with enough keys for a Merkle tree to save something.
+pub const MERKLE_REPAIR: Famous = Famous {
+    name: "merkle-repair",
+    script: include_str!("famous/merkle-repair.txt"),
+    // It starts after the workload has written the keys.
+    staging: Some(Staging {
+        look: ONE_KEY.look.with(Tab::Merkle).enlarged(),
+        start: Time(1_900_000),
+        ..ONE_KEY
+    }),
+};
+
+/// Every run of the gallery. Links contain these names, so none may be removed or changed.
+pub const RUNS: [Famous; 21] = [
+    SLOPPY_AGAINST_STRICT,
+    famous!("the-write-that-survives", "a-write-survives-a-dead-primary"),
+    famous!("two-carts-merged-by-hand", "two-writers-leave-siblings-that-a-client-merges-by-hand"),
+    famous!(
+        "the-read-that-missed",
+        "a-sloppy-read-misses-a-write-on-fallbacks-and-finds-it-after-handoff"
+    ),
+    famous!("the-item-that-came-back", "a-union-of-two-carts-brings-a-removed-item-back"),
+    famous!(
+        "the-hint-that-died-with-its-keeper",
+        "a-hint-that-dies-with-its-keepers-disk-is-mended-by-an-exchange"
+    ),
+    MERKLE_REPAIR,
+    famous!("two-halves-of-a-cluster", "writes-on-both-sides-of-a-partition-become-siblings"),
+    famous!("the-node-that-forgot", "a-coordinator-that-lost-its-disk-never-reuses-a-dot"),
+    famous!("figure-2", "figure-2-a-key-between-a-and-b-is-stored-on-b-c-and-d"),
+    famous!("figure-3", "figure-3-version-evolution-of-an-object")
+        .staged(Staging { look: ONE_KEY.look.with(Tab::Versions), ..ONE_KEY }),
+    famous!("a-newcomer-moves-in", "figure-2-a-node-joins-and-three-nodes-give-it-their-ranges")
+        .staged(ALL_KEYS),
+    famous!(
+        "strict-refuses-sloppy-accepts",
+        "strict-mode-refuses-the-write-that-sloppy-mode-accepts"
+    ),
+    famous!(
+        "the-answer-that-never-came",
+        "a-coordinator-that-dies-before-telling-anyone-leaves-the-write-unknown"
+    ),
+    famous!(
+        "the-hint-that-came-home-twice",
+        "a-keeper-that-crashes-before-forgetting-its-hint-loses-and-doubles-nothing"
+    ),
+    famous!(
+        "a-network-that-cannot-be-trusted",
+        "a-network-that-loses-and-doubles-messages-keeps-every-acknowledged-write"
+    ),
+    famous!("hint-window", "an-outage-longer-than-the-hint-window-leaves-a-replica-stale"),
+    famous!("manual-repair", "a-manual-repair-updates-a-stale-replica"),
+    famous!("gc-grace", "deleted-data-returns-after-an-outage-longer-than-gc-grace"),
+    famous!("replace-a-node", "a-replacement-takes-over-the-tokens-of-a-dead-node")
+        .staged(ALL_KEYS),
+    famous!("two-data-centres", "a-local-quorum-does-not-wait-for-the-other-data-centre"),
+];
+
+/// Examples with one decision changed, each under the name of its example and with the label of
+/// its button. They have transcripts too, so their stories are checked like the others.
+const VARIATIONS: [(&str, Famous); 5] = [
+    (
+        say::examples::TRY_UNLIMITED_WINDOW,
+        famous!("hint-window", "without-a-hint-window-a-replica-gets-every-write-that-it-missed"),
+    ),
+    (
+        say::examples::TRY_NO_HINTS,
+        famous!("hint-window", "without-hinted-handoff-a-replica-misses-every-write-of-its-outage"),
+    ),
+    (
+        say::examples::TRY_CONFIRMED_COLLECTION,
+        famous!("gc-grace", "without-gc-grace-a-tombstone-waits-for-the-replica-that-is-down"),
+    ),
+    (
+        say::examples::TRY_REMOVE_AND_ADD,
+        famous!("replace-a-node", "removing-a-dead-node-and-adding-another-moves-keys-twice")
+            .staged(ALL_KEYS),
+    ),
+    (
+        say::examples::TRY_STRICT_MAJORITY,
+        famous!(
+            "two-data-centres",
+            "a-strict-majority-waits-for-the-other-data-centre-and-fails-without-it"
+        ),
+    ),
+];
+
+/// How the page presents an example, beyond what a script can say. Such an example has no health
+/// chart, because its comparison or view needs the room.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Staging {
+    /// The setting of a second run beside it.
+    pub variant: Option<Variant>,
+    /// How it is shown at first.
+    pub look: Look,
+    /// The time at which it opens.
+    pub start: Time,
+}
+
+const ONE_KEY: Staging = Staging { variant: None, look: Look::of(Mode::Key), start: Time::ZERO };
+const ALL_KEYS: Staging = Staging { look: Look::of(Mode::Keys), ..ONE_KEY };
+
+/// The run with this name.
+pub fn named(name: &str) -> Option<Famous> {
+    RUNS.into_iter().find(|run| run.name == name)
+}
+
+/// The example that a script is a copy of. Released links and files have only the title to go by.
+/// Under another title, the same run keeps its staging.
+pub fn of(script: &Script) -> Option<Famous> {
+    let all = || RUNS.into_iter().chain(VARIATIONS.map(|(_, run)| run));
+    let is_same = |it: Script| {
+        it.setup == script.setup && it.without_comments().lines == script.without_comments().lines
+    };
+    let titled = all().find(|it| script.title() == Some(it.title()) && !has_own_title(script));
+    titled.or_else(|| all().find(|it| it.staging.is_some() && it.script.parse().is_ok_and(is_same)))
+}
+
+/// Whether the title is marked as the user's; see `Activity::mark_title`.
+pub fn has_own_title(script: &Script) -> bool {
+    script.about.first().is_some_and(|it| it.starts_with("##"))
+}
+
+impl Famous {
+    const fn staged(self, staging: Staging) -> Self {
+        Famous { staging: Some(staging), ..self }
+    }
+
+    fn comments(self) -> impl Iterator<Item = &'static str> {
+        let behind_version = self.script.lines().skip(1);
+        behind_version.map_while(|line| line.strip_prefix('#')).map(str::trim)
+    }
+
+    /// The script.
+    pub fn script(self) -> &'static str {
+        self.script
+    }
+
+    /// The title.
+    pub fn title(self) -> &'static str {
+        self.comments().next().unwrap_or_default()
+    }
+
+    /// What happens in it.
+    pub fn about(self) -> String {
+        self.comments().skip(1).collect::<Vec<_>>().join(" ")
+    }
+
+    /// The next example of the gallery.
+    pub fn next(self) -> Option<Famous> {
+        RUNS.into_iter().skip_while(|run| run.name != self.name).nth(1)
+    }
+
+    /// What to try instead, with labels. The original takes the place of a variation that is open,
+    /// so that the buttons stay where they are.
+    pub fn alternatives(self) -> Vec<(&'static str, Famous)> {
+        let original = (say::examples::ORIGINAL, named(self.name).unwrap_or(self));
+        let own = VARIATIONS.into_iter().filter(|(_, run)| run.name == self.name);
+        own.map(|it| if it.1 == self { original } else { it }).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use dynamo_sim::script::{Cut, SETTINGS};
+    use dynamo_sim::{Command, Setup};
+
+    use super::*;
+
+    fn all() -> impl Iterator<Item = Famous> {
+        RUNS.into_iter().chain(VARIATIONS.map(|(_, run)| run))
+    }
+
+    fn parsed(run: Famous) -> Script {
+        run.script.parse().expect("a script")
+    }
+
+    #[test]
+    fn examples_use_the_ring_of_free_play_unless_their_subject_needs_another() {
+        let ring = |setup: Setup| (setup.nodes, setup.strategy, setup.tokens, setup.layout.even);
+        let free_play = ring(Setup::default().evenly_spaced());
+        let others = all().filter(|run| ring(parsed(*run).setup) != free_play);
+        let zones = "two-data-centres";
+        let expected = ["figure-2", "figure-3", "a-newcomer-moves-in", zones, zones];
+        assert_eq!(others.map(|run| run.name).collect::<Vec<_>>(), expected);
+        assert!(all().all(|run| parsed(run).setup.tokens == 1));
+    }
+
+    #[test]
+    fn a_partition_puts_every_client_on_one_side() {
+        let mut partitions = 0;
+        for script in all().map(parsed) {
+            let commands = || script.lines.iter().map(|line| &line.command);
+            for command in commands() {
+                let Command::Cut(Cut::Groups(sides)) = command else { continue };
+                partitions += 1;
+                for request in commands().filter_map(Command::request) {
+                    assert!(
+                        sides.concat().contains(&request.client.into()),
+                        "{request}: {command}"
+                    );
+                }
+            }
+        }
+        assert_eq!(partitions, 3);
+    }
+
+    #[test]
+    fn stories_contain_no_script_syntax() {
+        let is_keyword = |name: &&str| name.contains('-');
+        for about in all().map(Famous::about) {
+            assert!(!about.contains('=') && !about.contains("Try "), "{about}");
+            for keyword in SETTINGS.iter().map(|spec| spec.name).filter(is_keyword) {
+                assert!(!about.contains(keyword), "{about}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_variation_repeats_the_requests_of_its_example_and_leads_back_to_it() {
+        let requests = |run| {
+            let mut lines = parsed(run).without_comments().lines;
+            lines.retain(|line| line.command.request().is_some());
+            lines
+        };
+        for (label, variation) in VARIATIONS {
+            let example = named(variation.name).expect("an example");
+            assert_eq!(requests(variation), requests(example), "{label}");
+            let offered = example.alternatives();
+            let place = offered.iter().position(|it| *it == (label, variation)).expect(label);
+            assert_eq!(variation.alternatives()[place], (say::examples::ORIGINAL, example));
+            assert_eq!(variation.next(), example.next());
+        }
+    }
+
+    #[test]
+    fn every_run_of_the_gallery_is_a_script_with_a_short_title_and_a_story() {
+        for run in all() {
+            let script: Script = run.script.parse().expect("a script");
+            assert_eq!(script.title(), Some(run.title()));
+            assert_eq!(script.to_string(), run.script);
+            assert!(run.title().len() <= 40, "{}", run.title());
+            assert!((40..400).contains(&run.about().len()), "{}", run.about());
+            assert!(!script.expect.is_empty(), "{}: a checked claim", run.title());
+        }
+    }
+}

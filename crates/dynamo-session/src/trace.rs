@@ -1,0 +1,15 @@
+//! What the page reads from a run: its index, findings and problems, and where playback stops.
+
+pub mod cluster;
+pub mod findings;
+pub mod flags;
+pub mod hold;
+pub mod index;
+pub mod lagging;
+pub mod order;
+pub mod problems;
+pub mod replay;
+pub mod search;
+pub mod shared;
+pub mod stops;
+pub mod timeouts;

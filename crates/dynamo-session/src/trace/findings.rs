@@ -1,0 +1,126 @@
+//! The results of the checks up to a moment of the run.
+
+use dynamo_check::CheckCursor;
+use dynamo_core::NodeId;
+use dynamo_scene::words;
+use dynamo_sim::{EventId, Finding, Moment, Setup};
+
+use crate::trace::shared::SharedRun;
+
+/// The result of one check.
+#[derive(Clone, Debug, PartialEq)]
+pub struct FindingRow {
+    /// The check's name in scripts.
+    pub name: &'static str,
+    /// Its title.
+    pub title: &'static str,
+    /// The name of its status.
+    pub status: &'static str,
+    /// The status in words.
+    pub word: &'static str,
+    /// What the check found.
+    pub sentence: String,
+    /// What the check guarantees.
+    pub about: &'static str,
+    /// The events that violated it.
+    pub guilty: Vec<EventId>,
+}
+
+/// How many records the checks read in one slice, so that the page stays responsive.
+const SLICE: usize = 4_000;
+
+/// The checks of the shown run, and how far they have read.
+#[derive(Default)]
+pub struct Findings {
+    cursor: Option<(SharedRun, CheckCursor)>,
+    /// The moment of the shown results, until all their causes have been tested.
+    untested: Option<Moment>,
+}
+
+impl Findings {
+    /// The results at a moment of a run, the worst first. `None` while there are records left to
+    /// read: each call reads one slice of them.
+    pub fn at(&mut self, run: &SharedRun, moment: Moment) -> Option<Vec<FindingRow>> {
+        let same = |(other, _): &(SharedRun, CheckCursor)| other.is_same_run(run);
+        if !self.cursor.as_ref().is_some_and(same) {
+            let cursor = CheckCursor::new(run.get().script());
+            self.cursor = Some((run.clone(), cursor));
+        }
+        let (_, cursor) = self.cursor.as_mut()?;
+        let is_there = cursor.approach(&run.get(), moment, SLICE);
+        self.untested = is_there.then_some(moment);
+        is_there.then(|| rows(&cursor.findings(&run.get(), moment), &run.get().script().setup))
+    }
+
+    /// Tests the cause of one shown result by replay, and returns whether there was one left. A long
+    /// run waits for a pause, because its replays would stall playback.
+    pub fn confirm(&mut self, is_playing: bool) -> bool {
+        let Some((run, cursor)) = &mut self.cursor else { return false };
+        let moment = self.untested.take_if(|it| !is_playing || run.events_at(*it) < SLICE);
+        moment.is_some_and(|it| cursor.confirm(&run.get(), it))
+    }
+}
+
+fn rows(findings: &[Finding], setup: &Setup) -> Vec<FindingRow> {
+    let mut rows = Vec::new();
+    for status in ["violated", "excused", "counted", "not-yet-due", "ok"] {
+        for finding in findings.iter().filter(|it| it.status.name() == status) {
+            let check = words::check(finding.check);
+            rows.push(FindingRow {
+                name: finding.check,
+                title: check.as_ref().map_or(finding.check, |check| check.title),
+                status,
+                word: words::status(status).map_or(status, |(word, _)| word),
+                sentence: capitalized(finding.sentence().unwrap_or_default(), setup),
+                about: check.map_or("", |check| check.sentence),
+                guilty: finding.guilty.clone(),
+            });
+        }
+    }
+    rows
+}
+
+/// A sentence that begins with the name of a request or node keeps its spelling.
+fn capitalized(mut sentence: String, setup: &Setup) -> String {
+    let word = sentence.split(' ').next().unwrap_or_default();
+    let is_name = word.contains(|it: char| it.is_ascii_digit())
+        || (1..=setup.nodes).any(|node| setup.name(NodeId(node)) == word);
+    if let Some(first) = sentence.get_mut(..1).filter(|_| !is_name) {
+        first.make_ascii_uppercase();
+    }
+    sentence
+}
+
+#[cfg(test)]
+mod tests {
+    use dynamo_scene::words;
+    use dynamo_sim::Run;
+
+    #[test]
+    fn results_that_are_not_ok_come_first_as_sentences() {
+        let script = "dynamo 1\nsetup nodes=5 seed=7\nat 0s cut n1 n2 from n3 n4 n5\n\
+                      at 1s c1 put basket tea via n3\nat 2s c2 get basket via n1\nuntil 3s\n";
+        let run = Run::new(script.parse().expect("a script"));
+        let rows = super::rows(&dynamo_check::findings(&run), &run.script().setup);
+        let first: Vec<_> = rows.iter().take(4).map(|it| (it.name, it.status)).collect();
+        let pending = "not-yet-due";
+        assert_eq!(
+            first,
+            [
+                ("register", "counted"),
+                ("convergence", pending),
+                ("hints", pending),
+                ("durability", "ok")
+            ]
+        );
+        assert_eq!(rows.len(), dynamo_check::NAMES.len());
+        assert!(rows[0].sentence.starts_with("Get c2.1 of key basket did not return put c1.1"));
+    }
+
+    #[test]
+    fn every_check_says_what_it_promises() {
+        for name in dynamo_check::NAMES {
+            assert!(words::check(name).is_some(), "{name}");
+        }
+    }
+}

@@ -1,0 +1,65 @@
+//! The names of flags, as the result card, the ring and the time bar show them.
+
+use dynamo_check::audit::{Anomaly, Flag};
+use dynamo_core::{Key, RequestId};
+use dynamo_scene::words::Names;
+use dynamo_sim::View;
+use dynamo_words::result_card as say;
+
+use crate::trace::shared::SharedRun;
+
+/// The most characters of a label. It has to fit on a client's card.
+const LABEL: usize = 16;
+
+/// The name of the version that a put wrote, or else the put's ID.
+pub fn version_name(run: &SharedRun, key: Option<&Key>, put: RequestId) -> String {
+    let name = |index| Names::of_setup(&run.get().script().setup).version(index);
+    run.index().puts(key).iter().position(|it| *it == put).map_or_else(|| put.to_string(), name)
+}
+
+/// The name of an anomaly.
+pub fn title(anomaly: Anomaly) -> &'static str {
+    match anomaly {
+        Anomaly::LostWrite => say::LOST_WRITE,
+        Anomaly::Resurrected(_) => say::RESURRECTED,
+        Anomaly::MissedOwnWrite => say::MISSED_OWN_WRITE,
+        Anomaly::MissedSibling => say::MISSED_SIBLING,
+        Anomaly::WentBack => "Read went back",
+        _ => say::STALE_READ,
+    }
+}
+
+/// The name of the version that was missed, lost or resurrected.
+pub fn subject(run: &SharedRun, flag: &Flag) -> String {
+    let put = if let Anomaly::Resurrected(value) = flag.anomaly { value } else { flag.write };
+    version_name(run, Some(&flag.key), put)
+}
+
+/// A short label, such as "stale: missed B".
+pub fn label(run: &SharedRun, flag: &Flag) -> String {
+    let version = subject(run, flag);
+    let label = match flag.anomaly {
+        Anomaly::LostWrite => say::SHORT_LOST.to_string(),
+        Anomaly::Resurrected(_) => say::short_resurrected(&version),
+        Anomaly::MissedOwnWrite => say::short_own(&version),
+        Anomaly::MissedSibling => say::short_sibling(&version),
+        Anomaly::WentBack => "went back".into(),
+        _ => say::short_stale(&version),
+    };
+    if label.chars().count() <= LABEL { label } else { say::short_sibling(version) }
+}
+
+/// The labels for the clients whose last request is flagged in a view of this many records.
+pub fn of_clients(run: &SharedRun, view: &View, events: usize) -> Vec<(RequestId, String)> {
+    let audit = run.audit();
+    let last = view.clients.keys().filter_map(|client| view.requests.last_of(*client));
+    last.filter_map(|(id, _)| Some((id, label(run, audit.flag(id, events)?)))).collect()
+}
+
+/// The class of a flag's colour. Damaged data is worse than a read that repair will correct.
+pub fn severity(anomaly: Anomaly) -> &'static str {
+    match anomaly {
+        Anomaly::LostWrite | Anomaly::Resurrected(_) => "is-bad",
+        _ => "is-warn",
+    }
+}

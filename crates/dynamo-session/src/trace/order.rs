@@ -1,0 +1,155 @@
+//! The order of a run's commands, steps and events.
+
+use dynamo_scene::steps::{Kind, Step, lines};
+use dynamo_sim::script::{Line, Trigger};
+use dynamo_sim::{Command, Moment, Time, TraceEvent};
+
+use crate::trace::shared::SharedRun;
+use crate::trace::stops::{self, Awaited, Stop};
+
+/// A direction in time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Way {
+    /// Later.
+    Forward,
+    /// Earlier.
+    Back,
+}
+
+/// The first whole millisecond after a time.
+pub fn next_millisecond(time: Time) -> Time {
+    Time((time.0 / 1_000 + 1) * 1_000)
+}
+
+/// When the commands between two moments have had all their effects.
+fn result(run: &SharedRun, from: Moment, until: Moment) -> Moment {
+    let (mut awaited, mut last, mut view) = (Awaited::default(), from, None);
+    for id in &run.index().acts {
+        let run = run.get();
+        if let Some(record) = run.trace().get(*id).filter(|it| (from..until).contains(&it.moment))
+            && let TraceEvent::CommandApplied { command, .. } = &record.event
+        {
+            awaited.add(view.get_or_insert_with(|| run.view_at(record.moment)), command);
+            last = record.moment;
+        }
+    }
+    if awaited.is_empty() { last } else { Stop::result(&mut run.clone(), last, awaited).end }
+}
+
+/// The moment at which the script gives a step's first command.
+pub fn start(run: &SharedRun, step: &Step) -> Option<Moment> {
+    let run = run.get();
+    let line = lines(run.trace(), step).next()?;
+    if let Trigger::At(moment) = run.script().lines[line].trigger { Some(moment) } else { None }
+}
+
+/// The moment and the command of a line, unless it waits for an event.
+pub fn timed(line: &Line) -> Option<(Moment, Command)> {
+    if let Trigger::At(at) = line.trigger { Some((at, line.command.clone())) } else { None }
+}
+
+/// The moment of the script's last command.
+pub fn last_command(run: &SharedRun) -> Moment {
+    let last = run.index().acts.last().and_then(|id| Some(run.get().trace().get(*id)?.moment));
+    last.unwrap_or_default()
+}
+
+/// Of the requests that are going on at a moment, the step that ends last.
+pub fn open_request(run: &SharedRun, now: Moment) -> Option<&Step> {
+    let steps = &run.index().steps;
+    steps.all()[steps.over(now)..].iter().rfind(|it| it.kind == Kind::Request && it.start <= now)
+}
+
+/// The start of the run, and of each step that waits for the results of those before it.
+pub fn boundaries(run: &SharedRun) -> Vec<Moment> {
+    let (index, mut all) = (run.index(), vec![Moment::default()]);
+    for start in index.steps.all().iter().filter_map(|it| start(run, it)) {
+        let last = all[all.len() - 1];
+        if last.time < start.time
+            && index.loads.at(Moment::at(Time(start.time.0 - 1))).is_none()
+            && result(run, last, start) <= start
+        {
+            all.push(start);
+        }
+    }
+    all
+}
+
+/// When the commands between two boundaries have their results, if that is after the second.
+pub fn overrun(run: &SharedRun, from: Moment, next: Moment) -> Option<Moment> {
+    (result(run, from, next) > next).then(|| {
+        // The later commands would change the result that they have to wait for.
+        let mut script = run.get().script().clone();
+        script.lines.retain(|it| !matches!(it.trigger, Trigger::At(at) if at >= next));
+        script.until = Some(next.time);
+        result(&SharedRun::play(script), from, next)
+    })
+}
+
+/// The commands of the step with this index.
+pub fn commands(run: &SharedRun, index: usize) -> Vec<Command> {
+    let (step, run) = (run.index().steps.all().get(index), run.get());
+    let own = step.into_iter().flat_map(|it| lines(run.trace(), it));
+    own.map(|it| run.script().lines[it].command.clone()).collect()
+}
+
+/// The step that one would trade places with. Automatic steps follow their causes instead, and
+/// of two overlapping steps, the one that ends first can be the later one.
+pub fn neighbour(run: &SharedRun, index: usize, way: Way) -> Option<usize> {
+    let steps = run.index().steps.all();
+    let at = |index: usize| start(run, &steps[index]);
+    let own = start(run, steps.get(index)?)?;
+    match way {
+        Way::Back => (0..index).rev().find(|it| at(*it).is_some_and(|it| it <= own)),
+        Way::Forward => (index + 1..steps.len()).find(|it| at(*it).is_some_and(|it| it >= own)),
+    }
+}
+
+/// The step that Back leads to: the last one that is over, unless the picture rests at its end.
+pub fn previous(run: &SharedRun, now: Moment, is_playing: bool) -> Option<usize> {
+    let steps = &run.index().steps;
+    let over = &steps.all()[..steps.over(now)];
+    let last = over.last().map(|it| it.end);
+    let rests = steps.current(now) == over.len().checked_sub(1) && !is_playing;
+    over.iter().rposition(|it| !rests || Some(it.end) < last)
+}
+
+/// The nearest event of a run, or of the one that it is compared with.
+pub fn nearest_event(
+    run: &SharedRun,
+    other: Option<&SharedRun>,
+    now: Moment,
+    way: Way,
+) -> Option<Moment> {
+    let mut all = run.index().told.clone();
+    if let Some(other) = other {
+        all.extend(&other.clone().known_to(run.known_until()).index().told);
+    }
+    match way {
+        Way::Forward => all.into_iter().filter(|stop| *stop > now).min(),
+        Way::Back => all.into_iter().filter(|stop| *stop < now).max(),
+    }
+}
+
+/// If the script has just given this command, the moment of its effects. Between two events the
+/// picture may not show them yet, and with the keyboard a list may report one choice twice.
+pub fn just_given(run: &SharedRun, now: Moment, command: &Command) -> Option<Moment> {
+    let (line, at) = {
+        let run = run.get();
+        let lines = run.script().lines.iter().enumerate();
+        let mut given = lines.filter_map(|(index, line)| match line.trigger {
+            Trigger::At(at) if at <= now => Some((index, at, &line.command)),
+            _ => None,
+        });
+        let (line, at, last) = given.next_back()?;
+        (at.time == now.time && last == command).then_some((line, at))?
+    };
+    let is_state = matches!(command, Command::Set(_) | Command::Crash(_) | Command::Restart(_));
+    is_state.then(|| stops::instant(run, line, at))
+}
+
+/// The first line that gives a command after a moment.
+pub fn later_line(run: &SharedRun, at: Moment, command: &Command) -> Option<usize> {
+    let is_later = |it: &Line| matches!(it.trigger, Trigger::At(later) if later > at);
+    run.get().script().lines.iter().position(|it| is_later(it) && it.command == *command)
+}

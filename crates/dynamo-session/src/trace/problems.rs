@@ -1,0 +1,153 @@
+//! What goes wrong with a script, for notices: rejected commands, lines without effect, limits.
+
+use dynamo_sim::recorded::Recorded;
+use dynamo_sim::script::MAX_TIME;
+use dynamo_sim::timeline::MAX_BYTES;
+use dynamo_sim::trace::Refused;
+use dynamo_sim::world::{Limit, MAX_RECORDS, MAX_WORK, Truncation};
+use dynamo_sim::{Time, TraceEvent, idle, transcript};
+use dynamo_words as say;
+
+use crate::trace::shared::SharedRun;
+use crate::words::text;
+use crate::words::{differs, search};
+
+/// A line of a script that was refused.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RefusedLine {
+    /// Its index in the script.
+    pub line: usize,
+    /// Its command.
+    pub act: String,
+    /// The reason.
+    pub why: String,
+}
+
+/// The refused lines of a run.
+pub fn refusals(run: &SharedRun) -> Vec<RefusedLine> {
+    let (acts, run) = (&run.index().acts, run.get());
+    let refused = acts.iter().filter_map(|id| match &run.trace().get(*id)?.event {
+        TraceEvent::CommandRefused { line, command, why } => Some(RefusedLine {
+            line: *line as usize,
+            act: run.script().setup.print_command(command),
+            why: transcript::refused(why),
+        }),
+        _ => None,
+    });
+    refused.collect()
+}
+
+/// The lines that are refused in a changed run, and were not in the old one.
+pub fn newly_refused(old: &SharedRun, new: &SharedRun) -> Vec<RefusedLine> {
+    let (known, mut refused) = (refusals(old), refusals(new));
+    let (old, new) = (old.get(), new.get());
+    let (before, after) = (&old.script().lines, &new.script().lines);
+    refused.retain(|it| known.iter().all(|other| before[other.line] != after[it.line]));
+    refused
+}
+
+/// Says why a command was refused.
+pub fn refused(refused: &RefusedLine) -> String {
+    let RefusedLine { act, why, .. } = refused;
+    say::act::refused(text(act), why)
+}
+
+/// Whether a notice says that a delete was refused because its client has no context.
+pub fn lacks_context(notice: &str) -> bool {
+    notice.contains(&transcript::refused(&Refused::NothingSeen))
+}
+
+/// Says why a command of a branch cannot be applied.
+pub fn does_not_apply(refused: &RefusedLine) -> String {
+    let RefusedLine { act, why, .. } = refused;
+    say::act::does_not_apply(text(act), why)
+}
+
+/// Lists the commands that are refused because of an earlier one.
+pub fn no_longer_apply(acts: &[RefusedLine]) -> String {
+    const MOST: usize = 3;
+    let act = |RefusedLine { act, why, .. }: &RefusedLine| format!("“{}”: {why}", text(act));
+    let told = acts.iter().take(MOST).map(act).collect::<Vec<_>>().join("; ");
+    let end = if acts.len() > MOST { "; …" } else { "." };
+    format!("{}: {told}{end}", say::act::no_longer_apply(acts.len()))
+}
+
+/// Lists the lines of a run that did nothing up to its horizon.
+pub fn did_nothing(run: &SharedRun) -> Option<String> {
+    const MOST: usize = 3;
+    let run = run.get();
+    let told = idle::idle(run.script(), run.trace(), run.script().horizon());
+    let end = if told.len() > MOST { " …" } else { "" };
+    (!told.is_empty()).then(|| told[..told.len().min(MOST)].join(" ") + end)
+}
+
+/// Says where and why a run stopped, if it did not reach the end of its script.
+pub fn cut_short(run: &SharedRun) -> Option<String> {
+    let (stopped, end) = (run.known_until(), run.horizon());
+    (run.index().full && stopped < end).then(|| match is_overworked(run) {
+        true => Truncation { at: stopped, horizon: end, limit: Limit::Work }.to_string(),
+        false => {
+            say::page::run_cut_short(stopped, end, search::thousands(MAX_RECORDS), MAX_BYTES >> 20)
+        }
+    })
+}
+
+/// The notice for a run that has just been opened, and whether it is an error.
+pub fn on_opening(run: &SharedRun, recorded: Option<&Recorded>) -> Option<(String, bool)> {
+    // The author of a recorded run has seen which lines do nothing.
+    cut_short(run).map(|text| (text, true)).or_else(|| match recorded {
+        None => did_nothing(run).map(|text| (text, true)),
+        Some(recorded) => recorded.difference(&run.get()).map(|it| (differs(&it), false)),
+    })
+}
+
+/// Says why a run goes no further, and what to do.
+pub fn run_ends(run: &SharedRun) -> String {
+    if is_overworked(run) {
+        let end = run.known_until();
+        return format!("The run reached the limit on work at {end}. Start a new run, or rewind.");
+    }
+    if run.index().full { run_is_full(run.known_until()) } else { run_is_long() }
+}
+
+fn is_overworked(run: &SharedRun) -> bool {
+    run.get().work() >= MAX_WORK
+}
+
+fn run_is_long() -> String {
+    say::page::run_is_long(MAX_TIME)
+}
+
+/// Says that a run has the maximum size, and where it ends.
+fn run_is_full(known_until: Time) -> String {
+    let records = search::thousands(MAX_RECORDS);
+    say::page::run_is_full(records, MAX_BYTES >> 20, known_until)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{did_nothing, run_is_full};
+    use crate::trace::shared::SharedRun;
+    use dynamo_sim::Time;
+
+    #[test]
+    fn a_run_tells_of_the_first_lines_that_did_nothing() {
+        let told = |lines: &str| {
+            let text = format!("dynamo 1\nsetup nodes=5\n{lines}until 1s\n");
+            did_nothing(&SharedRun::play(text.parse().expect("a script")))
+        };
+        assert_eq!(told("at 0s crash n3\n"), None);
+        let said = "“at 2s heal” had no effect: the run ends earlier, at 1s.";
+        assert_eq!(told("at 2s heal\n").as_deref(), Some(said));
+        assert_eq!(told(&"at 2s heal\n".repeat(4)), Some([said, said, said, "…"].join(" ")));
+    }
+
+    #[test]
+    fn a_full_run_says_its_caps_where_it_ends_and_what_to_do() {
+        assert_eq!(
+            run_is_full(Time(83_200_000)),
+            "The run reached the limit of 1,000,000 events or 96 MB at 83.2s. \
+             Start a new run, or rewind."
+        );
+    }
+}

@@ -1,0 +1,320 @@
+//! A run that all components share, with its index.
+
+use std::cell::{Ref, RefCell};
+use std::rc::Rc;
+
+use dynamo_check::audit::Audit;
+use dynamo_check::audit::health::Health;
+use dynamo_core::{ClientId, Duration};
+use dynamo_scene::Pick;
+use dynamo_scene::overview::{Mode, Overview, Placement, Rumour};
+use dynamo_scene::steps::{self, Caption, Kind};
+use dynamo_sim::history::admission::Admission;
+use dynamo_sim::trace::{EVENT_WORK, Refused};
+use dynamo_sim::world::{MAX_RECORDS, MAX_WORK};
+use dynamo_sim::{Command, EventId, Moment, Run, Script, Time, View, script::MAX_TIME};
+
+use crate::trace::index::{LogRow, RunIndex};
+
+/// How far ahead a run with live traffic is simulated. More at once would stall playback.
+const LIVE_SLICE: Duration = Duration::seconds(1);
+/// The work that an action does at once. The rest of a larger run is simulated in slices.
+const AT_ONCE: u64 = 200_000 * EVENT_WORK;
+/// The records between two saved readings.
+const SAVE_EVERY: usize = 10_000;
+
+/// What had been read from the beginning of a trace. After a command, reading resumes there.
+type Reading = (Rc<RunIndex>, Rc<Health>);
+
+/// A shared run. Playing on extends it in place. That is safe because the trace follows from the
+/// script: an older handle sees more of the same run, never another one.
+#[derive(Clone, Debug)]
+pub struct SharedRun {
+    run: Rc<RefCell<Run>>,
+    index: Rc<RunIndex>,
+    health: Rc<RefCell<Health>>,
+    /// Where the keys were when that was last asked.
+    placement: Rc<RefCell<Placement>>,
+    admission: Rc<RefCell<Admission>>,
+    /// The last two readings. The later one can be ahead of the playhead.
+    saved: Rc<RefCell<Vec<Reading>>>,
+}
+
+impl PartialEq for SharedRun {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.index, &other.index)
+    }
+}
+
+impl SharedRun {
+    /// Shares a run.
+    pub fn new(mut run: Run) -> Self {
+        let index = RunIndex::of(&mut run);
+        SharedRun::of(run, index)
+    }
+
+    fn of(run: Run, index: RunIndex) -> Self {
+        let health = Rc::new(RefCell::new(Health::new(&run.script().setup)));
+        let (run, saved) = (Rc::new(RefCell::new(run)), Rc::default());
+        let (placement, admission) = Default::default();
+        SharedRun { run, index: Rc::new(index), health, placement, admission, saved }
+    }
+
+    /// The same run with one more command.
+    pub fn with_command(&self, at: Moment, command: Command) -> Self {
+        let common = self.get().trace().count_before(at);
+        let mut run = self.get().until_act(at, command);
+        let end = self.get().known_until().max(run.script().horizon());
+        run.approach_within(end, usize::MAX, run.work() + AT_ONCE);
+        let admission = Rc::new(RefCell::new(self.admission.borrow().up_to(common)));
+        if common < SAVE_EVERY {
+            return SharedRun { admission, ..SharedRun::new(run) };
+        }
+        let is_common = |it: &&Reading| it.0.records().max(it.1.audit().records()) <= common;
+        let (mut index, mut health) = match self.saved.borrow().iter().rfind(is_common) {
+            Some((index, health)) => (RunIndex::clone(index), Health::clone(health)),
+            None => (RunIndex::default(), Health::new(&run.script().setup)),
+        };
+        index.resume(&mut run, common);
+        health.follow(run.trace(), common);
+        let saved = vec![(Rc::new(index.clone()), Rc::new(health.clone()))];
+        index.read_on(&mut run);
+        let next = SharedRun { admission, ..SharedRun::of(run, index) };
+        next.health.replace(health);
+        next.saved.replace(saved);
+        next
+    }
+
+    /// Takes over the comments of a script. No earlier state may share the run.
+    pub(crate) fn annotate(&self, script: &Script) {
+        self.run.borrow_mut().annotate(script);
+    }
+
+    /// A copy that shares nothing. It is cheaper than a replay.
+    pub(crate) fn copy(&self) -> Self {
+        let copy = SharedRun::of(self.get().clone(), RunIndex::clone(&self.index));
+        copy.health.replace(self.health.borrow().clone());
+        copy
+    }
+
+    fn save_reading(&self) {
+        let mut saved = self.saved.borrow_mut();
+        if self.index.records() >= saved.last().map_or(0, |it| it.0.records()) + SAVE_EVERY {
+            let older = saved.len().saturating_sub(1);
+            saved.drain(..older);
+            saved.push((self.index.clone(), Rc::new(self.health.borrow().clone())));
+        }
+    }
+
+    /// Plays a script up to its horizon.
+    pub fn play(script: Script) -> Self {
+        SharedRun::play_beyond(script, Time::ZERO)
+    }
+
+    /// Plays a script up to its horizon, and on to this time if that is later.
+    pub fn play_beyond(script: Script, time: Time) -> Self {
+        let time = time.max(script.horizon());
+        let (mut run, mut index) = (Run::begin(script), RunIndex::default());
+        index.follow(&mut run, time, u64::MAX);
+        SharedRun::of(run, index)
+    }
+
+    /// Plays a script up to its horizon, unless that is too much work.
+    pub fn begin(script: Script) -> Self {
+        let horizon = script.horizon();
+        let (mut run, mut index) = (Run::begin(script), RunIndex::default());
+        index.follow(&mut run, horizon, AT_ONCE);
+        SharedRun::of(run, index)
+    }
+
+    /// Whether it has yet to be played up to its horizon.
+    pub fn is_partial(&self) -> bool {
+        self.known_until() < self.horizon().min(self.limit())
+    }
+
+    /// How near it is to its horizon or to a limit, whichever is nearer.
+    pub fn percent(&self) -> u64 {
+        let time = 100 * self.known_until().as_micros() / self.horizon().as_micros().max(1);
+        let records = 100 * self.index().records() as u64 / u64::from(MAX_RECORDS);
+        time.max(records).max(100 * self.get().work() / MAX_WORK)
+    }
+
+    /// Plays on towards a time, by about this much work at most.
+    pub fn towards(self, time: Time, work: u64) -> Self {
+        let mut index = RunIndex::clone(&self.index);
+        index.follow(&mut self.run.borrow_mut(), time, work);
+        SharedRun { index: Rc::new(index), ..self }
+    }
+
+    /// The run itself. Drop the borrow soon: playing on needs the run alone.
+    pub fn get(&self) -> Ref<'_, Run> {
+        self.run.borrow()
+    }
+
+    /// The run index.
+    pub fn index(&self) -> &Rc<RunIndex> {
+        &self.index
+    }
+
+    /// The health of the run so far. Each record is audited once, when it is first needed.
+    pub fn health(&self) -> Ref<'_, Health> {
+        let run = self.get();
+        if self.health.borrow().audit().records() < run.trace().len() {
+            self.health.borrow_mut().follow(run.trace(), run.trace().len());
+        }
+        self.health.borrow()
+    }
+
+    /// The flags of all results so far.
+    pub fn audit(&self) -> Ref<'_, Audit> {
+        Ref::map(self.health(), Health::audit)
+    }
+
+    /// Where all keys are in a view of this run. Drop the borrow before asking again.
+    pub fn placement(&self, view: &View, client: Option<ClientId>) -> Ref<'_, Placement> {
+        self.placement.borrow_mut().follow(self.get().trace(), &self.index.chronicle, view, client);
+        self.placement.borrow()
+    }
+
+    /// Why the simulator would refuse one of these commands for the cluster at a moment.
+    pub fn refusal(&self, at: Moment, commands: &[Command]) -> Option<Refused> {
+        let (changes, now) = (&self.index.cluster_changes, self.events_at(at));
+        let past = &changes[..changes.partition_point(|id| (id.0 as usize) < now)];
+        let records = past.last().map_or(0, |id| id.0 as usize + 1);
+        self.admission.borrow_mut().refusal(&self.get(), records, commands)
+    }
+
+    /// The subject of Gossip in a view of this run, given the selection.
+    pub fn rumour(&self, view: &View, pick: Option<&Pick>) -> Rumour {
+        let node = if let Some(Pick::Node(node)) = pick { Some(*node) } else { None };
+        Rumour::of(self.get().trace(), &self.index.chronicle, view, node)
+    }
+
+    /// Passes what a mode is drawn from to a function. One key needs only the view.
+    pub fn with_overview(
+        &self,
+        mode: Mode,
+        view: &View,
+        pick: Option<&Pick>,
+        client: Option<ClientId>,
+        with: &mut dyn FnMut(Option<Overview<'_>>),
+    ) {
+        match mode {
+            Mode::Key => with(None),
+            Mode::Keys => with(Some(Overview::Keys(&self.placement(view, client)))),
+            Mode::Gossip => with(Some(Overview::Gossip(&self.rumour(view, pick)))),
+        }
+    }
+
+    /// The caption of the `held` record in a view of this run, or else the newest one.
+    pub fn caption(&self, view: &View, held: Option<EventId>) -> Option<Caption> {
+        self.index.steps.caption(&self.get(), &self.audit(), view, held)
+    }
+
+    /// The text below the stage. Unless an author has written one, All keys and Gossip describe
+    /// their state.
+    pub fn caption_in(
+        &self,
+        mode: Mode,
+        view: &View,
+        pick: Option<&Pick>,
+        client: Option<ClientId>,
+        held: Option<EventId>,
+    ) -> Option<String> {
+        let caption = self.caption(view, held);
+        let mut text = None;
+        // The state does not show a command until it has had its effect.
+        let step = self.index.steps.resting(view.moment).filter(|it| held == Some(it.record));
+        let is_request = mode == Mode::Keys && step.is_some_and(|it| it.kind == Kind::Command);
+        if !is_request && !caption.as_ref().is_some_and(|it| it.is_narrated) {
+            self.with_overview(mode, view, pick, client, &mut |it| {
+                text = it.and_then(|it| steps::state(view, it));
+            });
+        }
+        text.or(caption.map(|it| it.text))
+    }
+
+    /// The records that have a caption at a moment, the newest first.
+    pub fn captioned(&self, now: Moment) -> impl Iterator<Item = EventId> {
+        self.index.steps.recent(now, self.events_at(now))
+    }
+
+    /// The log row of a record.
+    pub fn row_of(&self, id: EventId) -> Option<LogRow> {
+        self.index.row(self.get().trace(), id)
+    }
+
+    /// The last row of the log at or before a moment.
+    pub fn row_at(&self, moment: Moment) -> Option<LogRow> {
+        let run = self.get();
+        let last = self.index.rows_until(run.trace(), moment).last()?;
+        self.index.row(run.trace(), *last)
+    }
+
+    /// The time up to which the run has been played.
+    pub fn known_until(&self) -> Time {
+        self.index.known_until
+    }
+
+    /// The first moment that is shown. It comes after the events of the first instant, so the
+    /// processes run and the faults that the script begins with are in effect.
+    pub fn start(&self) -> Moment {
+        let behind = Moment::at(Time::ZERO + Duration::micros(1));
+        self.get().previous_moment(behind).unwrap_or_default()
+    }
+
+    /// The time at which the script pauses.
+    pub fn horizon(&self) -> Time {
+        self.get().script().horizon()
+    }
+
+    /// The latest time up to which the run can be played.
+    pub fn limit(&self) -> Time {
+        if self.index.full { self.known_until() } else { MAX_TIME }
+    }
+
+    /// Plays on until `time` is known, and some seconds further, so that the index is not copied at
+    /// every frame. In longer runs that is more.
+    pub fn known_to(self, time: Time) -> Self {
+        let known = self.known_until();
+        let Ok(mut run) = self.run.try_borrow_mut() else { return self };
+        run.tidy();
+        if time <= known || self.index.full || known >= MAX_TIME {
+            drop(run);
+            return self;
+        }
+        let slice = match self.index.loads.is_live(Moment::at(known)) {
+            true => LIVE_SLICE,
+            false => Duration::micros((known.as_micros() / 4).max(2_000_000)),
+        };
+        self.save_reading();
+        let target = (time + slice).min(MAX_TIME);
+        let mut index = RunIndex::clone(&self.index);
+        index.follow(&mut run, time.min(MAX_TIME), u64::MAX);
+        index.follow(&mut run, target, AT_ONCE);
+        drop(run);
+        SharedRun { index: Rc::new(index), ..self }
+    }
+
+    /// Under live traffic, simulates and audits what [`SharedRun::known_to`] will need next. Called
+    /// at every frame, it spreads work that would otherwise stall one frame in each second.
+    pub fn work_ahead(&self, time: Time) {
+        if self.index.loads.is_live(Moment::at(time))
+            && let Ok(mut run) = self.run.try_borrow_mut()
+        {
+            run.extend_to((time + LIVE_SLICE).min(MAX_TIME));
+            drop(run);
+            self.health();
+        }
+    }
+
+    /// Whether both are handles of the same run.
+    pub fn is_same_run(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.run, &other.run)
+    }
+
+    /// The number of records up to and including a moment.
+    pub fn events_at(&self, moment: Moment) -> usize {
+        self.get().trace().count_until(moment)
+    }
+}

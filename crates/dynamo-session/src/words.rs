@@ -1,0 +1,94 @@
+//! Turns values into the texts of notices and controls.
+
+pub mod labels;
+pub mod search;
+mod settings;
+pub mod until;
+
+use dynamo_sim::recorded::Difference;
+use dynamo_sim::{BranchError, Place, Tree};
+use dynamo_words as say;
+pub use settings::*;
+
+/// Says why a change of the branches is refused.
+pub fn unfit(unfit: BranchError) -> String {
+    say::act::unfit(unfit)
+}
+
+/// Says that a branch was dropped.
+pub fn dropped(name: &str) -> String {
+    say::act::branch_dropped(name)
+}
+
+/// Says that a run differs from its recording.
+pub fn differs(difference: &Difference) -> String {
+    let Difference { version, same_until } = difference;
+    match same_until.map(|time| time.as_micros() / 10_000) {
+        None => say::link::may_differ(version),
+        Some(hundredths) => {
+            let seconds = format!("{}.{:02}", hundredths / 100, hundredths % 100);
+            say::link::differs(version, seconds)
+        }
+    }
+}
+
+/// The name of a run in a tree.
+pub fn run_name(tree: &Tree, place: Place) -> String {
+    tree.branch(place).map_or_else(|| say::runs::ORIGINAL.to_string(), |branch| branch.name.clone())
+}
+
+/// A title as a name in links and files: lower-case letters and digits, with dashes in between.
+pub fn slug(title: &str) -> String {
+    const MOST: usize = 60;
+    let letters = |c: char| if c.is_alphanumeric() { c.to_ascii_lowercase() } else { ' ' };
+    let spaced: String = title.chars().map(letters).take(MOST).collect();
+    spaced.split_whitespace().collect::<Vec<_>>().join("-")
+}
+
+/// The text with a capital at the start.
+pub fn capital(text: &str) -> String {
+    let mut letters = text.chars();
+    let first =
+        letters.next().map(|first| first.to_ascii_uppercase().to_string()).unwrap_or_default();
+    first + letters.as_str()
+}
+
+/// A value or key, shortened if it is too long for a row.
+pub fn text(text: &str) -> String {
+    const MOST: usize = 120;
+    if text.is_empty() {
+        return "(empty)".to_string();
+    }
+    let mut shown: String = text.chars().take(MOST).collect();
+    if shown.len() < text.len() {
+        shown.push('…');
+    }
+    shown
+}
+
+/// Who a log row is about. Turns the mark of the transcript into words.
+pub fn who(who: &str) -> String {
+    let is_client = |name: &str| name.strip_prefix('c').is_some_and(|it| it.parse::<u16>().is_ok());
+    let name = who.split_whitespace().next().unwrap_or_default();
+    match who.split_whitespace().last() {
+        Some(">") => say::mark::ACT.to_string(),
+        Some("=") if !is_client(name) => say::log::disk(name),
+        Some("!" | "=" | "x" | "+") => name.to_string(),
+        _ => who.replace("->", "→").split_whitespace().collect::<Vec<_>>().join(" "),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::who;
+
+    #[test]
+    fn the_marks_of_a_transcript_become_words() {
+        assert_eq!(who("n1 -> n2"), "n1 → n2");
+        assert_eq!(who("n1  !"), "n1");
+        assert_eq!(who("n12 ="), "n12 disk");
+        assert_eq!(who("c1 ="), "c1");
+        assert_eq!(who(">"), "action");
+        assert_eq!(who("c1"), "c1");
+    }
+}

@@ -1,0 +1,162 @@
+//! Clicks, waits and reads as the page does. The tests of `web` include this folder too.
+#![allow(dead_code, reason = "the tests of each crate use only a part")]
+
+pub mod runs;
+
+use std::rc::Rc;
+
+use dynamo_core::Key;
+use dynamo_session::address;
+use dynamo_session::session::{Action, Session};
+use dynamo_session::shown::Shown;
+use dynamo_session::shown::sight::Sight;
+use dynamo_sim::{Command, Moment, Script, Setup, View};
+
+/// One animation frame at 60 Hz.
+pub const FRAME: Action = Action::Tick(1000.0 / 60.0);
+
+/// The key that free play begins with.
+pub fn key() -> Key {
+    Key::new("basket").expect("a key")
+}
+
+fn setup(fields: &str) -> Setup {
+    format!("dynamo 1\nsetup {fields}\n").parse::<Script>().expect(fields).setup
+}
+
+/// Free play with the fields of a `setup` line.
+pub fn with_setup(fields: &str) -> Session {
+    Session::default().begun_by(Action::NewRun(Box::new(setup(fields))))
+}
+
+/// The same with evenly spaced nodes.
+pub fn cluster(fields: &str) -> Session {
+    Session::default().begun_by(Action::NewRun(Box::new(setup(fields).evenly_spaced())))
+}
+
+/// A script, opened at its start.
+pub fn opened(script: &str) -> Session {
+    Session::default().reduce(Action::Open(Box::new(script.parse().expect(script))))
+}
+
+/// What the page does for the hash of an address.
+pub fn asked(hash: &str) -> Option<Action> {
+    address::asked(hash, || 1)
+}
+
+/// The action of a button that gives this command.
+pub fn command(line: &str) -> Action {
+    Action::Do(line.parse().unwrap_or_else(|error| panic!("{line}: {error}")))
+}
+
+/// The same in free play, where a request comes from the form, which may choose its coordinator.
+pub fn submitted(line: &str) -> Action {
+    match command(line) {
+        Action::Do(Command::Operation(request)) => Action::Request(request),
+        other => other,
+    }
+}
+
+/// The state once playback rests after an action, with reduced motion. Live traffic never rests,
+/// so it is not waited for.
+pub fn after(session: &Session, action: Action) -> Session {
+    let mut session = session.reduce(action);
+    while session.player.is_playing() && !session.is_live() {
+        session = session.reduce(Action::Still);
+    }
+    session
+}
+
+/// The same for several commands, each of which is waited for.
+pub fn after_all(session: &Session, lines: &[&str]) -> Session {
+    lines.iter().fold(session.clone(), |session, line| after(&session, command(line)))
+}
+
+/// Free play after these commands.
+pub fn clicked(lines: &[&str]) -> Session {
+    after_all(&Session::default(), lines)
+}
+
+/// Repeats a step of the clock until playback rests, which must take fewer than `most`.
+pub fn play(mut session: Session, step: &Action, most: usize) -> Session {
+    for _ in 0..most {
+        if !session.player.is_playing() {
+            return session;
+        }
+        session = session.reduce(step.clone());
+    }
+    panic!("still playing at {}: {:?}", session.playhead(), session.player.stop());
+}
+
+/// Like [`after`], but frame by frame and within 15 seconds.
+pub fn animated(session: &Session, action: Action) -> Session {
+    play(session.reduce(action), &FRAME, 15 * 60)
+}
+
+/// The cluster at the moment on screen.
+pub fn view(session: &Session) -> View {
+    session.document.run.get().view_at(session.playhead())
+}
+
+/// The caption on screen.
+pub fn caption(session: &Session) -> String {
+    Sight::of(session, session.playhead()).caption(session.caption()).unwrap_or_default()
+}
+
+/// The labels of the steps.
+pub fn labels(session: &Session) -> Vec<String> {
+    session.document.run.index().steps.all().iter().map(|step| step.label.clone()).collect()
+}
+
+/// The script of the shown run.
+pub fn script(session: &Session) -> String {
+    session.document.run.get().script().to_string()
+}
+
+/// What the panels get at a moment, with nothing selected or open.
+pub fn shown(session: &Session, moment: Moment) -> Shown {
+    let (document, run) = (&session.document, &session.document.run);
+    Shown {
+        tree: document.tree.clone(),
+        place: document.place,
+        run: run.clone(),
+        view: Rc::new(run.get().view_at(moment)),
+        events: run.events_at(moment),
+        mode: session.mode(),
+        focus: session.selection.focus.clone(),
+        pick: None,
+        client: None,
+        eyes: None,
+        merging: None,
+        why: None,
+        comparison: None,
+        report: None,
+        step_view: Rc::default(),
+    }
+}
+
+/// A seeded source of choices.
+pub struct Dice(pub u64);
+
+impl Dice {
+    pub fn below(&mut self, bound: usize) -> usize {
+        self.0 =
+            self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        (self.0 >> 33) as usize % bound
+    }
+
+    pub fn pick<T: Copy>(&mut self, all: &[T]) -> T {
+        all[self.below(all.len())]
+    }
+}
+
+/// Prints the script if an assertion fails.
+pub struct Case(pub String);
+
+impl Drop for Case {
+    fn drop(&mut self) {
+        if std::thread::panicking() {
+            eprintln!("{}", self.0);
+        }
+    }
+}

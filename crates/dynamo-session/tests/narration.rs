@@ -1,0 +1,288 @@
+//! Captions are few and short, can be read, agree with the drawn state, and contain no script syntax.
+#![cfg(not(target_arch = "wasm32"))]
+
+use dynamo_core::{Fact, Key, NodeId};
+use dynamo_scene::steps::{Caption, Cue};
+use dynamo_session::commands::presets::Preset;
+use dynamo_session::document::player::Speed;
+use dynamo_session::session::{Action, Session};
+use dynamo_session::tour::famous::RUNS;
+use dynamo_session::trace::order::Way;
+use dynamo_session::trace::shared::SharedRun;
+use dynamo_sim::script::SETTINGS;
+use dynamo_sim::{EventId, Time, TraceEvent, View};
+
+use crate::integration::driver::{cluster, view};
+
+const FRAME: f64 = 1000.0 / 60.0;
+
+fn line(run: &SharedRun, view: &View, held: Option<EventId>) -> Option<Caption> {
+    run.caption(view, held)
+}
+
+fn caption(session: &Session) -> String {
+    line(&session.document.run, &view(session), session.caption())
+        .map(|it| it.text)
+        .unwrap_or_default()
+}
+
+/// The same run for somebody who has read no caption yet.
+fn newcomer(session: &Session) -> Session {
+    Session::default().with_stored(session.saved(), session.is_own())
+}
+
+fn start(session: &Session, line: &str) -> Session {
+    newcomer(session).reduce(Action::Do(line.parse().expect("a command")))
+}
+
+/// What a viewer sees until playback pauses, at 60 frames a second.
+pub struct Viewing {
+    pub session: Session,
+    pub captions: Vec<String>,
+    pub words: usize,
+    /// The time until the pause, in seconds.
+    pub playing: f64,
+    /// The same, plus what is left to read of the last caption at 250 words a minute.
+    pub seconds: f64,
+}
+
+/// Plays until playback pauses. No caption may give way to another before it can have been read.
+pub fn watch(mut session: Session) -> Viewing {
+    let (mut captions, mut words, mut millis) = (Vec::new(), 0, 0.0_f64);
+    // A caption that was there before Play was pressed has been read.
+    let before = line(&session.document.run, &view(&session), None).map(|it| it.id);
+    let is_resumed = session.player.is_playing() && session.caption().is_none();
+    let (mut shown, mut read_at) = (before.filter(|_| is_resumed), 0.0);
+    loop {
+        let held = session.caption();
+        if (held != shown || !session.player.is_playing())
+            && let Some(it) = line(&session.document.run, &view(&session), held)
+            && Some(it.id) != shown
+            && captions.last() != Some(&it.text)
+        {
+            assert!(millis >= read_at || !session.player.is_playing(), "{captions:#?}");
+            let count = it.text.split(' ').filter(|it| it.contains(char::is_alphanumeric)).count();
+            (shown, read_at) = (Some(it.id), millis.max(read_at) + count as f64 * 240.0);
+            words += count;
+            captions.push(it.text);
+        }
+        if !session.player.is_playing() {
+            let (playing, seconds) = (millis / 1e3, millis.max(read_at) / 1e3);
+            return Viewing { session, captions, words, playing, seconds };
+        }
+        (session, millis) = (session.reduce(Action::Tick(FRAME)), millis + FRAME);
+        assert!(millis < 90_000.0, "still playing at {}", session.playhead());
+    }
+}
+
+fn watched(session: &Session, lines: &[&str]) -> Session {
+    lines.iter().fold(session.clone(), |it, line| watch(start(&it, line)).session)
+}
+
+fn told(session: &Session, line: &str) -> Vec<String> {
+    watch(start(session, line)).captions
+}
+
+fn stores_basket(session: &Session, node: u16) -> bool {
+    view(session).nodes[&NodeId(node)].replica(&Key::new("basket").expect("a key")).is_some()
+}
+
+const PUT: &str = "c1 put basket milk via n5";
+
+#[test]
+fn a_put_has_three_captions_and_a_get_two() {
+    let empty = cluster("nodes=5 latency=constant-4ms");
+    assert_eq!(
+        told(&empty, PUT),
+        ["c1 writes basket.", "n1 sends A to n2 and n3.", "Put succeeded: write quorum reached."]
+    );
+    let get = told(&watched(&empty, &[PUT]), "c1 get basket via n5");
+    assert_eq!(get, ["c1 reads basket.", "c1 gets A, “milk”."]);
+}
+
+#[test]
+fn versions_are_numbered_where_nodes_have_letters() {
+    let captions = told(&cluster("nodes=3 names=\"A B C\""), "c1 put basket milk via n1");
+    assert!(captions[1].starts_with("A sends version 1 to "), "{captions:?}");
+}
+
+#[test]
+fn the_writes_have_a_caption_of_their_own_with_w_1() {
+    let captions = told(&cluster("nodes=5 w=1"), "c1 put basket milk via n1");
+    assert_eq!(captions[1], "n1 sends A to n2 and n3.");
+}
+
+#[test]
+fn a_plain_put_plays_within_four_seconds() {
+    let first = watch(start(&Session::default(), "c1 put basket milk"));
+    assert!(first.seconds <= 4.0, "{} s, including its last caption", first.seconds);
+    let mut plain = 0;
+    for seed in dynamo_seeds::seeds(100) {
+        let put = watch(start(&cluster(&format!("nodes=5 seed={seed}")), "c1 put basket milk"));
+        // A slow message can cause a timeout. That of a forwarder has no caption.
+        let is_repeated = put.session.document.run.get().trace().iter().any(|(_, it)| {
+            matches!(it.event, TraceEvent::Noted { fact: Fact::AnswersAgain { .. }, .. })
+        });
+        if put.captions.len() == 3 && !is_repeated {
+            plain += 1;
+            assert!((2.0..=4.0).contains(&put.playing), "{seed}: {} s", put.playing);
+        }
+    }
+    assert!(plain * 10 > dynamo_seeds::seeds(100).count() * 9, "{plain}");
+}
+
+#[test]
+fn every_example_can_be_read_at_automatic_and_at_high_speed() {
+    for example in RUNS {
+        let opened =
+            Session::default().reduce(Action::Open(Box::new(example.script().parse().unwrap())));
+        for speed in [Speed::Automatic, Speed::Fixed(1, 1)] {
+            let seen = watch(opened.reduce(Action::Speed(speed)).reduce(Action::Toggle));
+            assert!(seen.captions.iter().all(|it| it.len() <= 90), "{:#?}", seen.captions);
+        }
+    }
+}
+
+#[test]
+fn captions_that_come_too_quickly_are_skipped_and_do_not_stall_playback() {
+    let lines = (0..400).map(|it| format!("at {}us set r={}\n", 1_000 + 100 * it, 1 + it % 2));
+    let script = format!("dynamo 1\n{}until 50ms\n", lines.collect::<String>());
+    let opened =
+        Session::default().reduce(Action::Open(Box::new(script.parse().expect("a script"))));
+    let seen = watch(opened.reduce(Action::Toggle));
+    assert!((3..20).contains(&seen.captions.len()) && seen.playing < 20.0, "{:?}", seen.captions);
+}
+
+#[test]
+fn no_caption_of_a_command_contains_script_syntax() {
+    let settings = SETTINGS.iter().filter(|it| it.is_live());
+    let settings = settings.map(|it| format!("set {}={}", it.name, it.example));
+    let commands = "strategy 1 tokens=8; strategy 2 tokens=8 partitions=64; strategy 3 partitions=32; \
+        replicas 4; join n6 weight=2; set mode=primaries-2; set mode=local-quorum; \
+        set latency=lognormal-4ms-15ms+0.01-pareto-1ms-2.5; set coordinator=asked; rot n1 k; \
+        link n1 to n2 latency=constant-9ms loss=0.5; link n1 to n2; lose write c1.1 n1 n2; \
+        delay write c1.1 n1 n2 by 5ms; clock n1 +2s drift=200; slow n1 4; restart n1; \
+        workload clients=3 rate=5 reads=0.5 keys=5 skew=0 length=100ms";
+    for command in settings.chain(commands.split("; ").map(String::from)) {
+        let script = format!("dynamo 1\nat 1s {command}\nuntil 1.5s\n");
+        let opened =
+            Session::default().reduce(Action::Open(Box::new(script.parse().expect(&command))));
+        let run = &opened.document.run;
+        assert!(!run.index().steps.cues().is_empty(), "{command}");
+        for Cue { moment, record: id, .. } in run.index().steps.cues() {
+            let text = line(run, &run.get().view_at(*moment), Some(*id)).expect(&command).text;
+            let is_syntax = |word: &str| {
+                word.len() > 1 && word.contains('=')
+                    || word.contains('-') && word.contains(|it: char| it.is_ascii_digit())
+            };
+            assert!(
+                !text.split(' ').any(is_syntax) && !text.contains(&command),
+                "{command}: {text}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_membership_change_has_a_few_captions_at_any_size() {
+    for nodes in [5, 30] {
+        let written = watched(&cluster(&format!("nodes={nodes}")), &[PUT]);
+        let captions = watch(newcomer(&written).reduce(Action::Preset(Preset::Tokens(8)))).captions;
+        assert!((3..=6).contains(&captions.len()), "{captions:#?}");
+    }
+}
+
+#[test]
+fn a_workload_has_no_captions_for_its_requests() {
+    let line = "workload clients=3 rate=50 reads=0.5 keys=5 skew=0 length=2s";
+    let session = start(&cluster("nodes=5 exchange-every=100ms"), line);
+    let run = session.document.run.clone().known_to(Time(2_000_000));
+    assert!(run.index().keys.len() > 1);
+    assert_eq!(
+        run.index().steps.cues().iter().filter(|it| it.moment.time.0 < 2_000_000).count(),
+        1
+    );
+}
+
+#[test]
+fn an_outage_is_told_from_the_hint_to_its_handoff() {
+    let crashed = watched(&Session::default(), &["crash n3"]);
+    let first = told(&crashed, "c1 put basket milk via n1");
+    assert_eq!(first[3], "Sloppy quorum: n4 stores A as a hint for n3.");
+    let written = watched(&crashed, &["c1 put basket milk via n1"]);
+    assert_eq!(told(&written, "c1 put basket tea via n1")[1], "n1 sends B to n2 and fallback n4.");
+    let all = told(&crashed, "c1 put basket milk via n1 w=3");
+    assert_eq!(all[2], "n3 does not respond, so n4 is its fallback.");
+    assert_eq!(all[4], "Put succeeded: fallback n4 counted toward W.");
+    // Meanwhile n4 offers the hint to the dead node, which is no handoff.
+    let waited = written.reduce(Action::Seek(dynamo_sim::Moment::at(Time(5_000_000))));
+    assert_eq!(caption(&waited), first[3]);
+    assert_eq!(
+        told(&waited, "restart n3"),
+        [
+            "n3 starts.",
+            "Hinted handoff: n4 delivers A to n3.",
+            "Handoff complete: n3 has A, and n4 deletes its hint."
+        ]
+    );
+}
+
+#[test]
+fn a_get_in_a_partition_says_what_it_missed() {
+    let lines =
+        [PUT, "cut n1 n2 n5 c1 from n3 n4 c2", "c2 get basket via n3", "c2 put basket tea via n3"];
+    let read = watched(&watched(&Session::default(), &lines), &["c1 get basket via n1"]);
+    assert_eq!(caption(&read), "Stale read: c1 gets A and misses B.");
+}
+
+#[test]
+fn a_wipe_at_any_point_of_a_repair_is_not_followed_by_its_success() {
+    let mut repairing = watched(&cluster("nodes=5"), &[PUT, "wipe n3", "restart n3"]);
+    let mut wipes = 0;
+    loop {
+        repairing = repairing.reduce(Action::Step(Way::Forward));
+        let mut wiped = start(&repairing, "wipe n3");
+        assert!(caption(&wiped).starts_with("n3's disk is wiped"), "{}", caption(&wiped));
+        for _ in 0..3 {
+            wiped = wiped.reduce(Action::Step(Way::Forward));
+            assert!(!caption(&wiped).contains("synchronized"));
+        }
+        wipes += 1;
+        if caption(&repairing).contains("synchronized") {
+            return assert!(wipes > 3);
+        }
+        assert!(wipes < 30, "no repair");
+    }
+}
+
+#[test]
+fn a_fault_is_the_main_caption_right_after_any_result() {
+    let put = watched(&Session::default(), &[PUT]);
+    let hinted = watched(&put, &["crash n3", "c1 put basket tea"]);
+    for state in [&put, &hinted, &watched(&hinted, &["restart n3"])] {
+        assert!(caption(&watched(state, &["crash n2"])).starts_with("n2 crashes"));
+    }
+}
+
+#[test]
+fn after_a_wipe_and_restart_a_get_comes_before_anti_entropy() {
+    for seed in dynamo_seeds::seeds(12) {
+        // A get while the node is down makes its coordinator suspect it.
+        for between in [&[][..], &["c1 get basket via n1", "c1 get basket via n1"]] {
+            let wiped = watched(
+                &cluster(&format!("nodes=5 seed={seed} read-repair=off")),
+                &[PUT, "wipe n3"],
+            );
+            let restarted = watched(&watched(&wiped, between), &["restart n3"]);
+            assert!(!stores_basket(&restarted, 3), "{seed}: {}", caption(&restarted));
+        }
+    }
+    let lines = [PUT, "wipe n3", "restart n3", "c1 get basket via n5"];
+    let mut session = watched(&cluster("nodes=5 read-repair=off"), &lines);
+    assert!(!stores_basket(&session, 3));
+    for words in ["lead to basket", "synchronized basket"] {
+        session = watch(session.reduce(Action::Advance(Way::Forward))).session;
+        assert!(caption(&session).contains(words), "{}", caption(&session));
+    }
+    assert!(stores_basket(&session, 3));
+}

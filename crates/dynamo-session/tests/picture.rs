@@ -1,0 +1,442 @@
+//! The picture is true and readable in any state that free play reaches. Seeded sequences of
+//! actions are played through a session, and only the shapes of each state are examined.
+//!
+//! `STATES=FOLDER` saves the last state of each seed as a script, for screenshots.
+#![cfg(not(target_arch = "wasm32"))]
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+use dynamo_core::{ClientId, Endpoint, Fact, Key, NodeId};
+use dynamo_scene::Item;
+use dynamo_scene::layout::Size;
+use dynamo_scene::replicas::{latest_request, rows};
+use dynamo_scene::words::Names;
+use dynamo_session::commands::presets::Preset;
+use dynamo_session::session::{Action, Session};
+use dynamo_sim::{TraceEvent, View};
+
+use crate::integration::driver::{Case, Dice, after, command, view, with_setup};
+use shapes::{Bounds, Picture, has};
+
+mod conflicts;
+mod counting;
+mod geometry;
+mod labels;
+mod outage;
+mod overview;
+mod shapes;
+mod steps;
+
+/// The stage on a laptop, beside a lesson and a view, on two phones, in the documented iframe and
+/// as an inset.
+const SIZES: [Size; 6] = [
+    Size::new(794.0, 594.0),
+    Size::new(640.0, 590.0),
+    Size::new(390.0, 436.0),
+    Size::new(360.0, 350.0),
+    Size::new(800.0, 420.0),
+    Size::new(208.0, 184.0),
+];
+const SEEDS: u64 = 40;
+const ACTIONS: usize = 14;
+
+fn cluster(seed: u64, dice: &mut Dice) -> Session {
+    let nodes = 3 + seed % 10;
+    let ring = ["positions=even", "positions=even", "strategy=1 tokens=1", "strategy=3"];
+    let list = |from: u64, to: u64| (from..=to).map(|it| format!(" n{it}")).collect::<String>();
+    let zones = format!(
+        "zones=\"east:{}, west:{}\" client-zones=\"east: c1, west: c2\" zone-delay=20ms",
+        list(1, nodes / 2),
+        list(nodes / 2 + 1, nodes)
+    );
+    let (ring, zones) = (dice.pick(&ring), dice.pick(&["", "", &zones]));
+    with_setup(&format!("nodes={nodes} seed={seed} gossip-every=200ms {ring} {zones}"))
+}
+
+fn action(view: &View, dice: &mut Dice) -> Action {
+    let nodes: Vec<NodeId> = view.nodes.keys().copied().collect();
+    let (node, client) = (dice.pick(&nodes), dice.pick(&["c1", "c2", "c1", "c2", "c3"]));
+    let value =
+        dice.pick(&["milk", "\"milk, eggs, bread and much more\"", "\"牛奶和鸡蛋\"", "tea"]);
+    let list = |all: &[NodeId]| all.iter().map(|it| format!("{it} ")).collect::<String>();
+    let (mut some, mut others): (Vec<_>, Vec<_>) = nodes.iter().partition(|_| dice.below(3) == 0);
+    if some.is_empty() || others.is_empty() {
+        (some, others) = nodes.iter().partition(|it| **it == node);
+    }
+    let (some, others) = (list(&some), list(&others));
+    match dice.below(22) {
+        0..=5 => command(&format!("{client} put basket {value}")),
+        6 | 7 => command(&format!("{client} get basket")),
+        8 | 9 if view.links.cuts.is_empty() => Action::Preset(Preset::Partition),
+        10 => command(&format!("cut {some}c2 from {others}c1")),
+        11 => command(&format!("cut {some}{} {others}", dice.pick(&["from", "to"]))),
+        12 => command("heal"),
+        13 => Action::Preset(Preset::CrashReplica),
+        14 if view.nodes[&node].is_up() => command(&format!("wipe {node}")),
+        14 | 15 => command(&format!("restart {node}")),
+        16 if nodes.len() < 12 => Action::Preset(Preset::AddNode),
+        17 => command(&format!("leave {node}")),
+        18 => Action::Preset(Preset::Tokens([8, 1][dice.below(2)])),
+        _ => Action::Preset(Preset::Conflict),
+    }
+}
+
+/// Each tile shows what its node stores: which versions, whether superseded, and whether as hints.
+fn check_tiles(view: &View, picture: &Picture) {
+    let rows = rows(view, &Key::new("basket").expect("a key"));
+    for (node, state) in &view.nodes {
+        let (tile, prefix) = (picture.bounds(&format!("node.{node}")), format!("node.{node}."));
+        let is_part = |it: &&Item| it.id.starts_with(&prefix) && !it.id.contains(".sign");
+        let parts: Vec<&Item> = picture.items.iter().filter(is_part).collect();
+        for part in parts.iter().filter(|it| it.shape.tag() != "path") {
+            assert!(tile.contains(Bounds::of(part)), "{} is outside its tile", part.id);
+        }
+        assert_eq!(has(picture.find(&format!("node.{node}")).unwrap(), "down"), !state.is_up());
+        assert!(picture.find(&format!("power.{node}")).is_some(), "{node} cannot be crashed");
+        let is_filled = picture.find(&format!("node.{node}")).is_some_and(|it| has(it, "filled"));
+        let stored = rows.iter().filter(|it| it.node == *node).flat_map(|it| &it.versions);
+        let stored: BTreeSet<_> = stored
+            .map(|it| (Names::of(view).version(it.number), it.is_superseded, it.hint_for.is_some()))
+            .collect();
+        let holder = parts.iter().find(|it| has(it, "hint-chip")).map(|it| Bounds::of(it));
+        let chip = |it: &&Item| {
+            let is_hint = holder.is_some_and(|holder| holder.contains(Bounds::of(it)));
+            (it.shape.text().unwrap().to_string(), has(it, "old"), is_hint)
+        };
+        let shown: BTreeSet<_> =
+            parts.iter().filter(|it| has(it, "chip-letter")).map(chip).collect();
+        let (more, shown): (BTreeSet<_>, BTreeSet<_>) =
+            shown.into_iter().partition(|it| it.0.starts_with('+'));
+        assert!(shown.is_subset(&stored), "{node} shows {shown:?} for {stored:?}");
+        // A tile without room for a chip takes its colour.
+        assert!(
+            shown == stored || !more.is_empty() || is_filled && tile.width() < 40.0,
+            "{node} hides {stored:?}"
+        );
+    }
+}
+
+/// The quorum is in the tile of the latest request's coordinator, and names only nodes that have responded to it.
+fn check_quorum(session: &Session, view: &View, picture: &Picture) {
+    let Some(bar) = picture.find("quorum.plate") else { return };
+    let request = latest_request(view, &Key::new("basket").expect("a key")).expect("a request");
+    let node = request.coordinator.or(request.started.via).expect("a node counts");
+    assert!(picture.bounds(&format!("node.{node}")).shrunk(-0.1).contains(Bounds::of(bar)));
+    // A small tile shows less than the title says.
+    let (label, names) = bar.title.as_deref().and_then(|it| it.split_once(": ")).expect("a title");
+    let names: Vec<&str> = names.split([' ', ',']).collect();
+    let voters: Vec<_> =
+        view.nodes.keys().filter(|it| names.contains(&&*view.name(**it))).collect();
+    let shown = picture.find("quorum.count").and_then(|it| it.shape.text()).unwrap_or_default();
+    let mut shown =
+        shown.split_whitespace().filter(|it| view.nodes.keys().any(|node| view.name(*node) == *it));
+    assert!(shown.all(|it| names.contains(&it)), "{names:?}");
+    assert!(voters.iter().all(|it| request.answered.contains(it) || **it == node), "{names:?}");
+    let is_stored = matches!(request.ended, Some((_, dynamo_sim::trace::Ended::Stored, _)));
+    // A forwarder that hears nothing tries further coordinators, and the bar is that of the last.
+    let (id, run) = (request.started.request, session.document.run.get());
+    let mut past = run.trace().iter().take(run.trace().count_until(view.moment));
+    let is_met_here = past.any(|(_, it)| {
+        matches!(it.event, TraceEvent::Noted { node: by, fact: Fact::QuorumMet { request, .. } } if (by, request) == (node, id))
+    });
+    if is_stored && !is_met_here {
+        return assert!(!has(bar, "met"), "{node} has no quorum");
+    }
+    // During a membership change, a put waits for W of the old replicas and W of the new ones.
+    let needed = usize::from(request.started.needed);
+    assert!(label.ends_with(&format!("= {needed}")), "{label}");
+    let written = picture.find("quorum").and_then(|it| it.shape.text()).unwrap_or_default();
+    let lists = || {
+        let decisions = run.trace().iter().filter(|(_, it)| {
+            matches!(it.event, TraceEvent::Noted { node: by, fact: Fact::Coordinates { request, .. } | Fact::QuorumMet { request, .. } } if (by, request) == (node, id))
+        });
+        let known = |at| run.view_at(at).membership(node).write_lists(&request.started.key);
+        let lists = decisions.flat_map(|(_, it)| known(it.moment));
+        lists.map(|list| list.primaries().to_vec()).collect::<BTreeSet<_>>().len()
+    };
+    let is_joint = (written.ends_with("old+new") || Bounds::of(bar).width() < 150.0)
+        && voters.len() > needed
+        && lists() > 1;
+    let counts = if is_joint { needed + 1..=view.nodes.len() } else { needed..=needed };
+    assert!(!is_stored || has(bar, "met") && counts.contains(&voters.len()), "{names:?}");
+}
+
+/// No text is small, and nothing covers another part, a boundary or the edge.
+fn check_room(picture: &Picture) {
+    for item in &picture.items {
+        let size =
+            if let dynamo_scene::Shape::Text { size, .. } = item.shape { size } else { 12.0 };
+        assert!(size >= 12.0, "{} has {size} px", item.id);
+    }
+    let classes = ["node", "client", "region-name", "key-name", "heal", "arrow-plate", "headline"];
+    let is_solid = |it: &&Item| it.id == "conflict" || classes.iter().any(|class| has(it, class));
+    let (solid, boundary): (Vec<&Item>, _) =
+        (picture.items.iter().filter(is_solid).collect(), picture.boundary());
+    for (index, item) in solid.iter().enumerate() {
+        let bounds = Bounds::of(item);
+        let whole = Bounds([0.0, 0.0, picture.size.width, picture.size.height]);
+        assert!(whole.contains(bounds), "{} is cut off", item.id);
+        // The corners of a tile are round.
+        let inside = |it: &Item| Bounds::of(it).shrunk(if has(it, "node") { 3.5 } else { 0.0 });
+        let inner = inside(item);
+        let is_clear = boundary.iter().all(|at| inner.distance(*at) > 0.0);
+        let is_in_line = matches!(&*item.id, "key.name" | "conflict");
+        let may_cover = has(item, "heal") || is_in_line || has(item, "client");
+        assert!(is_clear || may_cover, "{} covers a boundary", item.id);
+        for other in &solid[..index] {
+            let is_forced = has(item, "heal") && picture.size.width < 300.0;
+            assert!(is_forced || !inner.overlaps(inside(other)), "{} covers {}", item.id, other.id);
+        }
+    }
+}
+
+/// The number of groups of nodes between which nothing passes.
+fn sides_of(view: &View) -> usize {
+    let cut = |a: NodeId, b: NodeId| view.links.cuts.holds_back(a.into(), b.into());
+    let is_first = |a: &&NodeId| view.nodes.keys().all(|b| b >= *a || cut(**a, *b) && cut(*b, **a));
+    view.nodes.keys().filter(is_first).count()
+}
+
+/// A reader concludes that a link works unless a boundary or a blocked link says otherwise.
+fn check_node_reach<'a>(view: &View, picture: &'a Picture) -> Option<BTreeMap<NodeId, &'a str>> {
+    // Beyond four sides the colours repeat.
+    if sides_of(view) > 4 {
+        return None;
+    }
+    let sides: BTreeMap<NodeId, &str> =
+        view.nodes.keys().map(|node| (*node, picture.side(picture.node(*node)))).collect();
+    for (a, b) in sides.keys().flat_map(|a| sides.keys().map(move |b| (*a, *b))) {
+        let looks_cut = sides[&a] != sides[&b] || looks_blocked(picture, a.into(), b.into());
+        assert_eq!(looks_cut, view.links.cuts.holds_back(a.into(), b.into()), "from {a} to {b}");
+    }
+    Some(sides)
+}
+
+fn looks_blocked(picture: &Picture, a: Endpoint, b: Endpoint) -> bool {
+    let both = |id: String| picture.find(&id).is_some() && picture.find(&(id + ".head")).is_none();
+    picture.find(&format!("cut.link.{a}.{b}")).is_some() || both(format!("cut.link.{b}.{a}"))
+}
+
+/// The same holds between clients and nodes.
+fn check_reach(view: &View, picture: &Picture) {
+    let Some(sides) = check_node_reach(view, picture) else { return };
+    let is_cut = |a: Endpoint, b: Endpoint| view.links.cuts.holds_back(a, b);
+    for client in (1..=3).map(ClientId) {
+        let Some(tile) = picture.find(&format!("client.{client}")).map(Bounds::of) else {
+            assert!(!view.clients.contains_key(&client), "{client} is not drawn");
+            continue;
+        };
+        let reaches = |node: NodeId| {
+            !is_cut(client.into(), node.into()) && !is_cut(node.into(), client.into())
+        };
+        let reached: BTreeSet<&str> =
+            sides.iter().filter(|it| reaches(*it.0)).map(|it| *it.1).collect();
+        let side = picture.side(tile.centre());
+        assert!(reached.is_empty() || reached.contains(side), "{client} is on side {side}");
+        let is_noted = picture.find(&format!("client.{client}.reach")).is_some();
+        assert!(!is_noted || reached.len() != 1, "{client} reaches {reached:?}");
+        let has_room = tile.width() > 150.0;
+        assert!(is_noted || reached.len() == 1 || !has_room, "{client} reaches {reached:?}");
+        for (node, _) in sides.iter().filter(|it| *it.1 == side && !reached.is_empty()) {
+            assert_eq!(
+                looks_blocked(picture, client.into(), (*node).into()),
+                is_cut(client.into(), (*node).into())
+            );
+        }
+    }
+}
+
+fn check(session: &Session) -> Vec<Picture> {
+    let view = view(session);
+    let check = |size: Size| {
+        let script = session.document.run.get().script().to_string();
+        let _case = Case(format!("{script}# at {} in {size:?}", view.moment.time.as_micros()));
+        let picture = Picture::of(session, size);
+        check_tiles(&view, &picture);
+        check_quorum(session, &view, &picture);
+        check_room(&picture);
+        check_reach(&view, &picture);
+        picture
+    };
+    // The lowest phone takes the place of the highest in every other cluster.
+    let mut sizes = SIZES;
+    if view.founding.ring.members().len() % 2 == 1 {
+        sizes[2] = Size::new(390.0, 320.0);
+    }
+    sizes.map(check).into()
+}
+
+#[test]
+fn every_state_of_free_play_is_drawn_truthfully() {
+    let mut seen: BTreeMap<&str, usize> = BTreeMap::new();
+    let mut play = |seed: u64| {
+        let mut dice = Dice(seed);
+        let mut session = cluster(seed, &mut dice);
+        let mut before = (view(&session), check(&session));
+        for _ in 0..ACTIONS {
+            session = after(&session, action(&before.0, &mut dice));
+            let (now, pictures) = (view(&session), check(&session));
+            let members = |it: &View| (it.ring.clone(), it.nodes.len(), it.newest().history.len());
+            for (old, new) in
+                before.1.iter().zip(&pictures).filter(|_| members(&now) == members(&before.0))
+            {
+                let stays = |node: &NodeId| old.node(*node).distance(new.node(*node)) < 0.01;
+                assert!(now.nodes.keys().all(stays), "a node has moved");
+            }
+            for class in [
+                "tear",
+                "zone",
+                "broken-head",
+                "hint-chip",
+                "old",
+                "outside",
+                "shut",
+                "lost",
+                "ack",
+            ] {
+                *seen.entry(class).or_default() +=
+                    usize::from(pictures[0].items.iter().any(|it| has(it, class)));
+            }
+            if let Ok(folder) = std::env::var("STATES") {
+                let state = format!(
+                    "{}# at {}\n",
+                    session.document.run.get().script(),
+                    now.moment.time.as_micros()
+                );
+                std::fs::write(format!("{folder}/{seed}.txt"), state).expect("STATES is a folder");
+            }
+            before = (now, pictures);
+        }
+    };
+    let fails = |seed: &u64| catch_unwind(AssertUnwindSafe(|| play(*seed))).is_err();
+    assert_eq!(
+        dynamo_seeds::seeds_with(SEEDS, &[912_508, 912_599]).filter(fails).collect::<Vec<_>>(),
+        [0; 0],
+        "failing seeds"
+    );
+    assert!(seen.values().all(|states| *states >= 20), "failures are too rare: {seen:?}");
+}
+
+#[test]
+fn a_single_node_and_a_client_have_room_on_their_own_side() {
+    for (nodes, ring) in
+        (2..=12).flat_map(|it| ["positions=even", "strategy=1 tokens=1"].map(|ring| (it, ring)))
+    {
+        for alone in 1..=nodes {
+            let others: String =
+                (1..=nodes).filter(|it| *it != alone).map(|it| format!("n{it} ")).collect();
+            let session = with_setup(&format!("nodes={nodes} n=2 seed={alone} {ring}"));
+            check(&after(&session, command(&format!("cut n{alone} c2 from {others}c1"))));
+        }
+    }
+}
+
+#[test]
+fn large_clusters_fit_a_phone() {
+    for nodes in [16, 24, 40, 64] {
+        for ring in ["positions=even", "strategy=1 tokens=1", "strategy=3"] {
+            let session =
+                after(&with_setup(&format!("nodes={nodes} {ring}")), command("c1 put basket tea"));
+            for size in &SIZES[..5] {
+                let (_case, picture) =
+                    (Case(format!("{nodes} {ring} {size:?}")), Picture::of(&session, *size));
+                check_room(&picture);
+                // On the lowest phone, the most nodes inside a ring of ranges are only dots.
+                let is_dots = (nodes, ring, size.height) == (64, "strategy=3", 350.0);
+                assert!(
+                    is_dots
+                        || (1..=nodes)
+                            .all(|it| picture.find(&format!("node.n{it}.name")).is_some())
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn five_nodes_make_a_large_ring_with_values() {
+    let session = after(&with_setup("nodes=5 positions=even"), command("c1 put basket milk"));
+    for (size, least) in SIZES.into_iter().zip([440.0, 440.0, 260.0, 220.0, 300.0]) {
+        let picture = Picture::of(&session, size);
+        assert!(picture.diameter() >= least, "{} in {size:?}", picture.diameter());
+        assert_eq!(
+            picture.items.iter().filter(|it| it.shape.text() == Some("milk")).count(),
+            4,
+            "{size:?}"
+        );
+    }
+}
+
+#[test]
+fn the_usual_partition_has_each_client_inside_its_side_on_any_phone() {
+    let session =
+        after(&with_setup("nodes=5 positions=even"), command("cut n1 n2 n5 c1 from n3 n4 c2"));
+    for width in [360.0, 390.0, 430.0] {
+        for height in (350..500).step_by(10).map(f64::from) {
+            let picture = Picture::of(&session, Size::new(width, height));
+            assert!(!picture.items.iter().any(|it| has(it, "island")), "{width} by {height}");
+        }
+    }
+}
+
+#[test]
+fn a_path_stays_until_the_next_thing_happens() {
+    let lines = |session: &Session| {
+        let picture = Picture::of(session, SIZES[0]);
+        let count =
+            |class| picture.items.iter().filter(|it| has(it, "way") && has(it, class)).count();
+        (count("done"), count("lost"), picture.find("quorum.plate").is_some())
+    };
+    let session = after(
+        &with_setup("nodes=5 positions=even exchange-every=never"),
+        command("c1 put basket milk via n1"),
+    );
+    assert_eq!(lines(&session), (3, 0, true));
+    let session = after(&session, command("crash n3"));
+    assert_eq!(lines(&session), (0, 0, false));
+    let session = after(&session, command("c1 put basket tea via n1"));
+    assert_eq!(lines(&session), (3, 1, true));
+    let later = session.playhead().time + dynamo_core::Duration::seconds(30);
+    let session = session.reduce(Action::Seek(dynamo_sim::Moment::at(later)));
+    assert_eq!(lines(&session), (3, 1, true), "time alone changes nothing");
+    let session = after(&session, command("restart n3"));
+    assert_eq!(lines(&session), (1, 0, false));
+    assert!(
+        Picture::of(&session, SIZES[0])
+            .items
+            .iter()
+            .any(|it| it.shape.text() == Some("hinted handoff"))
+    );
+    assert_eq!(lines(&after(&session, command("c1 get other"))), (0, 0, false));
+}
+
+#[test]
+fn the_partition_button_separates_the_clients_and_each_writes_on_its_own_side() {
+    for (nodes, ring) in
+        (4..=12).flat_map(|it| ["positions=even", "strategy=3"].map(|ring| (it, ring)))
+    {
+        let mut session = with_setup(&format!("nodes={nodes} w=1 seed={nodes} {ring}"));
+        for action in [Action::Preset(Preset::Partition), Action::Preset(Preset::AddNode)] {
+            session = after(&session, action);
+        }
+        for client in [1, 2, 2, 2].map(ClientId) {
+            session = after(&session, command(&format!("{client} put basket tea")));
+            let (now, _case) =
+                (view(&session), Case(session.document.run.get().script().to_string()));
+            let picture = Picture::of(&session, SIZES[0]);
+            let side = |client| picture.side(picture.bounds(&format!("client.c{client}")).centre());
+            assert_ne!(side(1), side(2));
+            let (_, put) = now.requests.last_of(client).expect("a put");
+            let coordinator = put.coordinator.expect("the put reached a node");
+            assert_eq!(picture.side(picture.node(coordinator)), side(client.0));
+        }
+    }
+}
+
+#[test]
+fn the_first_client_is_drawn_before_its_first_request() {
+    assert!(
+        Picture::of(&with_setup("nodes=5 positions=even"), SIZES[0]).find("client.c1").is_some()
+    );
+}

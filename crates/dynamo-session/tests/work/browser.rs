@@ -1,0 +1,154 @@
+//! A browser with a fake storage, whose tabs do what `Dispatch` and the adapters do.
+
+use std::cell::{Cell, RefCell};
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use dynamo_core::{Key, Value};
+use dynamo_lab::risks::{Demonstration, Risk, demonstrate};
+use dynamo_session::commands::plan::Plan;
+use dynamo_session::files;
+use dynamo_session::session::{Action, Session};
+use dynamo_session::storage::library::{Library, Listed, Scope, Storage};
+use dynamo_session::storage::workspace::{Arrival, Workspace, file};
+
+use crate::integration::driver::asked;
+
+#[derive(Clone, Default)]
+pub struct Fake {
+    pub areas: [Rc<RefCell<BTreeMap<String, String>>>; 2],
+    pub is_full: Rc<Cell<bool>>,
+    pub reads: Rc<Cell<usize>>,
+    clock: Rc<Cell<u64>>,
+}
+
+impl Storage for Fake {
+    fn names(&self, scope: Scope) -> Vec<String> {
+        self.areas[scope as usize].borrow().keys().cloned().collect()
+    }
+
+    fn read(&self, scope: Scope, name: &str) -> Option<String> {
+        self.reads.update(|it| it + 1);
+        self.areas[scope as usize].borrow().get(name).cloned()
+    }
+
+    fn write(&self, scope: Scope, name: &str, text: &str) -> bool {
+        let mut area = self.areas[scope as usize].borrow_mut();
+        let fits = scope == Scope::Tab
+            || !self.is_full.get()
+            || area.get(name).is_some_and(|it| it.len() >= text.len());
+        area.extend(fits.then(|| (name.into(), text.into())));
+        fits
+    }
+
+    fn remove(&self, scope: Scope, name: &str) {
+        self.areas[scope as usize].borrow_mut().remove(name);
+    }
+
+    fn now(&self) -> u64 {
+        self.clock.replace(self.clock.get() + 1) + 1
+    }
+}
+
+/// What "Show me" does in "What can go wrong?".
+pub fn show_me(session: &Session, risk: Risk) -> Option<Action> {
+    let (end, key) = (session.at_end(), Key::new("basket").ok()?);
+    let values = [Value::new("jam").ok()?, Value::new("rye").ok()?];
+    let Demonstration { commands, end } =
+        demonstrate(&end.document.run.get(), end.playhead(), risk, &key, &values)?;
+    Some(Action::Perform(Rc::new(Plan { commands, end })))
+}
+
+pub struct Tab {
+    pub storage: Fake,
+    pub workspace: Workspace,
+    pub session: Session,
+}
+
+impl Tab {
+    /// Free play in a new browser.
+    pub fn first() -> Tab {
+        Tab::load(Fake::default(), "#free", Arrival::Visit)
+    }
+
+    /// Free play in a new tab of the same browser.
+    pub fn another(&self) -> Tab {
+        let areas = [self.storage.areas[0].clone(), Rc::default()];
+        Tab::load(Fake { areas, ..self.storage.clone() }, "#free", Arrival::Visit)
+    }
+
+    pub fn load(storage: Fake, hash: &str, arrival: Arrival) -> Tab {
+        let mut workspace = Workspace::new(Library::new(Box::new(storage.clone()), 0));
+        let begun =
+            asked(hash).into_iter().fold(Session::default(), |it, action| it.begun_by(action));
+        let (session, _) = workspace.start(begun, hash, arrival);
+        Tab { storage, workspace, session }
+    }
+
+    pub fn reload(&mut self, arrival: Arrival) -> &mut Tab {
+        let route = self.session.document.activity.route().and_then(|it| it.fragment().ok());
+        let hash = format!("#{}", route.unwrap_or("free".into()));
+        if arrival == Arrival::Reload {
+            self.workspace.close(&self.session, &hash);
+        }
+        *self = Tab::load(self.storage.clone(), &hash, arrival);
+        self
+    }
+
+    pub fn change(&mut self, change: impl FnOnce(&Session) -> Session) -> &mut Tab {
+        self.session = self.workspace.commit(change(&self.session));
+        self
+    }
+
+    pub fn act(&mut self, action: Action) -> &mut Tab {
+        if !self.workspace.intercept(&self.session, &action) {
+            self.change(|it| it.reduce(action)).change(Session::at_result);
+        }
+        self
+    }
+
+    pub fn command(&mut self, line: &str) -> &mut Tab {
+        self.act(Action::Do(line.parse().expect(line)))
+    }
+
+    pub fn follow(&mut self, hash: &str) -> &mut Tab {
+        self.act(asked(hash).expect(hash))
+    }
+
+    pub fn title(&mut self, title: &str) -> &mut Tab {
+        self.change(|it| it.with_title(title, "", false))
+    }
+
+    pub fn open(&mut self, id: &str) -> &mut Tab {
+        let next = self.workspace.open(&self.session, id);
+        self.change(|_| next)
+    }
+
+    /// What "Save as a file" saves.
+    pub fn save(&self) -> String {
+        file::of_session(self.session.source().as_ref().unwrap_or(&self.session))
+    }
+
+    pub fn open_file(&mut self, text: &str) -> &mut Tab {
+        let next = files::opened(&mut self.workspace, &self.session, text.as_bytes(), text.len());
+        self.change(|_| next.expect(text))
+    }
+
+    /// The name in the header.
+    pub fn editing(&self) -> Option<&str> {
+        self.workspace.editing(self.session.handle())
+    }
+
+    pub fn delete(&mut self, id: &str) -> &mut Tab {
+        let next = self.workspace.delete(&self.session, id);
+        self.change(|_| next)
+    }
+
+    pub fn list(&self) -> Vec<Listed> {
+        self.workspace.library().list()
+    }
+
+    pub fn notice(&self) -> &str {
+        self.session.notice.as_ref().map_or("", |it| &it.text)
+    }
+}

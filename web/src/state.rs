@@ -1,0 +1,4 @@
+//! Connects the components to the state in `dynamo-session`.
+
+pub mod shown;
+pub mod store;

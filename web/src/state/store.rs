@@ -1,0 +1,86 @@
+//! Holds the state of the page. `Dispatch` is the only way to change it.
+
+use std::cell::{RefCell, RefMut};
+use std::rc::Rc;
+
+use dynamo_session::session::{Action, Session};
+use dynamo_session::storage::workspace::Workspace;
+use wasm_bindgen::prelude::*;
+use yew::functional::UseForceUpdateHandle;
+
+use crate::kit::prelude::*;
+
+/// Changes the session and renders the page again. The new session can be read at once: scripts
+/// that call `window.dynamo` rely on that.
+#[derive(Clone)]
+pub struct Dispatch {
+    session: Rc<RefCell<Rc<Session>>>,
+    workspace: Rc<RefCell<Workspace>>,
+    page: UseForceUpdateHandle,
+}
+
+impl PartialEq for Dispatch {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.session, &other.session)
+    }
+}
+
+impl Dispatch {
+    /// Applies an action to the session.
+    pub fn dispatch(&self, action: Action) {
+        // Not in place: after a panic in a reducer, the last state must still be readable.
+        let session = self.session();
+        let is_done = self.workspace().intercept(&session, &action);
+        self.replace(if is_done { Session::clone(&session) } else { session.reduce(action) });
+    }
+
+    /// The stored documents. Drop the borrow before dispatching.
+    pub fn workspace(&self) -> RefMut<'_, Workspace> {
+        self.workspace.borrow_mut()
+    }
+
+    /// Replaces the session with the result of something that is done to the stored documents.
+    pub fn change(&self, change: &dyn Fn(&mut Workspace, &Session) -> Session) {
+        let next = change(&mut self.workspace(), &self.session());
+        self.replace(next);
+    }
+
+    /// The session as it is now.
+    pub fn session(&self) -> Rc<Session> {
+        self.session.borrow().clone()
+    }
+
+    /// Replaces the session, and stores what has changed.
+    pub fn replace(&self, next: Session) {
+        let next = self.workspace().commit(next);
+        *self.session.borrow_mut() = Rc::new(next);
+        self.page.force_update();
+    }
+
+    /// A callback that dispatches this action.
+    pub fn callback<E: 'static>(&self, action: Action) -> Callback<E> {
+        let dispatch = self.clone();
+        Callback::from(move |_| dispatch.dispatch(action.clone()))
+    }
+}
+
+/// Holds the session of the page. `first` makes the initial one.
+#[hook]
+pub fn use_session(first: fn() -> (Session, Workspace)) -> (Rc<Session>, Dispatch) {
+    let page = use_force_update();
+    let dispatch = use_memo((), |()| {
+        let (session, workspace) = first();
+        Dispatch {
+            session: Rc::new(Rc::new(session).into()),
+            workspace: Rc::new(workspace.into()),
+            page,
+        }
+    });
+    (dispatch.session(), Dispatch::clone(&dispatch))
+}
+
+/// The `Dispatch` of the page, for every component.
+#[hook]
+pub fn use_dispatch() -> Dispatch {
+    use_context().expect_throw("the page provides it")
+}

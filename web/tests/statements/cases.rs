@@ -1,0 +1,174 @@
+//! The wording of all texts about a request, in the scripts of the driver's `cases/`.
+//!
+//! `EXPLAIN=FILE cargo test -p dynamo-web cases -- --nocapture` prints them for another script.
+
+use std::rc::Rc;
+
+use dynamo_core::ClientId;
+use dynamo_scene::overview::Mode;
+use dynamo_session::selection::Selection;
+use dynamo_session::selection::why;
+use dynamo_session::tour::chapter::Chapter;
+use dynamo_session::tour::insight::Insight;
+use dynamo_session::trace::shared::SharedRun;
+use dynamo_sim::explain::Question;
+use dynamo_sim::view::RequestView;
+use dynamo_sim::{Moment, Script, Tree};
+use dynamo_web::panels::answer::{Control, card};
+
+use super::{read, runs, shown, stage};
+
+/// The texts about one request, each with its place on the page.
+fn texts(run: &SharedRun, tree: &Rc<Tree>, request: &RequestView) -> Vec<(&'static str, String)> {
+    let (id, played) = (request.started.request, run.get());
+    let Some((.., end)) = request.ended else { return Vec::new() };
+    let steps = &run.index().steps;
+    let own = || steps.all().iter().filter(|step| step.requests.contains(&id));
+    let result = played.trace().get(end).expect("a record").moment;
+    let last = own().map(|step| step.end).max().unwrap_or(result);
+    let cues = steps.cues().iter().filter(|cue| own().any(|step| step.id == cue.step));
+    let captions =
+        cues.filter_map(|cue| run.caption(&played.view_at(cue.moment), Some(cue.record)));
+    let mut all: Vec<_> = captions.map(|caption| ("caption", caption.text)).collect();
+
+    let mut shown = shown(run, tree, last);
+    shown.focus = Some(request.started.key.clone());
+    let control = |control| match control {
+        Control::Node(node) => node.to_string().into(),
+        _ => yew::Html::default(),
+    };
+    let state = shown.view.requests.get(&id).expect("a request");
+    all.push(("card", read(&card(&shown, state, ClientId(1), &control)).replace('\n', " ")));
+    let items = stage::draw(&shown, Mode::Key).1;
+    all.extend(
+        items
+            .into_iter()
+            .find(|it| it.id == "quorum.plate")
+            .and_then(|it| Some(("bar", it.title?))),
+    );
+    let insight = Insight::of(run, &shown.view, &request.started.key, Chapter::Handoff);
+    all.push(("tour", format!("{}. {}", insight.heading, insight.text)));
+    let selection = Selection::of(Mode::Key, shown.focus.clone());
+    let reasons = why::find(run, &selection, &Question::Event(end)).reasons;
+    all.extend(
+        reasons.into_iter().map(|it| ("why", format!("{}: {}", it.title, it.text.join(" ")))),
+    );
+    all
+}
+
+/// The texts of every request, in order.
+fn explained(script: &str) -> Vec<Vec<(&'static str, String)>> {
+    let script: Script = script.parse().unwrap_or_else(|error| panic!("{error}"));
+    let (tree, run) = (Rc::new(Tree::new(script.clone())), SharedRun::play(script));
+    let view = run.get().view_at(Moment::end_of(run.horizon()));
+    let mut requests: Vec<_> = view.requests.values().collect();
+    requests.sort_by_key(|request| request.event);
+    requests.into_iter().map(|request| texts(&run, &tree, request)).collect()
+}
+
+macro_rules! case {
+    ($name:literal, $($place:literal: $text:literal),+ $(,)?) => {
+        ($name, &[$(($place, $text)),+])
+    };
+}
+
+/// A script, and what the places say about its last request. `!` marks what none of them may say.
+type Case = (&'static str, &'static [(&'static str, &'static str)]);
+
+const CASES: [Case; 13] = [
+    case!("a-full-disk",
+        "caption": "n1’s disk was full: n4 stores A as a hint for n1.",
+        "card": "Acknowledged by n2, n3. n1’s disk was full, so n4 became n1’s fallback.",
+        "bar": "W = 2: n2 and n3 ✓",
+        "why": "n1’s disk was full",
+        "!": "slow",
+    ),
+    case!("a-stalled-leave",
+        "caption": "W = 3 was also needed on the ring without n3, where n4 did not count",
+        "card": "W = 3 was also needed on the ring without n3, where n4 did not count",
+        "tour": "W = 3 was also needed on the ring without n3",
+        "bar": "W = 3: new ring: 2 ✗",
+        "why": "on the old ring (n1, n2, n3), and only n1 and n2 on the ring without n3 (n1, n2, n4)",
+        "why": "n1, n2 and n3 stored the put",
+    ),
+    case!("empty-replies",
+        "caption": "n2 and n3 were empty, which did not count",
+        "card": "n2 and n3 were empty, which did not count",
+        "why": "n2 responded, but an empty reply does not count under not-found=waits.",
+        "!": "too few did",
+    ),
+    case!("the-second-ring",
+        "caption": "W = 2 was also needed on the new ring, where n6 and n2 did not count",
+        "card": "W = 2 was also needed on the new ring, where n6 and n2 did not count; n6 and n2 were down",
+        "why": "n1 counted n1 and n3 on the old ring (n1, n2, n3), and only n1 on the new ring (n6, n1, n2).",
+    ),
+    case!("what-a-wiped-node-waits-for",
+        "caption": "n2 was wiped and waited for n5, because a join was in progress",
+        "card": "n2 was wiped and waited for n5, because a join was in progress",
+        "tour": "n2 was wiped and waited for n5, because a join was in progress",
+        "why": "n2 was wiped and waited for n5, because a join was in progress",
+    ),
+    case!("a-late-reply",
+        "caption": "n3’s reply was late, so n4 is its fallback.",
+        "card": "n3’s reply was late, so n4 became n3’s fallback.",
+        "why": "The read from n1 to n3 was still in flight: n3 was slow.",
+    ),
+    case!("a-crash-before-the-response",
+        "caption": "c1’s put times out: n1 crashed, but n1, n2 and n3 stored it.",
+        "card": "n1 crashed, but n1, n2 and n3 stored it.",
+        "why": "n1, n2 and n3 stored the put, but c1 cannot know that.",
+    ),
+    case!("a-suspicion-after-a-restart",
+        "caption": "n2 and n3 were still suspected after restarting",
+        "card": "n2 and n3 were still suspected after restarting",
+        "why": "n1 did not ask n2, which had restarted: a suspicion lasts until the node replies.",
+    ),
+    case!("a-hint-for-a-replica-that-counted",
+        "card": "Acknowledged by n1, n2.",
+        "why": "n4 stores A as a hint for n1",
+        "!": "without n1",
+    ),
+    case!("a-hint-in-a-local-quorum",
+        "tour": "stands in as a *fallback*.",
+        "!": "a fallback counts toward W",
+        "!": "Sloppy quorum",
+    ),
+    case!("a-paused-coordinator",
+        "why": "This request takes longer than client-timeout=250ms",
+        "!": "Most requests",
+    ),
+    case!("a-lost-write-buffer",
+        "why": "n1 crashed before it flushed version A to its disk.",
+        "!": "disk fault",
+    ),
+    case!("a-crash-and-a-pause",
+        "why": "A node crashed: n2 crashes. Other nodes can detect this only by timeout. n3 is paused.",
+        "!": "Nodes crashed",
+    ),
+];
+
+#[test]
+fn every_place_names_the_reason() {
+    let print = |texts: &[(&str, String)]| -> String {
+        texts.iter().map(|(place, text)| format!("{place}: {text}\n")).collect()
+    };
+    if let Ok(paths) = std::env::var("EXPLAIN") {
+        for path in paths.split_whitespace() {
+            let all = explained(&std::fs::read_to_string(path).expect(path));
+            all.iter().for_each(|texts| println!("{path}\n{}", print(texts)));
+        }
+        return;
+    }
+    let mut errors = String::new();
+    let scripts = runs::case_files();
+    for (name, expected) in CASES {
+        let texts = explained(&scripts[name]).pop().expect("a request");
+        for (place, part) in expected {
+            let mut own = texts.iter().filter(|(of, _)| of == place || *place == "!");
+            if own.any(|(_, text)| text.contains(part)) == (*place == "!") {
+                errors += &format!("{name}, {place}: “{part}” in\n{}\n", print(&texts));
+            }
+        }
+    }
+    assert!(errors.is_empty(), "{errors}");
+}
