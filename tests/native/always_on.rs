@@ -173,6 +173,7 @@ fn is_sloppy_miss(run: &Run, get: RequestId) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn while_members_change_no_read_misses_an_acknowledged_write() {
     for quorum in [(3, 2, 2), (3, 1, 3), (1, 1, 1)] {
         let mut reads = 0;

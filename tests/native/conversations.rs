@@ -170,6 +170,7 @@ const AWAY: &str = "at 100ms c1.1 put shoes \"red\" via n3\nat 1s crash n1\nat 2
 /// The first copy of what moves waits for a slice of time, so it is slower beside clients whose
 /// disks are busy; it is not begun anew each time that it has to wait.
 #[test]
+#[ignore = "slow"]
 fn the_first_copy_of_a_range_gives_way_to_clients_and_comes_to_its_end() {
     let writes = |from: u64, count: u64, client: u64, pause: u64| -> String {
         let write = |act: u64| {

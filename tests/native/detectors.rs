@@ -32,6 +32,7 @@ const SAFETY: [&str; 7] =
     ["durability", "domination", "concurrency", "provenance", "quorum", "sessions", "determinism"];
 
 #[test]
+#[ignore = "slow"]
 fn inv_f3_no_promise_rests_on_a_detector() {
     let mut stored = 0;
     for seed in dynamo_seeds::seeds(150) {

@@ -399,6 +399,7 @@ fn slowest_writes(engine: &str, load: &str) -> Duration {
 
 /// The paper's figure (6.1): the buffer lowers the 99.9th percentile by a factor of 5 at peak load.
 #[test]
+#[ignore = "slow"]
 fn a_write_buffer_cuts_the_slowest_writes_to_less_than_a_fifth() {
     for load in ["rate=50 reads=0.5", "rate=100 reads=0.5", "rate=300 reads=0"] {
         let [plain, buffered] = ["memory", "buffered"].map(|engine| slowest_writes(engine, load));
@@ -430,6 +431,7 @@ fn what_a_write_buffer_takes_in_or_answers_waits_for_no_disk() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn retries_over_a_lossy_network_and_write_buffers_lose_nothing_but_what_a_crash_may_take() {
     for seed in dynamo_seeds::seeds(150) {
         let mut script = dynamo_sim::swarm::script(seed);

@@ -34,6 +34,7 @@ fn cites_disk_fault(finding: &Finding) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_check_is_broken_in_random_worlds() {
     for (name, script) in counterexamples() {
         let verdict = judge(&script);

@@ -280,6 +280,7 @@ fn latency_between_zones_changes_for_what_is_sent_from_then_on() {
 
 /// Random worlds in which somebody plays with the knobs all the time.
 #[test]
+#[ignore = "slow"]
 fn knobs_that_are_turned_all_the_time_break_no_promise() {
     let worlds = dynamo_seeds::seeds(200).count() as u64;
     let mut turned = 0;
@@ -426,6 +427,7 @@ fn an_n_that_cannot_be_is_refused_with_its_reason() {
 
 /// Random worlds in which the strategy and N change while nodes crash, join and leave.
 #[test]
+#[ignore = "slow"]
 fn a_strategy_and_an_n_that_change_in_a_random_world_break_no_promise() {
     let mut reached = 0;
     for seed in dynamo_seeds::seeds(200) {

@@ -25,6 +25,7 @@ fn play(text: &str) -> (Run, View) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_cluster_grows_from_one_node_to_forty_while_it_serves() {
     let last = 40;
     let mut text = String::from("dynamo 1\nsetup nodes=1 n=1 r=1 w=1 seed=7\n");
@@ -48,6 +49,7 @@ fn a_cluster_grows_from_one_node_to_forty_while_it_serves() {
 /// The thousandth node joins a running cluster of 999 (`--full`; otherwise the two hundredth one
 /// of 199), which goes on serving.
 #[test]
+#[ignore = "slow"]
 fn one_node_more_joins_a_large_running_cluster() {
     let is_full = std::env::var_os("DYNAMO_FULL").is_some();
     let founders: u16 = if is_full { 999 } else { 199 };
@@ -87,6 +89,7 @@ impl Recorder for Newcomer {
 
 /// Strategy 3 shares out 1,024 partitions and more among up to 1,000 nodes, one at a time.
 #[test]
+#[ignore = "slow"]
 fn a_ring_grows_from_one_node_to_a_thousand() {
     for strategy in
         [Strategy::RandomRanges { tokens: 8 }, Strategy::EqualShares { partitions: 1024 }]
@@ -291,6 +294,7 @@ fn strict_world(seed: u64) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn clients_read_their_own_strict_writes_while_members_come_and_go() {
     let (mut changes, mut reads) = (0, 0);
     for seed in dynamo_seeds::seeds(60) {

@@ -199,6 +199,7 @@ fn time_to_agree(nodes: u16) -> u64 {
 
 /// From 8 to 60 nodes the logarithm doubles, and their number grows by seven and a half.
 #[test]
+#[ignore = "slow"]
 fn inv_g4_the_time_until_everybody_has_heard_grows_with_the_logarithm_of_the_nodes() {
     let (few, many) = (time_to_agree(8), time_to_agree(60));
     assert!(few < many && many < 3 * few, "{few} and {many} microseconds");
@@ -206,6 +207,7 @@ fn inv_g4_the_time_until_everybody_has_heard_grows_with_the_logarithm_of_the_nod
 
 /// A node that has left keeps nothing and owns nothing, whatever it kept and whoever was down.
 #[test]
+#[ignore = "slow"]
 fn inv_t3_a_node_that_left_holds_no_hint_and_owns_no_range() {
     let mut left = 0;
     for seed in dynamo_seeds::seeds(200) {

@@ -60,6 +60,7 @@ fn hunt(bug: &Bug) -> (u64, Size) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_planted_bug_is_found_and_nine_of_ten_are_made_small() {
     let (next, found) = (AtomicUsize::new(0), Mutex::new(Vec::new()));
     let cores = thread::available_parallelism().map_or(1, usize::from);

@@ -148,6 +148,7 @@ fn a_run_played_part_by_part_is_the_run_played_in_one_go() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_act_leaves_the_same_run_where_old_records_are_packed() {
     let run = Run::new(long_run(5_000));
     assert!(run.trace().weight() > KEPT_BYTES, "{} bytes", run.trace().weight());

@@ -75,7 +75,7 @@ fn print_command_on_failure() {
         if let (Some(sample), Ok(package)) = (REPEAT.get(), env::var("CARGO_PKG_NAME")) {
             let thread = thread::current();
             let test = thread.name().filter(|name| *name != "main").unwrap_or_default();
-            eprintln!("To repeat: {sample} cargo test -p {package} {test}");
+            eprintln!("To repeat: {sample} cargo test -p {package} {test} -- --include-ignored");
         }
     }));
 }

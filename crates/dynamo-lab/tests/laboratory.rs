@@ -133,6 +133,7 @@ fn an_example_is_the_event_that_it_stands_for() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_coordinator_outside_the_list_violates_nothing() {
     for seed in dynamo_seeds::seeds(300) {
         let mut script = swarm::script(seed);

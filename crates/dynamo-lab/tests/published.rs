@@ -64,6 +64,7 @@ fn compare(name: &str, script: &Script, published: &Published) -> f64 {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_published_models_give_the_published_results() {
     // The share of reads that are fresh at once with R = W = 1, from section 5.5.
     let models = [("lnkd-ssd", 0.974), ("lnkd-disk", 0.439), ("ymmr", 0.893), ("wan", 0.33)];

@@ -154,6 +154,7 @@ fn a_walk_that_spreads_over_zones_numbers_its_primaries_in_each() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn sixty_four_nodes_and_hundreds_of_messages_can_be_drawn() {
     let run = crowd();
     walk(&run, Some(&key("k1")), Some(&Pick::Node(NodeId(64))), 97);
@@ -198,6 +199,7 @@ fn a_crowd_of_messages_is_one_shape_for_each_look_and_each_can_still_be_picked()
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_crowd_with_the_talk_that_goes_on_for_ever_can_be_drawn() {
     let run = run("dynamo 1\nsetup nodes=32 n=3 r=2 w=2 seed=5 latency=uniform-11ms-30ms\n\
                    at 0s workload clients=24 rate=1000 reads=0.5 keys=40 skew=0 length=900ms\n\

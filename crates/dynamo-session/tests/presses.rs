@@ -61,6 +61,7 @@ fn solving(start: &Session, mut chance: Chance) -> Option<Vec<String>> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_exercise_is_solved_by_random_presses() {
     let count = dynamo_seeds::seeds(SEQUENCES).count();
     let only = std::env::var("LESSON").ok();

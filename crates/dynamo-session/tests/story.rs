@@ -226,6 +226,7 @@ fn follow(mut session: Session, seed: u64, mut detours: u32) -> BTreeSet<Mechani
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_promised_mechanism_acts_after_random_pauses_and_detours() {
     let mut counts = [0; 8];
     for seed in dynamo_seeds::seeds_with(200, &[410_770_535]) {

@@ -54,7 +54,6 @@ fn mutants(copy: &Path) -> Command {
 
 /// The outcome of one mutant. A stage first runs without it, unless it is `verified`.
 fn test(copy: &Path, shard: &str, verified: &mut [bool]) -> Outcome<&'static str> {
-    let slow = shell::read(&copy.join("tests/slow.txt"))?;
     for ((targets, filters, limit), verified) in STAGES.into_iter().zip(verified) {
         let results = copy.join("mutants.out");
         let _ = fs::remove_dir_all(&results);
@@ -69,7 +68,6 @@ fn test(copy: &Path, shard: &str, verified: &mut [bool]) -> Outcome<&'static str
             .args(targets.split(' ').map(|it| format!("--cargo-arg={it}")))
             .args(["--", "--"])
             .args(filters.split_whitespace())
-            .args(slow.lines().filter(|it| !it.starts_with('#')).map(|it| format!("--skip={it}")))
             // A failure needs no minimal example, and must not become a case for the next mutant.
             .env("PROPTEST_MAX_SHRINK_ITERS", "0")
             .env("PROPTEST_DISABLE_FAILURE_PERSISTENCE", "1")

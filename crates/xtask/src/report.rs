@@ -30,7 +30,10 @@ pub fn libtest(finished: Outcome<Finished>) -> Report {
     read(finished, |report, line| {
         let Some(test) = line.strip_prefix("test ") else { return };
         if let Some((name, reason)) = test.split_once(" ... ignored") {
-            report.skipped.push(format!("{name}{reason}"));
+            // Slow tests have a step of their own.
+            if reason != ", slow" {
+                report.skipped.push(format!("{name}{reason}"));
+            }
         } else if test.starts_with("result: ") {
             let count = |label| -> u64 {
                 let mut fields = test.split(';').filter_map(|it| it.strip_suffix(label));
@@ -107,6 +110,7 @@ mod tests {
     #[test]
     fn test_binaries_add_up_and_an_ignored_test_is_reported_as_skipped() {
         let output = "test slow ... ignored, needs Python\n\
+                      test large ... ignored, slow\n\
                       test result: ok. 3 passed; 0 failed; 1 ignored; 0 measured\n\
                       test result: FAILED. 4 passed; 2 failed; 0 ignored; 0 measured\n";
         let report = libtest(finished(false, output));

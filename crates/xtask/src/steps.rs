@@ -41,6 +41,7 @@ pub const TEST: &[Step] = &[
     Step { name: "tools", needs: None, run: |_| install().into() },
     Step { name: "native", needs: None, run: native },
     Step { name: "slow", needs: None, run: slow },
+    Step { name: "markup", needs: None, run: markup },
     Step { name: "model", needs: None, run: model },
     Step { name: "guide", needs: None, run: guide::check },
     Step { name: "semver", needs: None, run: |_| semver::check() },
@@ -125,35 +126,36 @@ fn outside() -> Outcome {
     quiet(run.current_dir(env::temp_dir()))
 }
 
-/// Everything under `cargo test`, examples in the documentation included, but [`slow`] and [`model`].
+/// What plain `cargo test` runs, including the examples in the documentation.
 fn native(effort: Effort) -> Report {
-    let skipped = slow_tests().map(|name| format!("--skip={name}"));
-    report::libtest(capture(native_tests(effort).arg("--").args(skipped)))
+    report::libtest(capture(&mut native_tests(effort)))
 }
 
+/// The tests that are marked `#[ignore = "slow"]`.
 fn slow(effort: Effort) -> Report {
-    report::libtest(capture(native_tests(effort).args(["--tests", "--"]).args(slow_tests())))
+    report::libtest(capture(native_tests(effort).args(["--tests", "--", "--ignored"])))
 }
 
-fn slow_tests() -> impl Iterator<Item = &'static str> {
-    let lines = include_str!("../../../tests/slow.txt").lines();
-    lines.filter(|line| !line.is_empty() && !line.starts_with('#'))
+/// The tests that need Yew.
+fn markup(effort: Effort) -> Report {
+    let args = ["--package=dynamo-web", "--", "--include-ignored"];
+    report::libtest(capture(native_tests(effort).args(args)))
 }
 
 /// Keeps the feature that the model checker turns on, so that it reuses the build of the engine.
 fn native_tests(effort: Effort) -> Command {
     let mut test = cargo_test(effort);
-    test.args(["--exclude=dynamo-exploration", "--features=dynamo-core/threads"]);
+    test.arg("--features=dynamo-core/threads");
     test
 }
 
 fn model(effort: Effort) -> Report {
-    report::libtest(capture(cargo_test(effort).arg("--test=exploration")))
+    report::libtest(capture(cargo_test(effort).args(["--workspace", "--test=exploration"])))
 }
 
 fn cargo_test(effort: Effort) -> Command {
     let mut test = command("cargo");
-    test.args(["test", "--locked", "--workspace", "--no-fail-fast"]).envs(effort.variables());
+    test.args(["test", "--locked", "--no-fail-fast"]).envs(effort.variables());
     rustc_wrapper::enable(test.arg("--profile=suite"));
     if effort == Effort::Full {
         // The exhaustive tests then try larger clusters.

@@ -112,7 +112,7 @@ fn parse(mut implied: BTreeSet<&'static str>, args: &[String]) -> Outcome<Chosen
         implied.insert("dev");
     }
     if effort == Effort::Full && (rest || implied.contains("basics")) {
-        implied.extend(["slow", "model", "dask", "dist", "smoke", "journeys"]);
+        implied.extend(["slow", "markup", "model", "dask", "dist", "smoke", "journeys"]);
     }
     if let Some(from) = from {
         implied.insert(from.name);
@@ -277,7 +277,7 @@ mod tests {
         assert_eq!(chosen("--browsers").unwrap(), "tools native dist dev basics browsers");
         assert_eq!(
             chosen("--full").unwrap(),
-            "tools native slow model dask dist dev basics smoke journeys"
+            "tools native slow markup model dask dist dev basics smoke journeys"
         );
     }
 

@@ -30,6 +30,7 @@ fn shell(machine: &Machine, script: &str) {
 }
 
 #[test]
+#[ignore = "slow"] // It also needs Git, which the default run does not.
 fn without_the_history_the_api_check_and_the_site_say_what_they_skip() {
     for machine in [archive("archive"), repository("imported")] {
         let (success, output) = machine.run("test semver");
@@ -42,6 +43,7 @@ fn without_the_history_the_api_check_and_the_site_say_what_they_skip() {
 }
 
 #[test]
+#[ignore = "slow"] // It also needs Git, which the default run does not.
 fn a_shallow_or_damaged_clone_is_an_error() {
     let machine = repository("shallow");
     for (damage, advice) in [
@@ -59,6 +61,7 @@ fn a_shallow_or_damaged_clone_is_an_error() {
 }
 
 #[test]
+#[ignore = "slow"] // It also needs Git, which the default run does not.
 fn a_mistyped_baseline_does_not_turn_the_api_check_off() {
     let machine = repository("mistyped");
     // The tag stands in for the commit of 0.2.0.
@@ -68,6 +71,7 @@ fn a_mistyped_baseline_does_not_turn_the_api_check_off() {
 }
 
 #[test]
+#[ignore = "slow"] // It also needs Git, which the default run does not.
 fn a_machines_path_is_found_with_and_without_a_repository() {
     let path = ["", "home", "me"].join("/");
     for machine in [archive("paths-archive"), repository("paths-imported")] {

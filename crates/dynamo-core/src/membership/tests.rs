@@ -94,6 +94,7 @@ proptest! {
 
     /// INV-P2, INV-L4: equal histories give equal rings, whatever rings a node had before.
     #[test]
+    #[ignore = "slow"]
     fn p32_equal_histories_make_equal_rings_in_every_strategy(a in history(), b in history()) {
         for placement in placements() {
             let start = founding(5, placement);
@@ -113,6 +114,7 @@ proptest! {
 
     /// A known history never goes back, so an old one has no effect.
     #[test]
+    #[ignore = "slow"]
     fn p33_an_old_history_changes_nothing(a in history(), b in history()) {
         let known = founding(5, placements()[2]).with(merged(&a, &b));
         let told = known.with(merged(&known.history, &a));

@@ -67,6 +67,7 @@ fn contents(most: u32) -> impl Strategy<Value = BTreeMap<u32, u64>> {
 proptest! {
     /// INV-M1, INV-M4: a tree that grew and shrank equals one that is built at once.
     #[test]
+    #[ignore = "slow"]
     fn p28_any_order_of_changes_gives_the_tree_of_what_is_left(
         changes in proptest::collection::vec((0u32..80, proptest::option::of(1u64..5)), 0..400),
     ) {

@@ -366,6 +366,7 @@ fn the_directed_scripts_break_weak_configurations() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn across_clusters_the_winner_meets_the_requirements_and_does_not_depend_on_the_seed() {
     let latencies =
         ["p50=0.2&p99=1&target=10", "p50=4&p99=15&target=300", "p50=30&p99=120&target=230"];

@@ -96,6 +96,7 @@ fn automatic_speed_plays_a_heavy_workload_at_a_hundred_requests_per_second() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn default_traffic_lasts_five_minutes_and_says_when_it_reaches_the_limit() {
     let faulty = switched_on().reduce(Action::Preset(Preset::CrashReplica));
     let end = faulty.reduce(Action::Seek(Moment::at(Time(3_000_000_000))));
