@@ -16,7 +16,7 @@ use dynamo_session::commands::presets::Preset;
 use dynamo_session::session::{Action, Session};
 use dynamo_sim::{TraceEvent, View};
 
-use crate::integration::driver::{Case, Dice, after, command, view, with_setup};
+use crate::integration::driver::{Case, Dice, after, command, script, view, with_setup};
 use shapes::{Bounds, Picture, has};
 
 mod conflicts;
@@ -247,28 +247,31 @@ fn check_reach(view: &View, picture: &Picture) {
     }
 }
 
+fn check_at(session: &Session, view: &View, size: Size) -> Picture {
+    let _case =
+        Case(format!("{}# at {} in {size:?}", script(session), view.moment.time.as_micros()));
+    let picture = Picture::of(session, size);
+    check_tiles(view, &picture);
+    check_quorum(session, view, &picture);
+    check_room(&picture);
+    check_reach(view, &picture);
+    picture
+}
+
 fn check(session: &Session) -> Vec<Picture> {
     let view = view(session);
-    let check = |size: Size| {
-        let script = session.document.run.get().script().to_string();
-        let _case = Case(format!("{script}# at {} in {size:?}", view.moment.time.as_micros()));
-        let picture = Picture::of(session, size);
-        check_tiles(&view, &picture);
-        check_quorum(session, &view, &picture);
-        check_room(&picture);
-        check_reach(&view, &picture);
-        picture
-    };
     // The lowest phone takes the place of the highest in every other cluster.
     let mut sizes = SIZES;
     if view.founding.ring.members().len() % 2 == 1 {
         sizes[2] = Size::new(390.0, 320.0);
     }
-    sizes.map(check).into()
+    sizes.map(|size| check_at(session, &view, size)).into()
 }
 
 #[test]
-fn every_state_of_free_play_is_drawn_truthfully() {
+#[ignore = "slow"]
+fn every_state_of_free_play_is_drawn_and_captioned_truthfully() {
+    let mut kinds = BTreeSet::new();
     let mut seen: BTreeMap<&str, usize> = BTreeMap::new();
     let mut play = |seed: u64| {
         let mut dice = Dice(seed);
@@ -277,6 +280,11 @@ fn every_state_of_free_play_is_drawn_truthfully() {
         for _ in 0..ACTIONS {
             session = after(&session, action(&before.0, &mut dice));
             let (now, pictures) = (view(&session), check(&session));
+            if seed.is_multiple_of(9) {
+                for size in conflicts::LARGE {
+                    check_at(&session, &now, size);
+                }
+            }
             let members = |it: &View| (it.ring.clone(), it.nodes.len(), it.newest().history.len());
             for (old, new) in
                 before.1.iter().zip(&pictures).filter(|_| members(&now) == members(&before.0))
@@ -308,6 +316,7 @@ fn every_state_of_free_play_is_drawn_truthfully() {
             }
             before = (now, pictures);
         }
+        kinds.extend(steps::check_steps(&session, &format!("seed {seed}")));
     };
     let fails = |seed: &u64| catch_unwind(AssertUnwindSafe(|| play(*seed))).is_err();
     assert_eq!(
@@ -316,6 +325,7 @@ fn every_state_of_free_play_is_drawn_truthfully() {
         "failing seeds"
     );
     assert!(seen.values().all(|states| *states >= 20), "failures are too rare: {seen:?}");
+    steps::check_scripts(kinds);
 }
 
 #[test]

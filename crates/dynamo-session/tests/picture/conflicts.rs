@@ -7,12 +7,10 @@ use dynamo_session::session::{Action, Session};
 use dynamo_sim::explain::Question;
 use dynamo_sim::{Moment, Time, TraceEvent};
 
-use super::{Picture, SIZES, action, cluster};
-use super::{check_quorum, check_reach, check_room, check_tiles};
-use crate::integration::driver::{Case, Dice, after, view};
+use super::{Picture, SIZES};
 
 /// The stage on a large screen, and in a presentation on it.
-const LARGE: [Size; 2] = [Size::new(1000.0, 700.0), Size::new(1080.0, 480.0)];
+pub const LARGE: [Size; 2] = [Size::new(1000.0, 700.0), Size::new(1080.0, 480.0)];
 
 const FORK: &str = r#"at 0s c1 put basket "{\"plan\":\"free\",\"seats\":1}"; at 100ms c2 get basket
     at 1s c1 put basket "{\"plan\":\"pro\",\"seats\":1}" via n1
@@ -91,26 +89,6 @@ fn the_chip_of_a_merge_shows_both_changes() {
                 text.contains('…') || text.contains(r#""Ada""#) && text.ends_with("]}"),
                 "{text}"
             );
-        }
-    }
-}
-
-#[test]
-fn wide_tiles_cover_nothing() {
-    for seed in dynamo_seeds::seeds(4) {
-        let mut dice = Dice(seed);
-        let mut session = cluster(seed, &mut dice);
-        for _ in 0..10 {
-            session = after(&session, action(&view(&session), &mut dice));
-            let view = view(&session);
-            for size in LARGE {
-                let _case = Case(format!("{}# {size:?}", session.document.run.get().script()));
-                let picture = Picture::of(&session, size);
-                check_tiles(&view, &picture);
-                check_quorum(&session, &view, &picture);
-                check_room(&picture);
-                check_reach(&view, &picture);
-            }
         }
     }
 }

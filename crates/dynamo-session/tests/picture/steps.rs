@@ -15,10 +15,9 @@ use dynamo_sim::View;
 use dynamo_sim::hold::is_held;
 use dynamo_sim::trace::Ended;
 
-use super::{ACTIONS, action, cluster};
-use crate::integration::driver::{Dice, after, runs, view};
+use crate::integration::driver::runs;
 
-const SEEDS: u64 = 24;
+const SEEDS: u64 = 12;
 
 /// The end of a step, as a viewer has it.
 struct Still<'a> {
@@ -186,7 +185,7 @@ impl Still<'_> {
 }
 
 /// Checks the end of every step, and returns the kinds of statement that occurred.
-fn check_steps(session: &Session, name: &str) -> BTreeSet<&'static str> {
+pub fn check_steps(session: &Session, name: &str) -> BTreeSet<&'static str> {
     let (session, mut kinds) = (session.reduce(Action::Mode(Mode::Key)), BTreeSet::new());
     let run = session.document.run.clone();
     let steps = run.index().steps.all();
@@ -215,22 +214,14 @@ fn check_steps(session: &Session, name: &str) -> BTreeSet<&'static str> {
     kinds
 }
 
-#[test]
-fn the_caption_of_every_step_is_true_and_drawn() {
-    let mut kinds = BTreeSet::new();
-    for (name, script) in runs::all(SEEDS / 2) {
+/// Checks the known cases, the scripts of a sweep and the examples. Together with `kinds`, they must
+/// make every kind of statement.
+pub fn check_scripts(mut kinds: BTreeSet<&str>) {
+    for (name, script) in runs::all(SEEDS) {
         kinds.extend(check_steps(
             &Session::default().reduce(Action::Open(Box::new(script.into()))),
             &name,
         ));
-    }
-    for seed in dynamo_seeds::seeds(SEEDS) {
-        let mut dice = Dice(seed);
-        let mut session = cluster(seed, &mut dice);
-        for _ in 0..ACTIONS {
-            session = after(&session, action(&view(&session), &mut dice));
-        }
-        kinds.extend(check_steps(&session, &format!("seed {seed}")));
     }
     // Versions are numbered where nodes have letters.
     for example in RUNS.iter().filter(|it| !it.script().contains("names=")) {
