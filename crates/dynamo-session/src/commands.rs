@@ -9,3 +9,4 @@ pub mod plan;
 pub mod presets;
 pub mod proposal;
 pub mod routing;
+pub mod versioning;

@@ -1,6 +1,7 @@
 //! Clicks, waits and reads as the page does. The tests of `web` include this folder too.
 #![allow(dead_code, reason = "the tests of each crate use only a part")]
 
+pub mod first_clicks;
 pub mod runs;
 
 use std::rc::Rc;

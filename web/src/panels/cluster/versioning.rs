@@ -2,8 +2,8 @@
 
 use dynamo_core::Versioning;
 use dynamo_session::commands::forms::sentence;
+use dynamo_session::commands::versioning::with_versioning;
 use dynamo_session::session::Action;
-use dynamo_sim::{ParseError, Saved, Tree};
 use yew::prelude::*;
 
 use crate::kit::fields::switch;
@@ -32,18 +32,4 @@ pub fn last_write_wins(dispatch: &Dispatch, is_on: bool) -> Html {
         }
     };
     switch("Last write wins", is_on, Callback::from(replay))
-}
-
-/// The same steps and branches under another scheme. The parser knows which settings exclude it.
-fn with_versioning(saved: Saved, versions: Versioning) -> Result<Saved, ParseError> {
-    let mut setup = saved.tree.trunk().setup.clone();
-    let old = format!("\nsetup {setup}\n");
-    setup.config.versions = versions;
-    let text = saved.to_string().replacen(&old, &format!("\nsetup {setup}\n"), 1);
-    let mut saved: Saved = text.parse()?;
-    // In a parsed tree, the next command would start a branch.
-    if saved.tree.branches().is_empty() {
-        saved.tree = Tree::begin(saved.script());
-    }
-    Ok(saved)
 }

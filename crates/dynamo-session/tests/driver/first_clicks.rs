@@ -1,0 +1,165 @@
+//! Every short sequence of clicks in free play: up to [`depth`] actions, from an empty cluster and
+//! after one put, each followed by a put and a get.
+
+use dynamo_core::{ClientId, NodeId, Strictness, Versioning};
+use dynamo_session::commands::offers::{obstacle, slow_replica};
+use dynamo_session::commands::presets::Preset;
+use dynamo_session::commands::proposal;
+use dynamo_session::commands::versioning::with_versioning;
+use dynamo_session::session::{Action, Session};
+use dynamo_session::trace::problems::lacks_context;
+use dynamo_sim::{Command, View};
+use itertools::Itertools;
+
+use super::{Case, after, command, key, submitted, view};
+
+/// A control of free play. Requests name the number of their client.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Click {
+    Put(u16),
+    Get(u16),
+    Delete,
+    Crash(NodeId),
+    Restart(NodeId),
+    Slow,
+    Partition,
+    Heal,
+    Conflict,
+    AddNode,
+    Sloppy(bool),
+    LastWriteWins(bool),
+}
+
+const PUT: Click = Click::Put(1);
+const GET: Click = Click::Get(1);
+
+impl Click {
+    /// The controls that the page shows.
+    fn all(view: &View) -> Vec<Click> {
+        let mut all = vec![PUT, GET, Click::Put(2), Click::Get(2), Click::Delete];
+        for (id, node) in &view.nodes {
+            all.push(if node.is_up() { Click::Crash(*id) } else { Click::Restart(*id) });
+        }
+        all.extend([
+            Click::Slow,
+            if view.links.cuts.is_empty() { Click::Partition } else { Click::Heal },
+            Click::Conflict,
+            Click::AddNode,
+            Click::Sloppy(view.settings.strictness != Strictness::Sloppy),
+            Click::LastWriteWins(view.settings.config.versions != Versioning::Newest),
+        ]);
+        all
+    }
+
+    /// What it does, unless it is disabled.
+    fn action(self, session: &Session, view: &View) -> Option<Action> {
+        let key = key();
+        let preset = |preset| {
+            let obstacle = obstacle(&session.document.run, view, &key, preset);
+            obstacle.is_none().then_some(Action::Preset(preset))
+        };
+        Some(match self {
+            Click::Put(client) => {
+                let client = ClientId(client);
+                let retry = proposal::retry(view, &key, client);
+                let value = retry.unwrap_or_else(|| proposal::value(view, &key, client));
+                submitted(&format!("{client} put {key} {value:?}"))
+            }
+            Click::Get(client) => submitted(&format!("c{client} get {key}")),
+            Click::Delete => submitted(&format!("c1 delete {key}")),
+            Click::Crash(node) => Action::Do(Command::Crash(node)),
+            Click::Restart(node) => Action::Do(Command::Restart(node)),
+            Click::Slow => Action::Do(slow_replica(view, &key)?),
+            Click::Partition => preset(Preset::Partition)?,
+            Click::Heal => Action::Do(Command::Heal),
+            Click::Conflict => preset(Preset::Conflict)?,
+            Click::AddNode => preset(Preset::AddNode)?,
+            Click::Sloppy(true) => command("set mode=sloppy"),
+            Click::Sloppy(false) => command("set mode=strict"),
+            Click::LastWriteWins(is_on) => {
+                let versions = if is_on { Versioning::Newest } else { Versioning::Dotted };
+                let saved = with_versioning(session.autosave(), versions).expect("a valid setup");
+                Action::Edit(Box::new(saved))
+            }
+        })
+    }
+
+    fn label(&self) -> String {
+        let state = |is_on| if is_on { "on" } else { "off" };
+        match *self {
+            PUT => "Put".into(),
+            GET => "Get".into(),
+            Click::Put(client) => format!("c{client} Put"),
+            Click::Get(client) => format!("c{client} Get"),
+            Click::Crash(node) => format!("Crash {node}"),
+            Click::Restart(node) => format!("Restart {node}"),
+            Click::AddNode => "Add node".into(),
+            Click::Sloppy(is_on) => format!("Sloppy {}", state(is_on)),
+            Click::LastWriteWins(is_on) => format!("Last write wins {}", state(is_on)),
+            other => format!("{other:?}"),
+        }
+    }
+}
+
+/// One click, played until playback rests.
+pub struct Visit<'a> {
+    /// All clicks so far, including this one.
+    pub clicks: &'a [Click],
+    pub before: &'a Session,
+    pub action: &'a Action,
+    pub session: &'a Session,
+}
+
+impl Visit<'_> {
+    /// The clicks in words.
+    pub fn name(&self) -> String {
+        name(self.clicks)
+    }
+
+    /// Whether a sequence ends here.
+    pub fn is_final(&self) -> bool {
+        self.clicks.ends_with(&[PUT, GET])
+    }
+}
+
+fn name(clicks: &[Click]) -> String {
+    clicks.iter().map(Click::label).join(", ")
+}
+
+/// The number of freely chosen actions: three under `cargo xtask test --full`, and otherwise two.
+pub fn depth() -> usize {
+    if std::env::var_os("DYNAMO_FULL").is_some() { 3 } else { 2 }
+}
+
+/// Whether some sequence of this depth begins with these clicks.
+pub fn is_within(depth: usize, clicks: &[Click]) -> bool {
+    let actions = clicks.strip_prefix(&[PUT]).unwrap_or(clicks);
+    let without_ending = actions.strip_suffix(&[PUT, GET]).or(actions.strip_suffix(&[PUT]));
+    without_ending.unwrap_or(actions).len() <= depth
+}
+
+/// Calls back after each click. A beginning that several sequences share is played once.
+pub fn visit(depth: usize, each: &mut dyn FnMut(&Visit<'_>)) {
+    visit_from(&Session::default(), &[], depth, each);
+}
+
+fn visit_from(before: &Session, past: &[Click], depth: usize, each: &mut dyn FnMut(&Visit<'_>)) {
+    let view = view(before);
+    for click in Click::all(&view) {
+        let clicks = &[past, &[click]].concat();
+        if !is_within(depth, clicks) {
+            continue;
+        }
+        let case = Case(name(clicks));
+        let Some(action) = &click.action(before, &view) else { continue };
+        let session = &after(before, action.clone());
+        if let Some(error) = session.notice.as_ref().filter(|notice| notice.is_error) {
+            // In place of such a delete, the page offers to get the key first.
+            assert!(click == Click::Delete && lacks_context(&error.text), "{}", error.text);
+            continue;
+        }
+        each(&Visit { clicks, before, action, session });
+        drop(case);
+        visit_from(session, clicks, depth, each);
+    }
+}
