@@ -1,5 +1,6 @@
 //! Practice sets and lesson files of earlier commits. Gradebooks and printed keys refer to them.
 
+use dynamo_core::wire;
 use dynamo_lessons::Lesson;
 use dynamo_lessons::practice::{Problem, Set};
 use dynamo_sim::Script;
@@ -36,6 +37,31 @@ fn a_seed_keeps_its_problems_and_their_keys() {
             assert_eq!(data(&problem.statement), data(parts[0]), "{name}");
             assert_eq!(problem.script, parts[1].parse::<Script>().expect("a script"), "{name}");
             assert_eq!(key(&problem), parts[2], "{name}");
+        }
+    }
+}
+
+/// A hash of all that may not be reworded: a problem's data, script, options and answers.
+fn fingerprint(problem: &Problem) -> String {
+    let data = Vec::from_iter(data(&problem.statement)).join(" ");
+    wire::hash(&format!("{data}\n{}\n{}", problem.script, key(problem))).to_string()
+}
+
+/// Problems are selected by the outcomes of their runs, so a change to the protocol can replace one.
+/// The sample has the set, then a line for each seed with the fingerprints of its problems.
+#[test]
+#[ignore = "slow"]
+fn two_hundred_seeds_of_42d8ea8_keep_their_problems_and_answers() {
+    let sample = sample("../42d8ea8/practice-hashes.txt");
+    let (set, seeds) = sample.split_once('\n').expect("a set and its seeds");
+    let set: Set = set.parse().expect("a set");
+    assert_eq!(seeds.lines().count(), 200);
+    for line in seeds.lines() {
+        let mut words = line.split(' ');
+        let seed = words.next().and_then(|word| word.parse().ok()).expect("a seed");
+        for (kind, index) in set.entries() {
+            let now = fingerprint(&kind.problem(seed, index));
+            assert_eq!(Some(now.as_str()), words.next(), "seed {seed}, {}", kind.name());
         }
     }
 }
