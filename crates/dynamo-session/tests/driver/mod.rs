@@ -62,7 +62,8 @@ pub fn submitted(line: &str) -> Action {
 /// so it is not waited for.
 pub fn after(session: &Session, action: Action) -> Session {
     let mut session = session.reduce(action);
-    while session.player.is_playing() && !session.is_live() {
+    let is_endless = |session: &Session| session.is_live() && session.player.stop().is_none();
+    while session.player.is_playing() && !is_endless(&session) {
         session = session.reduce(Action::Still);
     }
     session
