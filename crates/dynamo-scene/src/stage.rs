@@ -13,6 +13,7 @@
 //! | All keys and Gossip | `overview` |
 //! | a partition being drawn | `gestures` |
 //! | what is placed around the tiles | `board.rs`, `headline.rs`, `labels.rs`, `changes.rs` |
+//! | the timer on which the next event depends | `waiting.rs` |
 //! | what can be selected, and what a selection shows | `stops.rs`, `selection.rs`, `overlap.rs` |
 
 mod board;
@@ -28,6 +29,7 @@ mod ring;
 mod selection;
 mod stops;
 mod tiles;
+mod waiting;
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -40,6 +42,7 @@ use crate::layout::plan::Plan;
 use crate::overview::Overview;
 use crate::pick::Pick;
 use crate::shape::Item;
+use crate::steps::Wait;
 use board::Board;
 use overview::spokes::Spokes;
 use parts::preference::Walk;
@@ -101,7 +104,7 @@ pub enum Layer {
     Holds,
     /// The areas where the keyboard stops: key, nodes, clients, cuts.
     Stops,
-    /// Messages, and the timers of the selected node.
+    /// Messages, and timers.
     Messages,
 }
 
@@ -153,6 +156,8 @@ pub struct Drawing<'a> {
     pub overview: Option<Overview<'a>>,
     /// The quorums that an explanation outlines.
     pub quorums: Option<&'a Quorums>,
+    /// The timer on which the next event depends.
+    pub wait: Option<&'a Wait>,
     /// Whether messages pass too quickly to be followed.
     pub is_fast: bool,
     /// Whether it is a frame of an animation. In a still picture, a message moves along its way
@@ -188,6 +193,7 @@ impl<'a> Drawing<'a> {
             discards: &[],
             overview: None,
             quorums: None,
+            wait: None,
             is_fast: false,
             is_animated: false,
             is_typed: false,
@@ -243,6 +249,7 @@ impl<'a> Drawing<'a> {
         let Drawing { quorums, discards, has_contexts, is_animated, .. } = *self;
         let scene = Scene {
             differences,
+            wait: self.wait,
             quorums,
             discards,
             flags,
@@ -356,6 +363,7 @@ fn paint(which: Layer, scene: &Scene<'_>, board: &mut Board, room: &Room<'_>) ->
         Layer::Messages if scene.compares_quorums() => {}
         Layer::Messages => {
             let mut room = room.clone();
+            waiting::paint(scene, &mut room, &mut items);
             selection::paint_timers(scene, &mut room, &mut items);
             messages::paint(scene, &mut room, &mut items);
         }

@@ -12,6 +12,7 @@ mod messages;
 mod narrator;
 pub mod notes;
 mod outage;
+mod passages;
 mod repair;
 mod requests;
 pub(crate) mod sentences;
@@ -31,6 +32,7 @@ pub(crate) use handoff::is_handoff;
 pub use messages::purpose;
 pub(crate) use narrator::Narrator;
 pub use narrator::{noted, versions};
+pub use passages::{Passage, Plot, Recovery, Wait};
 pub use repair::Repair;
 pub use sentences::state;
 pub use subject::{Kind, Subject, Tampering};
@@ -48,6 +50,7 @@ pub struct Steps {
     handoff: handoff::Handoff,
     repair: repair::Repairs,
     membership: membership::Changes,
+    passages: passages::Passages,
 }
 
 /// The sentence below the stage.
@@ -74,6 +77,7 @@ impl Steps {
         let (at, line) = (&At { trace, names, id, record, is_loaded }, &mut self.timeline);
         let before = line.cues.len();
         line.begin(at);
+        self.passages.see(line, at);
         faults::see(line, at, self.requests.in_flight(record.moment.time));
         messages::see(line, at);
         self.requests.see(line, at);
@@ -92,6 +96,43 @@ impl Steps {
     /// The moments at which captions appear, in order.
     pub fn cues(&self) -> &[Cue] {
         &self.timeline.cues
+    }
+
+    /// The stretches of motion that have a caption of their own, in order.
+    pub fn passages(&self) -> &[Passage] {
+        &self.passages.all
+    }
+
+    /// The passage that plays at a moment.
+    pub fn passage(&self, now: Moment) -> Option<&Passage> {
+        let begun = self.passages().partition_point(|passage| passage.start <= now);
+        self.passages()[..begun].last().filter(|passage| now <= passage.end)
+    }
+
+    /// The record whose caption a pause shows in place of the newest one.
+    pub fn paused(&self, now: Moment) -> Option<EventId> {
+        // An action can end while a hint waits, and its result must stay.
+        let is_aside =
+            |passage: &&Passage| matches!(passage.plot, Plot::HintWaits { recovery: None, .. });
+        let passage = self.passage(now).filter(|passage| !is_aside(passage));
+        self.resting(now).map(|step| step.record).or(passage.map(|passage| passage.record))
+    }
+
+    /// Where the motion of a step begins: with the wait that leads to it, if there is one.
+    pub fn lead_in(&self, step: &Step) -> Moment {
+        let before = self.passage(Moment::at(step.start.time)).filter(|_| step.commands.is_empty());
+        before.map_or(step.start, |passage| passage.start)
+    }
+
+    /// The timers that are drawn and have not fired before a moment, in order.
+    pub fn waits(&self, now: Moment) -> &[Wait] {
+        let waits = &self.passages.waits;
+        &waits[waits.partition_point(|wait| Moment::at(wait.due) < now)..]
+    }
+
+    /// The timer that is drawn at a moment.
+    pub fn wait(&self, now: Moment) -> Option<&Wait> {
+        self.waits(now).first().filter(|wait| wait.start <= now.time)
     }
 
     /// The anti-entropy exchanges that found a difference, in order.
@@ -206,6 +247,9 @@ impl Steps {
         held.into_iter().chain(self.recent(view.moment, trace.count_until(view.moment))).find_map(
             |id| {
                 trace.get(id).filter(|it| it.moment <= view.moment)?;
+                if let Some(passage) = self.passages().iter().rfind(|it| it.record == id) {
+                    return self.passage_caption(run, view, passage);
+                }
                 let step = self.step_of(id);
                 let noted = step.map(|it| notes::Note::of(run, self.all(), it).text);
                 if let Some(text) = noted.filter(|it| !it.is_empty()) {
@@ -219,6 +263,18 @@ impl Steps {
                 Some(Caption { id, text, is_narrated: false })
             },
         )
+    }
+
+    /// An author's caption stays for its whole step, and so through the passages in it.
+    fn passage_caption(&self, run: &Run, view: &View, passage: &Passage) -> Option<Caption> {
+        let (id, now) = (passage.record, Moment::end_of(passage.start.time));
+        let steps = &self.all()[self.current(now)?..];
+        let playing = steps.iter().take_while(|step| step.start <= now);
+        let mut notes = playing.map(|step| notes::Note::of(run, self.all(), step).text);
+        Some(match notes.find(|text| !text.is_empty()) {
+            Some(text) => Caption { id, text, is_narrated: true },
+            None => Caption { id, text: passage.caption(view)?, is_narrated: false },
+        })
     }
 }
 

@@ -103,6 +103,10 @@ impl Session {
         let is_presented = self.is_lecture() && !matches!(action, Action::Present(_));
         let again = is_presented.then(|| action.clone());
         next.apply(action);
+        let was_moving = self.player.is_playing() && self.player.stop().is_some();
+        if has_time && was_moving && !next.document.run.is_same_run(&self.document.run) {
+            next.player.hurry();
+        }
         // The lesson is put aside as its reader has left it, without the presented solution.
         if let Some(action) = again.filter(|_| next.has_left_lecture(self)) {
             return self.reduce(Action::Present(None)).reduce(action);
@@ -158,7 +162,7 @@ impl Session {
             return self.player.caption();
         }
         let of_lesson = document.lesson().and_then(|it| it.event(now));
-        of_lesson.or_else(|| Some(document.run.index().steps.resting(now)?.record))
+        of_lesson.or_else(|| document.run.index().steps.paused(now))
     }
 
     /// The state of the cluster at the current moment.

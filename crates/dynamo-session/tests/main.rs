@@ -12,6 +12,7 @@ mod insights;
 mod loading;
 mod mechanisms;
 mod merge;
+mod motion;
 mod narration;
 mod pair;
 mod picture;

@@ -208,19 +208,19 @@ fn a_workload_has_no_captions_for_its_requests() {
 fn an_outage_is_told_from_the_hint_to_its_handoff() {
     let crashed = watched(&Session::default(), &["crash n3"]);
     let first = told(&crashed, "c1 put basket milk via n1");
-    assert_eq!(first[3], "Sloppy quorum: n4 stores A as a hint for n3.");
+    assert_eq!(first[4], "Sloppy quorum: n4 stores A as a hint for n3.");
     let written = watched(&crashed, &["c1 put basket milk via n1"]);
     assert_eq!(told(&written, "c1 put basket tea via n1")[1], "n1 sends B to n2 and fallback n4.");
     let all = told(&crashed, "c1 put basket milk via n1 w=3");
-    assert_eq!(all[2], "n3 does not respond, so n4 is its fallback.");
-    assert_eq!(all[4], "Put succeeded: fallback n4 counted toward W.");
+    assert_eq!(all[2..4], ["n1 waits for n3.", "n3 timed out, so n1 sends A to fallback n4."]);
+    assert_eq!(all[5], "Put succeeded: fallback n4 counted toward W.");
     // Meanwhile n4 offers the hint to the dead node, which is no handoff.
     let waited = written.reduce(Action::Seek(dynamo_sim::Moment::at(Time(5_000_000))));
-    assert_eq!(caption(&waited), first[3]);
+    assert_eq!(caption(&waited), first[4]);
     assert_eq!(
         told(&waited, "restart n3"),
         [
-            "n3 starts.",
+            "n3 is back. n4 suspects n3 until its next probe.",
             "Hinted handoff: n4 delivers A to n3.",
             "Handoff complete: n3 has A, and n4 deletes its hint."
         ]

@@ -184,7 +184,9 @@ fn a_repeated_action_takes_at_most_four_seconds() {
         let (twice, second) = play(again.clone(), |_| false);
         assert!(second <= 4.0 && second <= first + 0.1, "{action:?}: {first} s, then {second} s");
         assert_eq!(view(&twice), view(&once));
-        let stills = (0..4).fold(again, |it, _| it.reduce(Action::Still));
+        // One key has a still for each caption.
+        let most = if again.mode() == Mode::Key { 6 } else { 4 };
+        let stills = (0..most).fold(again, |it, _| it.reduce(Action::Still));
         assert!(!stills.player.is_playing(), "{action:?} with reduced motion");
     }
     let first = play(clicked(&["crash n2", "crash n3"]).reduce(command(PUT)), |_| false).1;

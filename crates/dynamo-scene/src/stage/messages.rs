@@ -198,8 +198,8 @@ fn paint_flight(
         let is_named = is_relevant && !message.is_background() && !is_gossip;
         (area, is_named.then(|| label(message, scene.is_of_get(name)).into()))
     } else {
-        let (has_value, rim) =
-            (is_few && detail.has_values(), if hint.is_some() { 4.0 } else { 1.5 });
+        let has_value = is_few && detail.has_values() && !has_rival(scene, flight);
+        let rim = if hint.is_some() { 4.0 } else { 1.5 };
         let sizes = [has_value, false].map(|it| size_of(scene, &carried, it));
         let [value, letters] = sizes.map(|(width, height)| (width + 2.0 * rim, height + 2.0 * rim));
         let (index, area) = place(scene, flight, route, &[value, letters, (SMALL, SMALL)], room);
@@ -221,6 +221,18 @@ fn paint_flight(
             items.push(Item::new(format!("{item}.name"), "note message-name", text));
         }
     }
+}
+
+/// Whether a write belongs to a put that began together with another. Their ways cross, and only
+/// letters are small enough to pass each other.
+fn has_rival(scene: &Scene<'_>, flight: &Flight) -> bool {
+    let (Subject::Request(id), Some(_)) = (&flight.name.subject, flight.message.as_write()) else {
+        return false;
+    };
+    let Some(own) = scene.view.requests.get(id) else { return false };
+    let others = scene.view.clients.keys().filter(|client| **client != id.client);
+    let mut others = others.filter_map(|client| scene.view.requests.last_of(*client));
+    others.any(|(_, other)| other.at == own.at && other.started.key == own.started.key)
 }
 
 /// The size of the chips of a message. A single one may show its value.

@@ -6,6 +6,7 @@ use alloc::vec::Vec;
 use core::f64::consts::TAU;
 
 use dynamo_core::{NodeId, Timer};
+use dynamo_sim::Time;
 use dynamo_words as say;
 
 use super::parts::room::{Room, beside, inward};
@@ -45,21 +46,33 @@ pub(super) fn paint_timers(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut V
     let places = [8.0, 20.0].into_iter().flat_map(|gap| beside(port, size, gap).into_iter().rev());
     let near = inward(scene.plan, port.at, size).filter(|it| it.gap(&port) < 40.0);
     let Some(area) = room.take(places.chain(near).filter(|_| widest > 0.0)) else { return };
-    for (index, ((class, name, title), (armed, due))) in timers.into_iter().enumerate() {
+    for (index, ((class, name, title), span)) in timers.into_iter().enumerate() {
         let at = Point::new(area.left() + 8.0, area.top() + 18.0 * index as f64 + 9.0);
         let word = starting(at.shifted(12.0, 0.0), name.into(), SMALLEST);
         items.push(Item::new(format!("timer.{index}.name"), "note message-name timed", word));
-        let left = due.since(scene.view.moment.time).as_micros() as f64;
-        let part = libm::ceil(STEPS * left / due.since(armed).as_micros().max(1) as f64) / STEPS;
-        let (id, pick) = (format!("timer.{index}"), Pick::Node(node));
-        let face = Item::new(
+        let [face, hand] = dial(&format!("timer.{index}"), class, at, span, scene.view.moment.time);
+        items.extend([face.titled(title).picking(Pick::Node(node)), hand]);
+    }
+}
+
+/// The face of a timer, and the arc of the time that it has left.
+pub(super) fn dial(
+    id: &str,
+    class: &str,
+    at: Point,
+    (armed, due): (Time, Time),
+    now: Time,
+) -> [Item; 2] {
+    let left = due.since(now).as_micros() as f64;
+    let part = libm::ceil(STEPS * left / due.since(armed).as_micros().max(1) as f64) / STEPS;
+    [
+        Item::new(
             format!("{id}.face"),
             format!("{class} face"),
             Shape::Circle { at, radius: DIAL },
-        );
-        items.push(face.titled(title).picking(pick));
-        items.push(Item::new(id, class, Shape::Path { d: arc(at, DIAL, 0.0, TAU * part) }));
-    }
+        ),
+        Item::new(id, class, Shape::Path { d: arc(at, DIAL, 0.0, TAU * part) }),
+    ]
 }
 
 /// The class, the name and the title of a timer that is shown.

@@ -3,10 +3,13 @@
 mod captions;
 mod deadline;
 mod pace;
+mod schedule;
+mod scheduled;
 mod speed;
 
 use std::collections::VecDeque;
 use std::mem::{replace, take};
+use std::rc::Rc;
 
 use dynamo_core::RequestId;
 use dynamo_sim::{Command, Moment};
@@ -14,6 +17,8 @@ use dynamo_sim::{Command, Moment};
 use crate::trace::search::Search;
 use crate::trace::stops::Stop;
 use captions::Reading;
+use schedule::{Click, Topic};
+use scheduled::Progress;
 pub use speed::{Rate, STILL_FRAME, Speed};
 
 /// The only part of the state that changes with every frame.
@@ -26,7 +31,12 @@ pub struct Player {
     /// The user's last request, and the end of its effects.
     request: Option<(RequestId, Moment)>,
     reading: Reading,
-    /// In free play, the real time that is left for the motion of an action, in milliseconds.
+    progress: Option<Progress>,
+    /// The captions and motions that the user has watched.
+    seen: Rc<Vec<Topic>>,
+    /// The action of free play that is playing.
+    click: Option<Click>,
+    /// Where no schedule applies, the real time that is left for that action, in milliseconds.
     deadline: Option<f64>,
 }
 
@@ -145,13 +155,14 @@ impl Player {
     /// Forgets the stop and the stages behind it.
     pub(crate) fn clear_stop(&mut self) {
         self.set_course(None, self.is_playing());
-        self.deadline = None;
+        (self.click, self.deadline) = (None, None);
     }
 
     /// Plays to a stop, and then continues any compound action.
     pub(crate) fn play_to(&mut self, stop: Stop) {
         let queue = self.take_stages();
-        (self.transport, self.deadline) = (Transport::To(Course { stop, queue }), None);
+        self.clear_stop();
+        self.transport = Transport::To(Course { stop, queue });
     }
 
     /// Removes the stages that have not begun.
@@ -176,6 +187,7 @@ impl Player {
     pub(crate) fn jump(&mut self, moment: Moment) {
         self.clear_stop();
         (self.playhead, self.request) = (moment, None);
+        self.progress = None;
         self.reading.clear();
     }
 
@@ -200,7 +212,7 @@ impl Player {
     /// Takes over what belongs to the user and not to a run: the speed, and what has been read.
     pub(crate) fn keep_habits(&mut self, other: &Player) {
         self.speed = other.speed;
-        self.reading.remember(&other.reading);
+        self.seen = other.seen.clone();
     }
 
     /// Returns to an earlier state. An action that was playing runs on to its result.

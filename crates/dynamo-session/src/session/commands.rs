@@ -126,7 +126,7 @@ impl Session {
     /// Begins to show an action. In free play that is short, because the user repeats it.
     pub(super) fn present(&mut self) {
         if self.chapter().is_none() && !self.document.is_lesson() {
-            self.player.set_deadline();
+            self.player.begin_click();
         }
         self.player.restart_caption(&self.document.run);
     }

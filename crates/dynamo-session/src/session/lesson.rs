@@ -52,7 +52,7 @@ impl Session {
         self.extend(run);
         if let Some(end) = end {
             self.play_to(end);
-            self.player.set_deadline();
+            self.player.begin_click();
         }
     }
 

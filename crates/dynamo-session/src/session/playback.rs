@@ -90,7 +90,7 @@ impl Session {
         };
         self.extend(run);
         self.settle();
-        self.player.update_caption(&self.document.run);
+        self.player.release_caption();
     }
 
     pub(super) fn show(&mut self, id: EventId, pick: Option<Pick>) {
@@ -124,7 +124,7 @@ impl Session {
             (Way::Forward, Some(step)) => {
                 // Of several steps that end together, only the last one can be seen.
                 self.selection_mut().follow_step(&all[steps.over(step.end) - 1]);
-                self.pause_at(step.start.max(now));
+                self.pause_at(steps.lead_in(step).max(now));
                 let end = stops::step(&run, step);
                 if self.playhead() < end {
                     self.play_to(end);

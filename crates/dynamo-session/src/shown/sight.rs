@@ -160,7 +160,11 @@ impl Sight {
             trail.follow(self.run.get().trace(), view, focus, pick);
         }
         let audit = has_tiles.then(|| self.run.audit());
+        let steps = &self.run.index().steps;
+        // The still picture of a step shows its result, and does not give away the next one.
+        let is_between_steps = self.is_animated || steps.resting(view.moment).is_none();
         let drawing = Drawing {
+            wait: steps.wait(view.moment).filter(|_| is_between_steps),
             view,
             size: Size { mode: self.mode, ..frame.size },
             eyes: self.eyes,

@@ -234,9 +234,11 @@ impl SharedRun {
         text.or(caption.map(|it| it.text))
     }
 
-    /// The records that have a caption at a moment, the newest first.
-    pub fn captioned(&self, now: Moment) -> impl Iterator<Item = EventId> {
-        self.index.steps.recent(now, self.events_at(now))
+    /// The record whose caption describes the motion at a moment.
+    pub fn playing_caption(&self, now: Moment) -> Option<EventId> {
+        let steps = &self.index.steps;
+        let passage = steps.passage(now).map(|passage| passage.record);
+        passage.or_else(|| steps.recent(now, self.events_at(now)).next())
     }
 
     /// The log row of a record.

@@ -26,6 +26,7 @@ use crate::overview::Overview;
 use crate::phrases::{Names, listed, message_title};
 use crate::pick::Pick;
 use crate::replicas::{self, Status};
+use crate::steps::Wait;
 
 /// In how many steps something fades.
 const FADES: u64 = 20;
@@ -63,6 +64,8 @@ pub(in crate::stage) struct Scene<'a> {
     pub quorums: Option<&'a Quorums>,
     /// The latest values of the focused key.
     pub values: Shared<[Value]>,
+    /// The timer on which the next event depends.
+    pub wait: Option<&'a Wait>,
     /// Whether messages pass too quickly to be followed.
     pub is_fast: bool,
     /// Whether it is a frame of an animation.
@@ -101,6 +104,7 @@ impl<'a> Scene<'a> {
             has_contexts: false,
             overview: None,
             quorums: None,
+            wait: None,
             values: focus.map(|key| excerpt::values(view, key)).unwrap_or_default().into(),
             is_fast: false,
             is_animated: false,

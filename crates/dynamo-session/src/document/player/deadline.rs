@@ -1,5 +1,5 @@
-//! Keeps an action of free play short: its motion is compressed to fit a deadline. The time in which
-//! a caption is read does not count.
+//! Keeps an action short in All keys and Gossip, which have no schedule because they draw states and
+//! not messages. Its motion is compressed to fit a deadline.
 
 use dynamo_core::Duration;
 use dynamo_sim::Time;
@@ -23,9 +23,8 @@ fn playing_time(from: Time, to: Time) -> f64 {
 
 impl Player {
     /// Limits the time in which the stop and the stages behind it are reached.
-    pub(crate) fn set_deadline(&mut self) {
+    pub(super) fn set_deadline(&mut self) {
         self.deadline = self.stop().map(|_| MOTION);
-        self.reading.begin_action();
     }
 
     /// Spends the time of a still picture, and returns whether the stage has no time for another.

@@ -1,4 +1,5 @@
-//! Advances playback: slow near events, fast where nothing happens.
+//! Advances playback. One key follows its schedule. Workloads and the other modes play at a rate:
+//! slow near events, fast where nothing happens.
 
 use dynamo_core::Duration;
 use dynamo_sim::script::Workload;
@@ -6,7 +7,6 @@ use dynamo_sim::{Moment, Time};
 use itertools::Itertools;
 
 use super::Player;
-use super::captions::next_caption;
 use super::speed::{Rate, SLOWEST, STILL_FRAME, Speed};
 use crate::document::Document;
 use crate::selection::Mode;
@@ -88,29 +88,42 @@ fn instants(run: &SharedRun, from: Time, until: Time) -> usize {
     told[count(from)..count(until)].iter().dedup_by(|one, other| one.time == other.time).count()
 }
 
-/// The previous microsecond.
-fn just_before(time: Time) -> Time {
-    Time(time.as_micros().saturating_sub(1))
-}
-
 impl Player {
     /// Plays on for so many milliseconds of real time, and returns the run as far as it is simulated.
-    /// At automatic speed a frame shows one event, unless many fall into it, and playback waits until a
-    /// caption has been read.
     pub(crate) fn tick(&mut self, document: &Document, mode: Mode, millis: f64) -> SharedRun {
         let millis = millis.clamp(0.0, LONGEST_FRAME);
         let now = self.playhead;
         let soon = now.time + Duration::millis(500);
         let run = document.run.clone().known_to(soon);
         run.work_ahead(soon);
-        let reading = self.read_caption(&document.run, millis);
         let runs = runs(document, &run);
+        if mode == Mode::Key
+            && self.speed == Speed::Automatic
+            && let Some(moment) = self.follow_schedule(&runs, Some(millis))
+        {
+            self.advance(moment, moment.time >= run.limit());
+            return run;
+        }
+        let run = self.play_at_rate(document, &runs, mode, millis);
+        self.read_on(&run, now, millis);
+        run
+    }
+
+    /// At automatic speed a frame shows one event, unless many fall into it.
+    fn play_at_rate(
+        &mut self,
+        document: &Document,
+        runs: &[SharedRun],
+        mode: Mode,
+        millis: f64,
+    ) -> SharedRun {
+        let (run, now) = (runs[0].clone(), self.playhead);
         let speed = match self.speed {
             Speed::Automatic if self.is_live(&document.run) => Speed::Fixed(1, 1),
             chosen => chosen,
         };
         let is_automatic = speed == Speed::Automatic;
-        let (before, next) = around(&runs, now.time);
+        let (before, next) = around(runs, now.time);
         let far = |other: Option<Moment>| {
             other.map_or(f64::INFINITY, |other| now.time.0.abs_diff(other.time.0) as f64 / 1_000.0)
         };
@@ -137,14 +150,6 @@ impl Player {
             // A frame must not jump from idle time past the next events.
             rate = rate.min(hurry / SLOWEST + far(next) / millis.max(1.0) / 2.0);
         }
-        let is_compound = self.has_stages();
-        let caption =
-            next_caption(&run, now).filter(|_| is_automatic && !is_compound && mode == Mode::Key);
-        if let Some(caption) = caption
-            && reading > 0.0
-        {
-            rate = rate.min(caption.time.since(now.time).as_micros() as f64 / 1_000.0 / reading);
-        }
         let length = Duration::micros((rate * millis * 1_000.0).round() as u64);
         let mut time = now.time + length.max(Duration::micros(u64::from(rate > 0.0)));
         if let (true, Some(next)) = (is_automatic && pace == 1.0, next)
@@ -152,23 +157,16 @@ impl Player {
         {
             time = time.min(next.time);
         }
-        if is_automatic && (caption.is_none() || reading <= 0.0) {
+        if is_automatic {
             time = time.max(self.due_after(&run, millis).unwrap_or(time));
         }
         // At the highest speeds, a frame reaches beyond what has been played.
         let run = run.known_to(time);
         let end = self.end_of_run(document, &run, time);
         let time = end.unwrap_or(time);
-        // Shows the events of an instant as soon as time reaches it, but captions one by one.
+        // Shows the events of an instant as soon as time reaches it.
         let last = around(&self::runs(document, &run), time).0.filter(|moment| moment.time == time);
-        let mut playhead = last.unwrap_or(Moment::at(time)).max(now);
-        if let Some(caption) = caption.filter(|caption| playhead >= *caption) {
-            playhead = if reading > 0.0 {
-                Moment::at(just_before(caption.time)).max(now)
-            } else {
-                caption
-            };
-        }
+        let playhead = last.unwrap_or(Moment::at(time)).max(now);
         self.rate = Rate(rate);
         self.advance(playhead, end.is_some());
         run
@@ -202,20 +200,29 @@ impl Player {
 
     /// Jumps to the next caption, without motion in between.
     pub(crate) fn still(&mut self, document: &Document, mode: Mode) -> SharedRun {
-        let reading = self.read_caption(&document.run, STILL_FRAME.into());
+        let now = self.playhead;
+        let run = document.run.clone().known_to(now.time + Duration::millis(500));
+        if mode == Mode::Key
+            && let Some(moment) = self.follow_schedule(&runs(document, &run), None)
+        {
+            self.advance(moment, moment.time >= run.limit());
+            return run;
+        }
+        let run = self.unscheduled_still(document, run, mode);
+        self.read_on(&run, now, STILL_FRAME.into());
+        run
+    }
+
+    fn unscheduled_still(&mut self, document: &Document, run: SharedRun, mode: Mode) -> SharedRun {
         if self.is_live(&document.run) {
             let time = self.playhead.time + Duration::millis(STILL_FRAME.into());
-            let run = document.run.clone().known_to(time);
+            let run = run.known_to(time);
             let end = self.end_of_run(document, &run, time);
             self.advance(Moment::at(end.unwrap_or(time)), end.is_some());
             return run;
         }
         // The other modes describe states and not events, so their stills are further apart.
         let skipped = Duration::millis(if mode == Mode::Key { 0 } else { 250 });
-        if reading > 0.0 && !self.has_stages() && mode == Mode::Key {
-            return document.run.clone();
-        }
-        let run = document.run.clone().known_to(self.playhead.time + Duration::millis(500));
         let behind = |run: &SharedRun| {
             let mut moments = run.index().steps.cues().iter().map(|it| it.moment);
             let now = self.playhead;

@@ -50,6 +50,11 @@ impl Loads {
         self.running(now).next_back()
     }
 
+    /// When the next workload starts.
+    pub fn next_start(&self, now: Moment) -> Option<Moment> {
+        self.0.iter().map(|(start, ..)| *start).find(|start| *start > now)
+    }
+
     /// The requests per second of all workloads that run at a moment.
     pub fn rate(&self, now: Moment) -> f64 {
         self.running(now).map(|it| f64::from(it.rate)).sum()

@@ -1,0 +1,251 @@
+//! Divides a stretch of a run into beats, one for each caption.
+
+use std::mem::discriminant;
+
+use dynamo_core::Duration;
+use dynamo_scene::steps::{Caption, Kind, Plot, Steps, noted};
+use dynamo_sim::{EventId, Moment};
+
+use super::motions::{Motion, Motions, Span};
+use super::{Showing, Topic};
+
+/// The time to read a word, and to recognize a known caption; in milliseconds.
+const WORD: f64 = 250.0;
+const GLANCE: f64 = 400.0;
+/// The part of a caption's time in which nothing has to move.
+const STILL_SHARE: f64 = 0.1;
+/// A cue is skipped if this many follow it within `CROWDED`.
+const READABLE: usize = 10;
+const CROWDED: Duration = Duration::millis(50);
+
+/// The order in which captions are left out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Rank {
+    /// An earlier beat has said the same of other nodes.
+    Repeated,
+    Plain,
+    /// It explains a timer, which also has a label.
+    Waiting,
+    /// It explains a featured message.
+    Featured,
+    /// An author's caption, or the result of a step in a script. Playback stands still for it.
+    Required,
+}
+
+/// One caption, and the motion that it describes.
+#[derive(Clone, Debug, PartialEq)]
+pub(in crate::document::player) struct Beat {
+    /// The record of the caption.
+    pub record: Option<EventId>,
+    /// The moment that represents it with reduced motion.
+    pub still: Moment,
+    /// What the viewer has seen after it.
+    pub topics: Vec<Topic>,
+    /// The time that the caption needs, in milliseconds.
+    pub reading: f64,
+    /// Whether its caption is also that of the picture at which playback rests.
+    pub is_result: bool,
+    pub(super) text: String,
+    pub(super) rank: Rank,
+    pub(super) spans: Vec<Span>,
+}
+
+/// Where a caption appears.
+struct Entry {
+    moment: Moment,
+    record: Option<EventId>,
+}
+
+/// The time to read a text, in milliseconds.
+pub fn reading_time(text: &str) -> f64 {
+    let words = text.split_whitespace().filter(|word| word.contains(char::is_alphanumeric));
+    words.count() as f64 * WORD
+}
+
+pub(super) fn of(showing: &Showing<'_>, motions: &Motions) -> Vec<Beat> {
+    let run = &showing.runs[0];
+    let entries = entries(showing);
+    let mut cursor = run.get().cursor();
+    let mut beats: Vec<Beat> = Vec::new();
+    // Until then, the featured message of the last caption is in flight.
+    let mut busy = None;
+    for (index, entry) in entries.iter().enumerate() {
+        let end = entries.get(index + 1).map_or(showing.end, |next| next.moment);
+        cursor.seek(&run.get(), entry.moment);
+        let caption = run.caption(cursor.view(), entry.record);
+        let mut beat = Beat::new(showing, motions, entry, end, caption);
+        let is_instant = end.time == entry.moment.time && index + 1 < entries.len();
+        if is_instant && beat.rank < Rank::Required {
+            continue;
+        }
+        let interrupts = Some(entry.moment.time) < busy && beat.rank == Rank::Plain;
+        if beat.rank == Rank::Featured {
+            busy = featured(motions, entry.moment).map(|motion| motion.end).max();
+        }
+        let is_repeated = beats.iter().any(|earlier| earlier.topics.first() == beat.topics.first());
+        if is_repeated && beat.rank < Rank::Featured {
+            beat.rank = Rank::Repeated;
+        }
+        match beats.last_mut() {
+            Some(last) if last.text == beat.text || interrupts => last.absorb(beat),
+            _ => beats.push(beat),
+        }
+    }
+    if showing.rests {
+        cursor.seek(&run.get(), showing.end);
+        let result = run.caption(cursor.view(), run.index().steps.paused(showing.end));
+        for beat in &mut beats {
+            beat.is_result = result.as_ref().is_some_and(|result| result.text == beat.text);
+        }
+    }
+    beats
+}
+
+/// The caption at the start, and then the passages and the cues outside them.
+fn entries(showing: &Showing<'_>) -> Vec<Entry> {
+    let run = &showing.runs[0];
+    let steps = &run.index().steps;
+    let is_shown = |moment: Moment| showing.start < moment && moment <= showing.end;
+    let mut entries =
+        vec![Entry { moment: showing.start, record: run.playing_caption(showing.start) }];
+    for (index, cue) in steps.cues().iter().enumerate().filter(|(_, cue)| is_shown(cue.moment)) {
+        let later = steps.cues().get(index + READABLE);
+        let is_crowded = later.is_some_and(|later| later.moment.time <= cue.moment.time + CROWDED);
+        let moment = match steps.passage(cue.moment) {
+            None => cue.moment,
+            // What happens during a hint's flight is told when that has arrived.
+            Some(passage)
+                if matches!(passage.plot, Plot::Fallback { .. })
+                    && passage.start.time < cue.moment.time =>
+            {
+                Moment::at(passage.end.time + Duration::micros(1))
+            }
+            Some(_) => continue,
+        };
+        let is_first = index == 0;
+        if (is_first || !is_crowded) && is_shown(moment) {
+            entries.push(Entry { moment, record: Some(cue.record) });
+        }
+    }
+    for passage in steps.passages().iter().filter(|passage| is_shown(passage.start)) {
+        let index = entries.partition_point(|entry| entry.moment <= passage.start);
+        entries.insert(index, Entry { moment: passage.start, record: Some(passage.record) });
+    }
+    entries
+}
+
+/// The featured messages that are sent at a moment.
+fn featured(motions: &Motions, sent: Moment) -> impl Iterator<Item = &Motion> {
+    let messages = motions.all.iter().filter(|motion| !motion.is_timer());
+    messages.filter(move |motion| motion.feature.is_some() && motion.start == sent.time)
+}
+
+/// Whether a record is the last that a step has to tell.
+fn ends_step(steps: &Steps, record: EventId) -> bool {
+    steps.step_of(record).is_some_and(|step| step.record == record || step.kind == Kind::Command)
+}
+
+impl Beat {
+    fn new(
+        showing: &Showing<'_>,
+        motions: &Motions,
+        entry: &Entry,
+        end: Moment,
+        caption: Option<Caption>,
+    ) -> Beat {
+        let Entry { moment: start, record } = *entry;
+        let (steps, run) = (&showing.runs[0].index().steps, showing.runs[0].get());
+        let passage = steps.passage(start).filter(|passage| Some(passage.record) == record);
+        let topic =
+            passage.map(|passage| Topic::Passage(discriminant(&passage.plot))).or_else(|| {
+                let step = steps.step_of(record?).map(|step| step.kind);
+                let record = run.trace().get(record?)?;
+                let fact = noted(record).map(|(_, fact)| discriminant(fact));
+                Some(Topic::Cue { step, event: discriminant(&record.event), fact })
+            });
+        let is_narrated = caption.as_ref().is_some_and(|caption| caption.is_narrated);
+        let rank = match passage.map(|passage| &passage.plot) {
+            _ if is_narrated => Rank::Required,
+            Some(Plot::Unanswered { .. } | Plot::HintWaits { .. } | Plot::GivesUp { .. }) => {
+                Rank::Waiting
+            }
+            Some(_) => Rank::Featured,
+            None if !showing.is_action && record.is_some_and(|id| ends_step(steps, id)) => {
+                Rank::Required
+            }
+            None if featured(motions, start).next().is_some() => Rank::Featured,
+            None => Rank::Plain,
+        };
+        let text = caption.map(|caption| caption.text).unwrap_or_default();
+        let reading = match topic {
+            _ if record == showing.read => 0.0,
+            Some(topic) if !is_narrated && showing.seen.contains(&topic) => GLANCE,
+            _ => reading_time(&text),
+        };
+        let begun =
+            motions.all.iter().filter(|motion| (start.time..end.time).contains(&motion.start));
+        let topics =
+            topic.into_iter().chain(begun.filter_map(|motion| motion.feature.map(Topic::Motion)));
+        // A passage begins just before its messages are sent or its timer is drawn.
+        let still =
+            passage.map_or(start, |_| Moment::at(start.time + Duration::micros(2)).min(end));
+        let spans = motions.spans(showing, start, end);
+        Beat {
+            record,
+            still,
+            topics: topics.collect(),
+            reading,
+            is_result: false,
+            text,
+            rank,
+            spans,
+        }
+    }
+
+    /// The real time of its spans, in milliseconds.
+    pub fn motion(&self) -> f64 {
+        self.spans.iter().map(|span| span.millis).sum()
+    }
+
+    fn slowest_motion(&self) -> f64 {
+        self.spans.iter().map(|span| span.most).sum()
+    }
+
+    /// Whether it has enough motion to fill some time.
+    pub(super) fn can_last(&self, millis: f64) -> bool {
+        self.slowest_motion() >= millis * (1.0 - STILL_SHARE)
+    }
+
+    /// Goes on through the next beat.
+    pub(super) fn absorb(&mut self, next: Beat) {
+        self.spans.extend(next.spans);
+        self.topics.extend(next.topics);
+    }
+
+    /// Slows its motion until the caption can be read. If that is not enough, its first picture stays.
+    pub(super) fn stretch(&mut self) {
+        let missing = (self.reading - self.motion()).max(0.0);
+        let moving: f64 =
+            self.spans.iter().filter(|span| span.most > 0.0).map(|span| span.millis).sum();
+        let added = missing.min(self.slowest_motion() - moving).max(0.0);
+        for span in self.spans.iter_mut().filter(|span| span.most > 0.0) {
+            span.millis *= 1.0 + added / moving;
+        }
+        let start = self.spans[0].start;
+        self.spans
+            .insert(0, Span { start, end: start, millis: missing - added, least: 0.0, most: 0.0 });
+    }
+
+    /// The moment after some real time and the rate there, unless the beat is over.
+    pub fn at(&self, mut elapsed: f64) -> Option<(Moment, f64)> {
+        for span in &self.spans {
+            if elapsed < span.millis {
+                let rate = span.simulated() / span.millis;
+                let time = span.start.time + Duration::micros((rate * elapsed * 1_000.0) as u64);
+                return Some((Moment::at(time).max(span.start), rate));
+            }
+            elapsed -= span.millis;
+        }
+        None
+    }
+}

@@ -1,0 +1,196 @@
+//! What moves on the stage, and how much real time that takes without any caption.
+
+use dynamo_core::collections::sorted;
+use dynamo_core::{Fact, Message, Store, Subject, TaskKind};
+use dynamo_scene::steps::{Kind, Plot, Steps};
+use dynamo_sim::trace::Access;
+use dynamo_sim::{EventId, Moment, Time, TraceEvent, View, hold};
+
+use super::{Showing, Times, Topic};
+use crate::document::player::speed::SLOWEST;
+use crate::trace::shared::SharedRun;
+
+/// The real time of a message's flight, in milliseconds. A quick one takes less.
+const HOP: f64 = 360.0;
+/// The least time of a featured message and of a timer, with a frame to spare.
+const FEATURED: Times = Times { new: 850.0, known: 430.0 };
+const TIMER: Times = Times { new: 1_050.0, known: 430.0 };
+/// A motion that takes longer seems to stand still.
+const CRAWL: f64 = 4_000.0;
+/// The longest time of a stretch without motion, within an action and in a script.
+const GAP: f64 = 80.0;
+const SCRIPT_GAP: f64 = 250.0;
+
+/// A motion that the viewer has come to watch.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Feature {
+    Hint,
+    Handoff,
+    Repair,
+    Conflict,
+    Timeout,
+    HintTimer,
+}
+
+/// A message in flight, or a timer that is drawn.
+pub struct Motion {
+    pub start: Time,
+    pub end: Time,
+    pub feature: Option<Feature>,
+}
+
+/// A stretch of the run that plays at one rate.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Span {
+    pub start: Moment,
+    pub end: Moment,
+    /// Its real time, and the bounds of that. The upper one is zero if nothing moves.
+    pub millis: f64,
+    pub least: f64,
+    pub most: f64,
+}
+
+pub struct Motions {
+    pub all: Vec<Motion>,
+    /// Whether they are only the messages of requests that meet no fault.
+    pub is_healthy: bool,
+    /// The timers after the first, and one more if a request is forwarded.
+    pub detours: usize,
+}
+
+impl Motion {
+    pub fn is_timer(&self) -> bool {
+        matches!(self.feature, Some(Feature::Timeout | Feature::HintTimer))
+    }
+
+    fn least(&self, showing: &Showing<'_>) -> f64 {
+        let times = if self.is_timer() { TIMER } else { FEATURED };
+        match self.feature {
+            None => 0.0,
+            Some(feature) if showing.seen.contains(&Topic::Motion(feature)) => times.known,
+            Some(_) => times.new,
+        }
+    }
+}
+
+impl Motions {
+    pub fn of(showing: &Showing<'_>) -> Motions {
+        let mut motions = Motions { all: Vec::new(), is_healthy: true, detours: 0 };
+        for run in showing.runs {
+            motions.add_messages(run, showing);
+            let waits = run.index().steps.waits(showing.start).iter();
+            for wait in waits.take_while(|wait| wait.start < showing.end.time) {
+                let feature =
+                    Some(if wait.is_for_hint() { Feature::HintTimer } else { Feature::Timeout });
+                motions.all.push(Motion { start: wait.start, end: wait.due, feature });
+            }
+        }
+        motions.detours += motions.all.iter().filter(|motion| motion.is_timer()).skip(1).count();
+        motions.is_healthy &= motions.all.iter().all(|motion| motion.feature.is_none());
+        motions
+    }
+
+    fn add_messages(&mut self, run: &SharedRun, showing: &Showing<'_>) {
+        let (steps, played) = (&run.index().steps, run.get());
+        let trace = played.trace();
+        let mut flights: Vec<(EventId, Time)> = Vec::new();
+        trace.show(run.events_at(showing.start), run.events_at(showing.end), |_, record| {
+            match record.event {
+                TraceEvent::MessageArrived { sent } | TraceEvent::MessageLost { sent, .. } => {
+                    flights.push((sent, record.moment.time));
+                }
+                TraceEvent::Noted { fact: Fact::HandsOn { .. } | Fact::Chooses { .. }, .. } => {
+                    self.detours = 1
+                }
+                _ => {}
+            }
+        });
+        let last = played.view_at(showing.end);
+        flights.extend(last.flights.iter().map(|(sent, flight)| (*sent, flight.due)));
+        for (sent, end) in flights {
+            let Some((record, (name, message))) = trace.get(sent).zip(trace.message(sent)) else {
+                continue;
+            };
+            if hold::is_held(end) || !is_followed(steps, record.moment, message) {
+                continue;
+            }
+            self.is_healthy &= matches!(name.subject, Subject::Request(_));
+            // With last write wins, the puts of a conflict are stages of their own.
+            let plot = steps.passage(record.moment).map(|passage| &passage.plot);
+            let is_conflict = showing.later_stages > 0
+                || matches!(plot, Some(Plot::BothWrite { .. } | Plot::BothKept { .. }));
+            let feature = feature(&last, message, is_conflict);
+            self.all.push(Motion { start: record.moment.time, end, feature });
+        }
+    }
+
+    /// The spans between two moments, of which there is at least one.
+    pub fn spans(&self, showing: &Showing<'_>, start: Moment, end: Moment) -> Vec<Span> {
+        let edges = self.all.iter().flat_map(|motion| [motion.start, motion.end]);
+        let mut edges =
+            sorted(edges.filter(|time| start.time < *time && *time < end.time).collect());
+        edges.dedup();
+        let edges = edges.into_iter().map(Moment::at);
+        let mut spans: Vec<Span> = ([start].into_iter().chain(edges.clone()))
+            .zip(edges.chain([end]))
+            .map(|(start, end)| Span { start, end, millis: 0.0, least: 0.0, most: 0.0 })
+            .collect();
+        for motion in &self.all {
+            let (whole, least) = (millis(motion.start, motion.end), motion.least(showing));
+            let usual = HOP.min(whole * SLOWEST) / showing.pace;
+            let first = spans.partition_point(|span| span.start.time < motion.start);
+            for span in spans[first..].iter_mut().take_while(|span| span.start.time < motion.end) {
+                let part = span.simulated() / whole;
+                span.least = span.least.max(part * least);
+                span.millis = span.millis.max(part * usual).max(span.least);
+                span.most = span.most.max(part * CRAWL);
+            }
+        }
+        let gap = if showing.is_action { GAP } else { SCRIPT_GAP };
+        for span in spans.iter_mut().filter(|span| span.most == 0.0) {
+            span.millis = gap.min(span.simulated() * SLOWEST) / showing.pace;
+        }
+        spans
+    }
+}
+
+impl Span {
+    /// Its simulation time, in milliseconds.
+    pub fn simulated(&self) -> f64 {
+        millis(self.start.time, self.end.time)
+    }
+}
+
+fn millis(start: Time, end: Time) -> f64 {
+    end.since(start).as_micros() as f64 / 1_000.0
+}
+
+/// Background messages pass at any speed, unless a caption is about them.
+fn is_followed(steps: &Steps, sent: Moment, message: &Message) -> bool {
+    match message {
+        Message::Ping(_) | Message::Pong(_) => steps.passage(sent).is_some_and(
+            |passage| matches!(&passage.plot, Plot::HintWaits { wait, .. } if wait.due <= sent.time),
+        ),
+        Message::Compare(_) | Message::Hashes(_) => (steps.all().get(steps.over(sent)))
+            .is_some_and(|step| step.kind == Kind::Comparison && step.start <= sent),
+        Message::Mend(_) => true,
+        _ => !message.is_background(),
+    }
+}
+
+fn feature(last: &View, message: &Message, is_conflict: bool) -> Option<Feature> {
+    let write = message.as_write()?;
+    match &write.subject {
+        Subject::Poll(_) => None,
+        Subject::Task(task) => match task.kind {
+            TaskKind::Handoff { .. } => Some(Feature::Handoff),
+            TaskKind::Repair { .. } => Some(Feature::Repair),
+            _ => None,
+        },
+        _ if write.slot.store != Store::Main => Some(Feature::Hint),
+        Subject::Request(request) => match last.requests.get(request)?.started.access {
+            Access::Get { .. } => Some(Feature::Repair),
+            Access::Put { .. } => is_conflict.then_some(Feature::Conflict),
+        },
+    }
+}

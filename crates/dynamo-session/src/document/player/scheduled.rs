@@ -1,0 +1,181 @@
+//! Follows the schedule, and makes a new one whenever the run, the stop or the playhead has changed.
+
+use std::rc::Rc;
+
+use dynamo_core::Duration;
+use dynamo_sim::{EventId, Moment};
+
+use super::Player;
+use super::schedule::{Click, Schedule, Showing};
+use super::speed::{Rate, STILL_FRAME};
+use crate::trace::shared::SharedRun;
+
+/// A script is scheduled in parts of about so many cues and records, so that no frame stalls.
+const MOST_CUES: usize = 32;
+const MOST_RECORDS: usize = 10_000;
+/// A part ends before a pause of this length, so that it splits no request.
+const PAUSE: Duration = Duration::millis(50);
+
+/// A schedule, and how much of it has been played.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Progress {
+    schedule: Rc<Schedule>,
+    end: Moment,
+    /// The beat on screen, and its real time so far in milliseconds.
+    beat: usize,
+    elapsed: f64,
+    /// What it is valid for.
+    run: SharedRun,
+    stop: Option<Moment>,
+    playhead: Moment,
+}
+
+impl Player {
+    /// Makes what is playing an action of free play, which is quick once the user knows it.
+    pub(crate) fn begin_click(&mut self) {
+        self.click =
+            self.stop().map(|_| Click { spent: 0.0, known: self.seen.len(), is_hurried: false });
+        self.progress = None;
+        self.set_deadline();
+    }
+
+    /// The user did not wait for the last action, and so is not watching this one.
+    pub(crate) fn hurry(&mut self) {
+        if let Some(click) = &mut self.click {
+            click.is_hurried = true;
+        }
+    }
+
+    fn is_hurried(&self) -> bool {
+        self.click.is_some_and(|click| click.is_hurried)
+    }
+
+    /// The moment after so much more real time, or else of the next still. There is none under a
+    /// workload, or if nothing more happens.
+    pub(super) fn follow_schedule(
+        &mut self,
+        runs: &[SharedRun],
+        millis: Option<f64>,
+    ) -> Option<Moment> {
+        let stop = self.stop().map(|stop| stop.end);
+        let valid = self.progress.take().filter(|progress| {
+            progress.run.is_same_run(&runs[0])
+                && progress.stop == stop
+                && progress.playhead == self.playhead
+        });
+        let mut progress = valid.or_else(|| self.plan(runs))?;
+        let first = progress.beat;
+        let moment = match millis {
+            Some(millis) => progress.play(millis, &mut self.rate),
+            None if self.is_hurried() => None,
+            None => progress.next_still(),
+        };
+        if !self.is_hurried() {
+            for topic in
+                progress.schedule.beats[first..progress.beat].iter().flat_map(|beat| &beat.topics)
+            {
+                if !self.seen.contains(topic) {
+                    Rc::make_mut(&mut self.seen).push(*topic);
+                }
+            }
+        }
+        if let (Some(click), None) = (&mut self.click, moment) {
+            click.spent += progress.schedule.share;
+        }
+        self.reading.show(progress.caption());
+        let playhead = moment.unwrap_or(progress.end).max(self.playhead);
+        self.progress = moment.map(|_| Progress { playhead, ..progress });
+        Some(playhead)
+    }
+
+    fn plan(&self, runs: &[SharedRun]) -> Option<Progress> {
+        let (run, start) = (&runs[0], self.playhead);
+        if run.index().loads.at(start).is_some() {
+            return None;
+        }
+        let stop = self.stop().map(|stop| stop.end);
+        let is_action = self.stop().is_some_and(|stop| !stop.awaited.is_empty());
+        let goal = stop.or_else(|| runs.iter().filter_map(|run| last_event(run, start)).max())?;
+        let part = if is_action { None } else { end_of_part(run, start) };
+        let end =
+            [part, run.index().loads.next_start(start)].into_iter().flatten().fold(goal, Ord::min);
+        if end <= start {
+            return None;
+        }
+        let showing = Showing {
+            runs,
+            start,
+            end,
+            rests: Some(end) == stop && !self.has_stages(),
+            read: self.reading.read(run, start),
+            // The tour and lessons are watched once, so every caption is read.
+            seen: self.click.and_then(|click| self.seen.get(..click.known)).unwrap_or_default(),
+            pace: self.stop().map_or(1.0, |stop| stop.pace),
+            is_action,
+            later_stages: self.course().map_or(0, |course| course.queue.len()),
+            click: self.click,
+        };
+        let schedule = showing.schedule().into();
+        Some(Progress {
+            schedule,
+            end,
+            beat: 0,
+            elapsed: 0.0,
+            run: run.clone(),
+            stop,
+            playhead: start,
+        })
+    }
+}
+
+/// The last event that playback without a stop will reach, as far as the run is known.
+fn last_event(run: &SharedRun, now: Moment) -> Option<Moment> {
+    let (told, horizon) = (&run.index().told, run.horizon());
+    let reached = told.partition_point(|moment| moment.time < horizon || horizon <= now.time);
+    told[..reached].last().copied()
+}
+
+fn end_of_part(run: &SharedRun, start: Moment) -> Option<Moment> {
+    let cues = run.index().steps.cues();
+    let mut later =
+        cues.windows(2).skip(cues.partition_point(|cue| cue.moment <= start) + MOST_CUES);
+    let before_pause = later.find(|pair| pair[0].moment.time + PAUSE < pair[1].moment.time);
+    let record = EventId((run.events_at(start) + MOST_RECORDS) as u32);
+    let record = run.get().trace().get(record).map(|record| record.moment);
+    before_pause.map(|pair| pair[0].moment).into_iter().chain(record).min()
+}
+
+impl Progress {
+    fn caption(&self) -> Option<EventId> {
+        self.schedule.beats.get(self.beat).or(self.schedule.beats.last())?.record
+    }
+
+    fn play(&mut self, millis: f64, rate: &mut Rate) -> Option<Moment> {
+        self.elapsed += millis;
+        loop {
+            let beat = self.schedule.beats.get(self.beat)?;
+            if let Some((moment, slope)) = beat.at(self.elapsed) {
+                if slope > 0.0 {
+                    *rate = Rate(slope);
+                }
+                return Some(moment);
+            }
+            self.elapsed -= beat.motion();
+            self.beat += 1;
+        }
+    }
+
+    /// Each caption has one still, which stays until it has been read.
+    fn next_still(&mut self) -> Option<Moment> {
+        self.elapsed += f64::from(STILL_FRAME);
+        if self.elapsed >= self.schedule.beats[self.beat].reading {
+            self.elapsed = 0.0;
+            self.beat += 1;
+        }
+        // The still of the result is the picture at which playback rests.
+        if matches!(&self.schedule.beats[self.beat..], [last] if last.is_result) {
+            self.beat += 1;
+        }
+        Some(self.schedule.beats.get(self.beat)?.still)
+    }
+}
