@@ -33,6 +33,15 @@
   /** @type {(notices: string) => string} */
   const licensesTag = (notices) => `<meta name="licenses" content="${escaped(notices)}">`;
 
+  /** A script that holds the compressed module. A release build has a smaller one than a browser can make. */
+  const moduleScript = async () => {
+    const wasm = document.querySelector("meta[name=program]")?.getAttribute("data-wasm");
+    const isRelease = document.querySelector("meta[name=program-size]") !== null;
+    if (wasm && isRelease) return (await download(`${wasm}.js`)).text();
+    const packed = wasm ? await download(wasm).then(gzip).then(base64) : Reflect.get(globalThis, "packedProgram");
+    return `globalThis.packedProgram = "${packed}";`;
+  };
+
   /**
    * The running page as one file that opens a lesson.
    * @param {string} lesson
@@ -43,14 +52,12 @@
       const url = part.getAttribute("src") ?? part.getAttribute("href");
       return tag(part.localName === "script" ? "script" : "style", url ? await (await download(url)).text() : part.innerHTML);
     });
-    const wasm = head.querySelector("meta[name=program]")?.getAttribute("data-wasm");
-    const [program, ...inlined] = await Promise.all([
-      wasm ? download(wasm).then(gzip).then(base64) : Reflect.get(globalThis, "packedProgram"), ...parts]);
+    const [program, ...inlined] = await Promise.all([moduleScript(), ...parts]);
     const copied = [...head.querySelectorAll("title, meta[name]:not([name=program], [name=lesson], [name=licenses])")].map((it) => it.outerHTML);
     return new Blob([
       `<!doctype html><html lang="en"><meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="${POLICY}">`,
       `<meta name="program"><meta name="lesson" content="${escaped(lesson)}">`, ...copied, licensesTag(await licenses()), ...inlined,
-      '<p class="loading" role="status">…</p>', tag("script", `globalThis.packedProgram = "${program}";`),
+      '<p class="loading" role="status">…</p>', tag("script", program),
     ], { type: "text/html" });
   };
 

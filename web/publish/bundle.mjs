@@ -1,8 +1,9 @@
 // The program in the other forms that it is needed in: as a script, for pages that may load nothing
 // else, and with the whole page in one file.
-import { readFileSync, writeFileSync } from "node:fs";
+import { execFile } from "node:child_process";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { gzipSync } from "node:zlib";
+import { promisify } from "node:util";
 import "../assets/package.js";
 import { DIST } from "./browser.mjs";
 
@@ -10,12 +11,16 @@ const read = (name) => readFileSync(join(DIST, name), "utf8");
 const inline = (text) => `<script>${text.replaceAll("</script", "<\\/script")}</script>`;
 const icon = (name) => `data:image/svg+xml;base64,${Buffer.from(read(name)).toString("base64")}`;
 
+/** Writes the module as a script, which `bundle` needs. */
+export async function packModule() {
+  const wasm = readdirSync(DIST).find((name) => name.endsWith(".wasm"));
+  await promisify(execFile)(process.execPath, [join(import.meta.dirname, "pack-module.mjs"), join(DIST, wasm)]);
+}
+
 export function bundle() {
   const page = read("index.html");
   const [names, js, wasm] = page.match(/data-js="?\.\/([^" ]+)"? data-wasm="?\.\/([^" ]+)"?/);
-  const packed = gzipSync(readFileSync(join(DIST, wasm)), { level: 9 }).toString("base64");
-  const program = `globalThis.packedProgram = "${packed}";\n`;
-  writeFileSync(join(DIST, `${wasm}.js`), program);
+  const program = read(`${wasm}.js`);
   const one = page
     .replace(/<script id="policy">.*?<\/script>/s, `<meta http-equiv="Content-Security-Policy" content="${dynamoPackage.POLICY}" />`)
     // Before scripts are inlined: they may contain these tags as text.

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node
 import { join } from "node:path";
 import { compress } from "./brotli.mjs";
 import { DIST } from "./browser.mjs";
-import { bundle } from "./bundle.mjs";
+import { bundle, packModule } from "./bundle.mjs";
 import { executable } from "./chrome.mjs";
 import { draw } from "./drawings.mjs";
 import { HEAD_SCRIPT } from "./head.mjs";
@@ -41,12 +41,13 @@ function joinFiles(pattern, file, tag) {
 
 for (const name of readdirSync(DIST).filter((name) => name.endsWith(".wasm"))) {
   reorderFunctions(join(DIST, name));
-  // For the progress bar in start.js.
+  // For the progress bar in start.js. It also tells package.js that this is a release build.
   insert("</title>", `$&<meta name="program-size" content="${statSync(join(DIST, name)).size}" />`);
 }
 numberImports(DIST);
 // The module takes seconds, so it is compressed while the pictures are drawn.
 const compressed = compress(DIST, /\.wasm$/);
+const packed = packModule();
 joinFiles(/<link[^>]*stylesheet[^>]*>/g, "style-*.css", (name) => `<link rel="stylesheet" href="./${name}" />`);
 joinFiles(/<script[^>]* defer[^>]*><\/script>/g, "page-*.js", (name) => `<script defer src="./${name}"></script>`);
 await minifyScripts(DIST);
@@ -58,6 +59,7 @@ if (executable()) {
 } else {
   console.log("Chromium was not found, so the page and its embeds have no static preview while the Wasm module loads.");
 }
+await packed;
 bundle();
 // After the single file, which has no manual beside it. web/src/platform/manual.rs reads the link.
 buildManual(join(DIST, "manual"));
