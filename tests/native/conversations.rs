@@ -49,9 +49,9 @@ fn a_write_that_all_have_answered_waits_for_nothing_more() {
 #[test]
 fn a_coordinator_outside_the_list_keeps_a_hint_for_the_first_who_is_not_asked() {
     let run = play(
-        "nodes=6 n=3 r=3 w=3 seed=7 exchange-every=never",
-        "at 0s cut n1 n4 from n6\nat 0s cut n2 from n5\nat 100ms c1.1 get cart via n6\n\
-         at 100ms c2.1 get cart via n5\nat 300ms heal\nat 300ms c1.2 put cart \"milk\" via n6\n",
+        "nodes=6 n=3 r=3 w=3 seed=7 exchange-every=never coordinator=asked",
+        "at 0s cut n2 from n5\nat 100ms c2.1 get cart via n5\nat 300ms heal\n\
+         at 300ms c1.2 put cart \"milk\" via n5\n",
     );
     let coordinates = ["n5  ! coordinates c1.2: n1 n4(for n2) n3, 3 needed, sloppy"];
     assert_eq!(rows(&run, "coordinates c1.2"), coordinates);

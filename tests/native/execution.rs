@@ -156,11 +156,11 @@ fn p19_an_empty_answer_makes_a_key_not_found_unless_it_does_not_count() {
 
 #[test]
 fn p20_the_copy_of_a_coordinator_outside_the_list_is_a_hint_and_does_not_count() {
-    // n5 believes that n1 is down and hands the write on to n4, which believes that n1 is up.
+    // n7 suspects all primaries and forwards the write to n4, which suspects none.
     let run = play(
-        "nodes=5 n=3 r=3 w=3 seed=7",
-        "at 0s cut n1 from n5\nat 100ms c1.1 get basket via n5\nat 200ms heal\n\
-         at 200ms c1.2 put basket \"milk\" via n5\n",
+        "nodes=7 n=3 r=3 w=3 seed=7 positions=even",
+        "at 0s cut n1 n2 n3 from n7\nat 100ms c1.1 get basket via n7\nat 200ms heal\n\
+         at 200ms c1.2 put basket \"milk\" via n7\n",
     );
     assert_eq!(rows(&run, "is not a replica, forwards c1.2").len(), 1);
     assert_eq!(

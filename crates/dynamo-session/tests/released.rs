@@ -254,7 +254,9 @@ fn links_of_fc42db3_keep_their_mode_view_and_comparison() {
     }
     let compared = |hash: &str| {
         let page = follow(hash);
-        assert_eq!((said(&page), page.selection.view), (None, Some(Tab::Traffic)));
+        // Its traffic is forwarded past a crashed first replica, which then led to a fallback.
+        assert!(said(&page).is_some_and(|notice| notice.ends_with("it diverges after 1.57 s.")));
+        assert_eq!(page.selection.view, Some(Tab::Traffic));
         page.document.comparison.as_ref().and_then(|it| it.variant).expect("a comparison")
     };
     assert_eq!(

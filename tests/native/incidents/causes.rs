@@ -60,7 +60,7 @@ const CASES: [(&str, &str, &str, &str); 11] = [
         "concurrency",
         "lose taken c1.1 n1 n5",
         "0s",
-        "; at 0s c1.1 put k old via n5; at 5s c1.2 put k new via n1; at 20s c2.1 get k r=3",
+        "n=1 r=1 w=1; at 0s c1.1 put k old via n5; at 5s c1.2 put k new via n1; at 20s c2.1 get k",
     ),
     (
         "resurrection",

@@ -44,7 +44,10 @@ fn a_read_of_all_replicas_must_find_a_sloppy_write_once_hints_are_handed_off() {
 
 #[test]
 fn a_second_coordinator_needs_a_cause() {
-    let run = play(&format!("{RING}; at 0s lose taken c1.1 n1 n5; at 0s c1.1 put k v via n5"));
+    // With N = 1, the second coordinator has no copy by which to recognize the put.
+    let run = play(&format!(
+        "{RING} n=1 r=1 w=1; at 0s lose taken c1.1 n1 n5; at 0s c1.1 put k v via n5"
+    ));
     assert_ok(&run, &["provenance"]);
     let arrives_after_all = |event: &mut TraceEvent| {
         if let TraceEvent::MessageLost { sent, .. } = *event {

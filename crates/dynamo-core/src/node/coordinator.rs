@@ -93,9 +93,12 @@ impl Round {
         self.asked.iter().map(|it| it.replica)
     }
 
-    /// The first of them whose answer counts.
+    /// The first of them on the clockwise walk whose answer counts. A fallback has the slot of the
+    /// primary that it replaces, but the walk reaches it only after all primaries.
     pub fn first(&self) -> NodeId {
-        self.replicas().find(|it| self.counts(it.node)).unwrap_or(self.asked[0].replica).node
+        let counting = self.replicas().filter(|replica| self.counts(replica.node));
+        let first = counting.min_by_key(|replica| replica.role != Role::Primary);
+        first.unwrap_or(self.asked[0].replica).node
     }
 
     /// Whether the answer of this node would count. With a local quorum, those of other zones do not.
@@ -274,6 +277,16 @@ mod tests {
         let too_few = Refusal::TooFewPrimaries { reachable: 1, needed: 2 };
         assert_eq!(refused(Strictness::Primaries(2)).unwrap_err(), too_few);
         assert!(refused(Strictness::Primaries(1)).is_ok());
+    }
+
+    #[test]
+    fn the_first_replica_is_the_first_healthy_node_of_the_walk() {
+        let walk = [list().primaries(), list().others()].concat();
+        for crashed in (0u8..32).filter(|set| set.count_ones() <= 3) {
+            let is_down = |node: NodeId| crashed & (1 << (node.0 - 1)) != 0;
+            let round = Round::plan(list(), demand(Strictness::Sloppy), is_down).unwrap();
+            assert_eq!(Some(&round.first()), walk.iter().find(|node| !is_down(**node)));
+        }
     }
 
     #[test]

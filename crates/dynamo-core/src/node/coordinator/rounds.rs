@@ -93,7 +93,7 @@ impl Rounds {
         self.each(Round::replicas)
     }
 
-    /// The first of them.
+    /// The first of them on the clockwise walk whose answer counts.
     pub fn first(&self) -> NodeId {
         self.first.first()
     }
