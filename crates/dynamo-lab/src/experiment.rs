@@ -162,7 +162,11 @@ pub(crate) fn is_request(command: &Command) -> bool {
 pub(crate) fn setup_of_requests(script: &Script) -> Setup {
     let mut settings = Settings::of(&script.setup);
     for line in script.lines.iter().take_while(|line| !is_request(&line.command)) {
-        settings.apply(&line.command);
+        match &line.command {
+            // The line has not been played, and may yet be rejected.
+            Command::Set(setting) => drop(settings.change(*setting)),
+            command => settings.apply(command),
+        }
     }
     settings.over(&script.setup)
 }

@@ -109,6 +109,8 @@ pub struct World<A = Node> {
     rejoining: Set<NodeId>,
     /// Those of them that were given up as dead. They may not know it.
     given_up: Set<NodeId>,
+    /// The node that was last told to change N, unless it has crashed or rejected that since.
+    resizing: Option<NodeId>,
     libraries: Map<ClientId, LibraryHost>,
     stopped: Stopped,
     flights: Flights,
@@ -140,6 +142,8 @@ enum QueuedEvent {
     DiskDone { node: NodeId, boots: u32 },
     DiskAnswer { node: NodeId, boots: u32 },
     TimerDue { node: NodeId, timer: Timer },
+    // An operator has ordered a repair. It only has to wait if the node is paused.
+    Repair { node: NodeId, boots: u32, cause: EventId },
     ClientTimeout { request: RequestId },
     LibraryTimerDue { client: ClientId, timer: Timer },
     NextOfWorkload(RunningWorkload),
@@ -204,6 +208,7 @@ impl<A: Actor> World<A> {
             retired: Set::new(),
             rejoining: Set::new(),
             given_up: Set::new(),
+            resizing: None,
             libraries: Map::new(),
             stopped: Stopped::default(),
             flights: Flights::default(),
@@ -356,6 +361,11 @@ impl<A: Actor> World<A> {
             QueuedEvent::DiskDone { node, boots } => self.disk_done(node, boots, recorder),
             QueuedEvent::DiskAnswer { node, boots } => self.disk_answer(node, boots, recorder),
             QueuedEvent::TimerDue { node, timer } => self.timer_due(node, timer, recorder),
+            QueuedEvent::Repair { node, boots, cause } => {
+                if self.still_runs(node, boots) {
+                    self.input(node, cause, Input::Repair);
+                }
+            }
             QueuedEvent::ClientTimeout { request } => self.client_timeout(request, recorder),
             QueuedEvent::LibraryTimerDue { client, timer } => {
                 self.library_timer_due(client, timer, recorder);

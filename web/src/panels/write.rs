@@ -162,7 +162,7 @@ pub fn Write(props: &WriteProps) -> Html {
     let is_unread = unread.as_ref().is_some_and(|(run, of, asked)| {
         run.is_same_run(&shown.run) && *of == *client && asked.key == form.key
     });
-    let n = shown.view.settings.quorum.n();
+    let n = shown.view.quorum().n();
     let ask =
         use_callback((*client, OperationForm { value: value.clone(), ..(*form).clone() }, n), {
             let (errors, unread, dispatch) = (errors.setter(), unread.setter(), dispatch.clone());
@@ -208,7 +208,7 @@ pub fn Write(props: &WriteProps) -> Html {
         on_submit(move || ask.emit(Verb::Put))
     };
     let options = html! {
-        <Options is_open={*was_wrong.borrow()} quorum={shown.view.settings.quorum}
+        <Options is_open={*was_wrong.borrow()} quorum={shown.view.quorum()}
             nodes={node_labels(&shown.view)} form={form.clone()} errors={errors.clone()} />
     };
     let known = use_memo(shown.run.clone(), Known::of);

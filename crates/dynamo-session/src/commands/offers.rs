@@ -104,7 +104,7 @@ pub fn slow_replica(view: &View, key: &Key) -> Option<Command> {
 /// The highest N that can be chosen, and the highest R or W. A higher R or W waits for a new N,
 /// unless that is itself waiting for a node.
 pub fn quorum_limits(view: &View) -> [u8; 2] {
-    let n = view.quorum().n().min(view.settings.quorum.n());
+    let n = view.quorum().n();
     let members = view.ring.members().iter().filter(|member| stays(view, member.node)).count();
     let applies = |size: &u8| check_quorum(view, &Command::Set(Setting::R(*size))).is_ok();
     let most = match applies(&n) || unreachable(view).is_empty() {

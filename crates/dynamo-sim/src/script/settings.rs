@@ -93,12 +93,22 @@ impl Settings {
     pub fn apply(&mut self, command: &Command) {
         let (_, r, w) = self.quorum.into();
         match command {
-            Command::Set(setting) => drop(self.change(*setting)),
+            Command::Set(setting) => self.accept(*setting),
             Command::Membership { change: Change::Replicas(n), .. } => {
                 self.set_quorum(Quorum::new(*n, r, w));
             }
             _ => {}
         }
+    }
+
+    /// Applies a setting that the simulator has accepted. It accepts an R or W above the ordered N
+    /// if the cluster has lost that order.
+    pub(crate) fn accept(&mut self, setting: Setting) {
+        if let Setting::R(size) | Setting::W(size) = setting {
+            let (n, r, w) = self.quorum.into();
+            self.set_quorum(Quorum::new(n.max(size), r, w));
+        }
+        self.change(setting);
     }
 
     /// Changes one setting. Returns false and changes nothing if R or W would not fit N.

@@ -9,7 +9,7 @@ use dynamo_core::{
 
 use super::disk::Tear;
 use super::triggers::Conditional;
-use super::{Actor, World, schedule};
+use super::{Actor, QueuedEvent, World, schedule};
 use crate::script::{Command, Cut, Setting};
 use crate::time::Moment;
 use crate::trace::{EventId, QuorumKind, Recorder, Refused, TraceEvent};
@@ -80,7 +80,7 @@ impl<A: Actor> World<A> {
         let verdict = commands.iter().try_for_each(|command| {
             self.check(&self.completed(command)?)?;
             if let Command::Set(setting) = command {
-                self.settings.change(*setting);
+                self.settings.accept(*setting);
             }
             Ok(())
         });
@@ -115,7 +115,10 @@ impl<A: Actor> World<A> {
                 self.change_members(change, via.ok_or(Refused::NoMemberUp)?, cause, recorder);
             }
             Command::Gossip(node, peer) => self.input(node, cause, Input::GossipWith(peer)),
-            Command::Repair(node) => self.input(node, cause, Input::Repair),
+            Command::Repair(node) => {
+                let boots = self.nodes.get(node).map_or(0, |host| host.boots);
+                self.handle(QueuedEvent::Repair { node, boots, cause }, recorder);
+            }
             Command::Crash(node) => self.crash_with_random_tear(node, cause, recorder),
             Command::Restart(node) => self.start(node, Some(cause), recorder),
             Command::CrashZone(zone) => {
@@ -240,7 +243,7 @@ impl<A: Actor> World<A> {
     }
 
     fn check_setting(&self, setting: Setting) -> Result<(), Refused> {
-        let n = self.settings.quorum.n();
+        let n = self.largest_quorum();
         match setting {
             Setting::R(r) => QuorumKind::Read.check(r, n),
             Setting::W(w) => QuorumKind::Write.check(w, n),
@@ -256,7 +259,7 @@ impl<A: Actor> World<A> {
 
     /// Processes that run are told of a configuration value; later ones start with it.
     fn set(&mut self, setting: Setting, cause: EventId) {
-        self.settings.change(setting);
+        self.settings.accept(setting);
         self.setup = self.settings.over(&self.setup);
         let Setting::Knob(knob) = setting else { return };
         self.config = self.settings.config.clone();

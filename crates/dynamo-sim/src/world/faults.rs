@@ -34,6 +34,7 @@ impl<A: Actor> World<A> {
             self.queue.cancel(handle);
         }
         self.outbox.retain(|pending| pending.from != node.into());
+        self.resizing.take_if(|told| *told == node);
         let crashed = self.record(Some(cause), TraceEvent::NodeCrashed { node }, recorder);
         self.record_disk_changes(node, changed, crashed, recorder);
         self.release_delayed(node);
@@ -106,7 +107,9 @@ impl<A: Actor> World<A> {
                 let host = self.nodes.get_mut(node);
                 return host.filter(|host| host.machine.paused || host.is_fetching && !is_gossip);
             }
-            QueuedEvent::DiskAnswer { node, .. } | QueuedEvent::TimerDue { node, .. } => *node,
+            QueuedEvent::DiskAnswer { node, .. }
+            | QueuedEvent::TimerDue { node, .. }
+            | QueuedEvent::Repair { node, .. } => *node,
             // The network and the disk are not paused.
             QueuedEvent::Loss(..)
             | QueuedEvent::Expiry(_)

@@ -45,6 +45,9 @@ impl<A: Actor> World<A> {
             host.is_fetching = *fact == Fact::FetchesRing;
             self.release_delayed(by);
         }
+        if let Fact::ChangeRefused { change: Change::Replicas(_), .. } = fact {
+            self.resizing.take_if(|told| *told == by);
+        }
         let node = match fact {
             Fact::ChangeRefused { change, why: BadChange::TooFewLeft(_) } => change.node(),
             Fact::ChangeHeard { change } if self.rejoining.contains(&by) => {
@@ -71,6 +74,20 @@ impl<A: Actor> World<A> {
             known.unwrap_or_else(|| Membership::founding(self.ring.clone(), self.config.replicas));
         let kept = host.and_then(|host| host.disk.history());
         known.with(kept.map(|kept| (**kept).clone()).unwrap_or_default())
+    }
+
+    /// The limit on R and W: the N that was last ordered, unless the cluster has lost that order
+    /// and keeps a higher one.
+    pub(super) fn largest_quorum(&self) -> u8 {
+        let ordered = self.settings.quorum.n();
+        if self.resizing.is_some() {
+            return ordered;
+        }
+        let histories = self.nodes.values().filter_map(|host| host.disk.history());
+        let stored = histories.flat_map(|history| history.iter()).filter_map(|(stamp, entry)| {
+            if let Change::Replicas(n) = entry.change { Some((stamp, n)) } else { None }
+        });
+        stored.max().map_or(self.config.replicas, |(_, n)| n).max(ordered)
     }
 
     fn check_has_ring(&self, node: NodeId) -> Result<(), Refused> {
@@ -154,6 +171,7 @@ impl<A: Actor> World<A> {
             }
         }
         if let Change::Replicas(_) = &change {
+            self.resizing = Some(via);
             self.settings.apply(&Command::Membership { change: change.clone(), via: Some(via) });
         }
         self.input(via, cause, Input::Told(change));

@@ -29,13 +29,12 @@ impl<A: Actor> World<A> {
             None if self.setup.driven == Driven::Client => None,
             None => Some(self.balanced(request, 1, None)),
         };
-        let n = self.settings.quorum.n();
         let quorum = match operation.kind {
             OperationKind::Get { .. } => QuorumKind::Read,
             OperationKind::Put { .. } => QuorumKind::Write,
         };
-        operation.needed.map_or(Ok(()), |needed| quorum.check(needed, n))?;
-        operation.strictness.map_or(Ok(()), |mode| self.check_mode(mode, n))?;
+        operation.needed.map_or(Ok(()), |needed| quorum.check(needed, self.largest_quorum()))?;
+        operation.strictness.map_or(Ok(()), |mode| self.check_mode(mode, self.largest_quorum()))?;
         let held = self.clients.admit(request, &operation.key, &operation.kind)?;
         Ok((held, via))
     }

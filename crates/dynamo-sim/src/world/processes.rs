@@ -120,7 +120,7 @@ impl<A: Actor> World<A> {
     }
 
     /// Whether the process of this boot still runs.
-    fn still_runs(&self, node: NodeId, boots: u32) -> bool {
+    pub(super) fn still_runs(&self, node: NodeId, boots: u32) -> bool {
         self.nodes.get(node).is_some_and(|host| host.process.is_some() && host.boots == boots)
     }
 

@@ -56,7 +56,7 @@ impl Row<'_> {
         let Some(first) = solution.first() else { return };
         let any = |test: &dyn Fn(&OperationCommand) -> bool| solution.iter().any(|it| test(it));
         let view = self.view;
-        let (n, r, w) = view.settings.quorum.into();
+        let (n, r, w) = view.quorum().into();
         if let Some(mode) = solution.iter().find_map(|it| it.strictness) {
             self.cluster(&Command::Set(Setting::Mode(mode)));
         }
