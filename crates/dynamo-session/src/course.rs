@@ -5,6 +5,7 @@ pub mod gradebook;
 pub mod handout;
 pub mod lecture;
 pub mod loose_notes;
+pub mod outdated;
 pub mod outline;
 pub mod paging;
 pub mod results;

@@ -7,6 +7,7 @@ use dynamo_sim::ParseError;
 use dynamo_sim::script::{MAX_TEXT_BYTES, decode};
 use dynamo_words as say;
 
+use crate::course::outdated;
 use crate::course::study::Study;
 use crate::session::{Action, Session};
 use crate::storage::workspace::{Workspace, file};
@@ -33,7 +34,7 @@ impl fmt::Display for Unreadable {
 pub fn opening(text: &str) -> Result<Action, Unreadable> {
     if dynamo_lessons::is_lesson(text) {
         let lesson = text.parse::<Lesson>().map_err(Unreadable::Lesson)?;
-        if let Some(obstacle) = dynamo_lessons::obstacles(&lesson).into_iter().next() {
+        if let Some(obstacle) = outdated::obstacle(&lesson) {
             return Err(Unreadable::Lesson(obstacle));
         }
         return Ok(Action::Study(Box::new(Study::custom(text, lesson)), 0));
@@ -77,8 +78,9 @@ pub fn opened(
     let text = decode(bytes).map_err(|wrong| wrong.to_string())?;
     let editable = file::unmarked(&text);
     let show = opening(editable.unwrap_or(&text)).map_err(|wrong| wrong.to_string())?;
-    Ok(match editable {
+    let next = match editable {
         Some(text) => workspace.open_file(session, text, show),
         None => session.reduce(show),
-    })
+    };
+    Ok(next.with_outdated_steps_named())
 }

@@ -9,6 +9,7 @@ pub mod lagging;
 pub mod order;
 pub mod problems;
 pub mod replay;
+pub mod rerouted;
 pub mod search;
 pub mod shared;
 pub mod stops;

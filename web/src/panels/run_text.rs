@@ -7,6 +7,7 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::location::is_embedded;
 use crate::state::store::{Dispatch, use_dispatch};
+use dynamo_session::course::outdated;
 use dynamo_session::files::{Unreadable, opening};
 use dynamo_session::session::{Action, Session};
 use dynamo_session::storage::library::Entry;
@@ -38,6 +39,7 @@ pub fn RunText(props: &RunTextProps) -> Html {
     let is_unstored =
         draft.as_ref().is_some_and(|it| dispatch.workspace().library().is_unstored(&it.version.id));
     let text = draft.as_ref().map_or(&props.script, |it| &it.text).clone();
+    let outdated = use_memo(props.script.clone(), |text| outdated::of_markdown(text));
     let apply = {
         let (text, area) = (text.clone(), area.clone());
         let (dispatch, on_close, error) = (dispatch.clone(), props.on_close.clone(), error.clone());
@@ -93,6 +95,7 @@ pub fn RunText(props: &RunTextProps) -> Html {
     html! {
         <Dialog id="run-text" {title} on_close={props.on_close.clone()}>
             if is_stale { <p class="work-warning" role="alert">{ STALE }</p> } else { <p>{ about }</p> }
+            if let Some(notice) = &*outdated { <p class="work-warning" role="status">{ notice }</p> }
             <form class="form" onsubmit={on_submit(apply)}>
                 <label for="run-text-area">{ label }</label>
                 <textarea id="run-text-area" ref={area} class="input mono" rows="14" spellcheck="false" autocapitalize="none"
@@ -119,10 +122,15 @@ pub fn RunText(props: &RunTextProps) -> Html {
     }
 }
 
-/// The action that opens a text. Unlike a stored lesson, an edited one must solve its own exercises.
+/// The action that opens a text. Unlike a stored lesson, an edited one must match its run and
+/// solve its own exercises.
 fn checked(text: &str) -> Result<Action, Unreadable> {
     let action = opening(text)?;
-    dynamo_lessons::unsolved(text).map_or(Ok(action), |it| Err(Unreadable::Lesson(it)))
+    let obstacle =
+        text.parse().ok().and_then(|lesson| dynamo_lessons::obstacles(&lesson).into_iter().next());
+    obstacle
+        .or_else(|| dynamo_lessons::unsolved(text))
+        .map_or(Ok(action), |it| Err(Unreadable::Lesson(it)))
 }
 
 /// A draft of another revision must not overwrite the open one.

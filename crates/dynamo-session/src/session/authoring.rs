@@ -1,6 +1,7 @@
 //! The ways between a list of steps and its lesson.
 
 use super::{Action, Session};
+use crate::course::outdated;
 use crate::course::outline::Outline;
 use crate::course::study::Study;
 use crate::document::activity::Activity;
@@ -21,6 +22,15 @@ impl Session {
             && !self.document.is_lesson()
             && self.outline().has_questions();
         if is_list { self.reduce(Action::Tool(Some(Tool::Steps))) } else { self }
+    }
+
+    /// The state in which the author of a lesson that was just opened is told of its outdated steps.
+    pub fn with_outdated_steps_named(mut self) -> Session {
+        let text = self.document.custom_lesson().and_then(Study::source);
+        if let Some(notice) = text.and_then(outdated::of_markdown) {
+            self.say(notice, false);
+        }
+        self
     }
 
     /// The state in which the whole document is open, if this one shows only what students get of it.

@@ -10,6 +10,7 @@ use dynamo_words as say;
 
 use super::{Action, Session};
 use crate::course::gradebook::Gradebook;
+use crate::course::outdated;
 use crate::document::activity::Activity;
 use crate::document::file::{default_mode, fresh};
 use crate::document::history::Shelf;
@@ -145,7 +146,9 @@ impl Session {
     /// Says if a run was cut short, differs from its recording, or has lines that do nothing.
     pub(super) fn report_problems(&mut self, recorded: Option<&Recorded>) {
         if let Some((text, is_error)) = problems::on_opening(&self.document.run, recorded) {
-            self.say(text, is_error);
+            let is_changed_lesson = !is_error && self.outline().has_questions();
+            let steps = is_changed_lesson.then(|| outdated::of_steps(&self.document.run));
+            self.say(steps.flatten().unwrap_or(text), is_error);
         }
     }
 

@@ -11,8 +11,8 @@ use dynamo_sim::explain::Question;
 use dynamo_sim::trace::Access;
 use dynamo_sim::{EventId, Moment, Run, Time, View, hold};
 
-use crate::trace::cluster;
 use crate::trace::shared::SharedRun;
+use crate::trace::{cluster, rerouted};
 pub use awaited::Awaited;
 pub use effects::instant;
 use effects::{LONGEST, QUIET, first, follow_requests, hides_data_loss, last_step, repaired};
@@ -195,6 +195,9 @@ pub fn lesson(lesson: &Lesson) -> Vec<(Moment, Option<EventId>)> {
             let visible = |id| Some((id, shared.index().steps.visible(run.trace(), id)?));
             if let Some((id, moment)) = id.and_then(visible) {
                 (count, last) = (id.0 as usize + 1, moment.max(last));
+            } else if let Some((_, moment)) = rerouted::first(&run).and_then(visible) {
+                // The event belonged to the earlier forwarding rule. This shows what happens instead.
+                last = moment.max(last);
             }
             event = id.filter(|_| !is_change);
             (last, id)
