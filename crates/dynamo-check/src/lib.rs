@@ -8,7 +8,7 @@
 //! | Model | What was written, read, sent and stored, and who was a member | `oracle`, `model`, `cluster`, `memberships`, `activity`, `conditions`, `quiescence`, `by_request` |
 //! | Causes | From a result back to its command or setting, and the replays that confirm it. [`Known`] holds this and the model. | `causes`, `known` |
 //! | Checks | The [`Check`] trait, one property per file, and rules for client histories. A built-in check needs a cause to count or excuse a breach. | `check`, `checks/`, `clients`, `severity` |
-//! | Report | Runs the checks and words their results; flags wrong responses; answers "Why?" | `checks.rs`, `running`, `citations`, `cursor`, `reasons`, `summary`, `audit`, `diagnosis`, `lib` |
+//! | Report | Runs the checks and words their results; flags wrong responses; answers "Why?" | `checks.rs`, `running`, `citations`, `cursor`, `reasons`, `summary`, `hint_window`, `audit`, `diagnosis`, `lib` |
 //!
 //! Run all checks:
 //!
@@ -83,6 +83,7 @@ mod conditions;
 mod cursor;
 #[doc(hidden)]
 pub mod diagnosis;
+mod hint_window;
 pub mod known;
 pub mod memberships;
 mod model;
@@ -155,7 +156,7 @@ pub struct Review {
     pub summary: Summary,
     /// The first writes that last write wins discarded, a line for each.
     pub discards: Vec<String>,
-    /// Timeouts and local quorums that do not fit the run.
+    /// Timeouts, local quorums and a hint window that do not fit the run.
     pub warnings: Vec<String>,
 }
 
@@ -178,11 +179,13 @@ impl Review {
             });
             seen = run.trace().len();
         }
+        let mut warnings = trips.all_warnings(run.script(), run.trace(), horizon);
+        warnings.extend(hint_window::warning(&run));
         let review = Review {
             findings: findings_at_horizon(&checks, &run, true),
             discards: tally.discards(),
             summary: tally.summary(),
-            warnings: trips.all_warnings(run.script(), run.trace(), horizon),
+            warnings,
         };
         (run, review)
     }
@@ -211,6 +214,9 @@ pub fn write_report(run: &Run, findings: &[Finding], text: &mut dyn Write) -> co
     }
     for finding in findings {
         writeln!(text, "{finding}")?;
+    }
+    if let Some(warning) = hint_window::warning(run) {
+        writeln!(text, "{warning}")?;
     }
     let tally = summary::Tally::of(run);
     for discard in tally.discards() {

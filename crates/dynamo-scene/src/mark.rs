@@ -23,6 +23,7 @@ pub(crate) fn outline(kind: MessageKind, at: Point, half: f64) -> Shape {
         | MessageKind::GetReply => {
             Shape::Rectangle { at, width: half * 2.0, height: half * 2.0, corner: half * 0.45 }
         }
+        MessageKind::Taken => Shape::Circle { at, radius: half * 0.5 },
         _ if kind.is_background() => Shape::Circle { at, radius: half * 0.5 },
         _ => Shape::Circle { at, radius: half },
     }
@@ -34,9 +35,7 @@ pub(crate) fn sign(message: &Message, at: Point, half: f64) -> Option<(&'static 
         Message::Get(_) | Message::GetAgain(_) | Message::Read(_) | Message::RangeOffer(_) => {
             Some(("ask", question(at, half)))
         }
-        Message::WriteAck(_) | Message::Taken(_) | Message::RangeConfirm(_) => {
-            Some(("good", tick(at, half)))
-        }
+        Message::WriteAck(_) | Message::RangeConfirm(_) => Some(("good", tick(at, half))),
         // Kept where a crash loses it.
         Message::BufferedAck(_) => Some(("warn", tick(at, half))),
         Message::NotMine(_) => Some(("bad", cross(at, half * 0.4))),
@@ -49,7 +48,9 @@ pub(crate) fn sign(message: &Message, at: Point, half: f64) -> Option<(&'static 
             GetOutcome::Found { .. } => None,
             GetOutcome::Failed(_) => Some(("bad", cross(at, half * 0.4))),
         },
-        Message::Put(_)
+        // `taken` has no check mark, because nothing is stored yet.
+        Message::Taken(_)
+        | Message::Put(_)
         | Message::PutAgain(_)
         | Message::Write(_)
         | Message::DurableWrite(_)

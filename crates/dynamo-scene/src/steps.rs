@@ -6,6 +6,7 @@
 
 pub mod explanation;
 mod faults;
+mod forwarding;
 mod handoff;
 mod membership;
 mod messages;
@@ -13,6 +14,7 @@ mod narrator;
 pub mod notes;
 mod outage;
 mod passages;
+mod placement;
 mod repair;
 mod requests;
 pub(crate) mod sentences;

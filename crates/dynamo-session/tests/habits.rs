@@ -137,11 +137,12 @@ fn a_hint_for_a_running_node_says_that_it_is_slow() {
         .collect::<Vec<_>>()
     };
     assert_eq!(
-        captions("link n1 to n3 latency=constant-80ms"),
-        [
-            "n3’s reply was late, so n4 is its fallback.",
-            "n3’s reply was late: n4 stores A as a hint for n3."
-        ]
+        captions("link n1 to n3 latency=constant-80ms")[0],
+        "The write to n3 was late, so n4 is its fallback."
+    );
+    assert_eq!(
+        captions("slow n3 20"),
+        ["n3 was slow, so n4 is its fallback.", "n3 was slow: n4 stores A as a hint for n3."]
     );
     for fault in ["crash n3", "partition n3 from n1"] {
         assert_eq!(captions(fault)[0], "n3 does not respond, so n4 is its fallback.");

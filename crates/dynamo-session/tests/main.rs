@@ -1,6 +1,7 @@
 //! Tests of the public API. `src/lib.rs` includes them, so that the crate is compiled only once.
 
 mod actions;
+mod answers;
 mod chapters;
 mod clicks;
 mod driver;
@@ -14,6 +15,7 @@ mod mechanisms;
 mod merge;
 mod motion;
 mod narration;
+mod outdated;
 mod pair;
 mod picture;
 mod predictions;

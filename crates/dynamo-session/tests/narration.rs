@@ -1,7 +1,7 @@
 //! Captions are few and short, can be read, agree with the drawn state, and contain no script syntax.
 #![cfg(not(target_arch = "wasm32"))]
 
-use dynamo_core::{Fact, Key, NodeId};
+use dynamo_core::{Key, NodeId};
 use dynamo_scene::steps::{Caption, Cue};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::document::player::Speed;
@@ -10,7 +10,7 @@ use dynamo_session::tour::famous::RUNS;
 use dynamo_session::trace::order::Way;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::script::SETTINGS;
-use dynamo_sim::{EventId, Time, TraceEvent, View};
+use dynamo_sim::{EventId, Time, View};
 
 use crate::integration::driver::{cluster, view};
 
@@ -93,9 +93,10 @@ const PUT: &str = "c1 put basket milk via n5";
 fn a_put_has_three_captions_and_a_get_two() {
     let empty = cluster("nodes=5 latency=constant-4ms");
     assert_eq!(
-        told(&empty, PUT),
+        told(&empty, "c1 put basket milk via n1"),
         ["c1 writes basket.", "n1 sends A to n2 and n3.", "Put succeeded: write quorum reached."]
     );
+    assert_eq!(told(&empty, PUT)[1], "n5 is not a replica, so it forwards to n1.");
     let get = told(&watched(&empty, &[PUT]), "c1 get basket via n5");
     assert_eq!(get, ["c1 reads basket.", "c1 gets A, “milk”."]);
 }
@@ -114,16 +115,16 @@ fn the_writes_have_a_caption_of_their_own_with_w_1() {
 
 #[test]
 fn a_plain_put_plays_within_four_seconds() {
-    let first = watch(start(&Session::default(), "c1 put basket milk"));
+    let forwarded = watch(start(&Session::default(), "c1 put basket milk"));
+    assert!(forwarded.seconds <= 7.0, "{} s, of which forwarding may take 3", forwarded.seconds);
+    let first = watch(start(&Session::default(), "c1 put basket milk via n1"));
     assert!(first.seconds <= 4.0, "{} s, including its last caption", first.seconds);
     let mut plain = 0;
     for seed in dynamo_seeds::seeds(100) {
-        let put = watch(start(&cluster(&format!("nodes=5 seed={seed}")), "c1 put basket milk"));
-        // A slow message can cause a timeout. That of a forwarder has no caption.
-        let is_repeated = put.session.document.run.get().trace().iter().any(|(_, it)| {
-            matches!(it.event, TraceEvent::Noted { fact: Fact::AnswersAgain { .. }, .. })
-        });
-        if put.captions.len() == 3 && !is_repeated {
+        let put =
+            watch(start(&cluster(&format!("nodes=5 seed={seed}")), "c1 put basket milk via n1"));
+        // A slow message can cause a timeout.
+        if put.captions.len() == 3 {
             plain += 1;
             assert!((2.0..=4.0).contains(&put.playing), "{seed}: {} s", put.playing);
         }

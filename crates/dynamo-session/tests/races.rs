@@ -225,10 +225,11 @@ fn a_reload_keeps_all_stages_of_an_action() {
 fn a_replica_that_stays_old_says_why_and_can_be_repaired() {
     let old = clicked(&[PUT, "crash n3", PUT, "crash n4", "restart n3"]);
     let why = "n3 missed B, and its hint is on n4, which is down.";
-    assert_eq!(lagging(&view(&old), &basket()), Some((NodeId(3), why.into())));
+    assert_eq!(lagging(&old.document.run, &view(&old), &basket()), Some((NodeId(3), why.into())));
     for line in ["repair n3", "c1 get basket via n3", "restart n4"] {
         let repaired = old.reduce(command(line));
         assert_eq!(status(&repaired.at_result(), 3), Status::Current, "{line}");
     }
-    assert_eq!(lagging(&view(&old.reduce(command("restart n4"))), &basket()), None);
+    let back = old.reduce(command("restart n4"));
+    assert_eq!(lagging(&back.document.run, &view(&back), &basket()), None);
 }

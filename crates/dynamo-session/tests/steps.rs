@@ -115,7 +115,10 @@ fn a_caption_claims_no_more_than_has_happened() {
             "a-network-that-cannot-be-trusted",
             "c1’s put times out: n3 reached its quorum, but no response arrives.",
         ),
-        ("two-halves-of-a-cluster", "n3 does not respond, and n1 cannot reach fallback n5."),
+        (
+            "two-halves-of-a-cluster",
+            "n3, n4 and n5 were beyond the partition: no fallback stored a hint for n3.",
+        ),
     ] {
         let captions = presented(example(name));
         assert!(captions.iter().any(|it| it == expected), "{captions:?}");
@@ -262,7 +265,7 @@ fn the_explanation_of_a_put_includes_its_hint() {
 fn a_cluster_that_is_down_is_explained_once_and_blames_no_single_node() {
     let crashes: String = (1..=5).map(|it| format!("\nat 5ms crash n{it}")).collect();
     let (session, reasons, _) = explained(&format!("{crashes}\nat 1s c1 put basket milk"));
-    assert_eq!(reasons[0].text.concat().matches("only by timeout").count(), 1);
+    assert_eq!(reasons[0].text.concat().matches("only by missing responses").count(), 1);
     assert_eq!(caption(&session), "c1’s put times out: every node was down.");
 }
 

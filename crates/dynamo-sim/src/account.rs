@@ -11,10 +11,13 @@
 
 mod claims;
 mod fates;
+mod faults;
 mod fold;
 mod gaps;
+mod hints;
 mod past;
 mod reasons;
+mod route;
 mod tally;
 mod words;
 
@@ -25,7 +28,8 @@ use dynamo_core::{Endpoint, MessageName, NodeId, Operation, Refusal, Replica, Re
 use crate::time::Time;
 use crate::trace::{Access, Ended, EventId, Loss, Started, Trace, TraceEvent};
 use crate::view::View;
-pub use claims::{Claim, Discount, Halt, Obstacle, RingCount, Skip, Statement};
+pub use claims::{Claim, Discount, Fault, Forwarding, Halt, Obstacle, RingCount, Skip, Statement};
+pub use hints::Unhinted;
 pub use reasons::{Detour, Failure};
 use tally::Tally;
 pub use words::Words;
@@ -47,6 +51,8 @@ pub struct Account {
     horizon: EventId,
     messages: Vec<Transit>,
     jobs: Vec<Job>,
+    /// The records in which a node forwarded it, or its client retried it.
+    turns: Vec<EventId>,
 }
 
 /// What one coordinator did.
@@ -90,12 +96,16 @@ pub struct Contact {
     pub replica: Replica,
     /// The record in which its response reached the coordinator, in time or not.
     pub response: Option<EventId>,
+    /// The puts whose versions it returned to a get.
+    pub returned: Vec<RequestId>,
     /// The decision to ask it.
     asked: EventId,
     /// From this record on its response can count. An empty one may count later, or never.
     counts_from: Option<EventId>,
     is_empty: bool,
     has_declined: bool,
+    /// Whether the coordinator has stopped waiting for it, and looked for a fallback.
+    pub has_timed_out: bool,
 }
 
 /// A message of the request, or a duplicate of one.
@@ -135,7 +145,7 @@ impl Account {
         fold::read(trace, Some(view), state.event, trace.count_until(view.moment).min(last))
     }
 
-    /// The account of the request for which a record chose a fallback or stored a hint.
+    /// The account of the request that a record forwarded, chose a fallback for, or stored as a hint.
     pub fn behind(trace: &Trace, view: &View, id: EventId) -> Option<Self> {
         let mut record = trace.get(id)?;
         let request = loop {
@@ -159,6 +169,12 @@ impl Account {
     /// The contacts and responses before a record. The rings are unknown without a view.
     pub(crate) fn without_rings(trace: &Trace, began: EventId, before: EventId) -> Option<Self> {
         fold::read(trace, None, began, before.0 as usize)
+    }
+
+    /// How many nodes had responded to the coordinator whose success a record reports.
+    pub fn responses(trace: &Trace, began: EventId, result: EventId) -> Option<usize> {
+        let account = Self::without_rings(trace, began, EventId(result.0 + 1))?;
+        Some(account.success()?.responders().len())
     }
 
     /// The last message from a coordinator to a node.
@@ -224,6 +240,12 @@ impl Attempt {
     pub fn latecomers(&self) -> impl Iterator<Item = NodeId> {
         let is_late = |contact: &&Contact| contact.response.is_some_and(|at| !self.is_open_at(at));
         self.contacts.iter().filter(is_late).map(|contact| contact.replica.node)
+    }
+
+    /// Its coordinator, if that is no primary. It then stores a put as a hint, before any replica.
+    pub fn outsider(&self) -> Option<NodeId> {
+        let Endpoint::Node(node) = self.coordinator else { return None };
+        self.contact(node).is_none_or(|own| own.replica.hint().is_some()).then_some(node)
     }
 
     /// On how many rings it needs a quorum.

@@ -163,9 +163,6 @@ fn answer(
             [_] => say::play::found(took),
             more => say::play::in_conflict(more.len(), took),
         },
-        Ended::Unknown(_) if failure.as_ref().is_some_and(|it| !it.has_timed_out()) => {
-            "Not confirmed. The write may or may not be stored.".into()
-        }
         Ended::Failed(_) | Ended::Unknown(_) => ended_after_named(ended, None, shown.names()),
     };
     let class = match tone(ended) {
@@ -226,6 +223,10 @@ fn reason(shown: &Shown, account: &Account, failure: Option<&Failure>) -> Option
             Words::capitalized(words.summary(failure, MOST_CAUSES).filter(|_| !is_said)?) + ".",
         );
     }
+    if let Some(unhinted) = account.unhinted(run.trace(), view).filter(|unhinted| unhinted.is_final)
+    {
+        return words.unhinted(&unhinted);
+    }
     let detours = account.detours(run.trace(), view, account.success()?);
     words.detour(detours.iter().find(|detour| !detour.reason.claim.is_obvious())?)
 }
@@ -285,7 +286,9 @@ fn places(shown: &Shown, control: Controls<'_>, put: &Account) -> Html {
     let Some(attempt) = put.success() else { return html! {} };
     let (view, id, key) = (&shown.view, put.started.request, &put.started.key);
     let in_time = attempt.responders().iter().map(|contact| contact.replica.node).collect();
-    let [nodes, later] = [in_time, attempt.latecomers().collect()].map(|nodes| {
+    let first = attempt.outsider();
+    let later = attempt.latecomers().filter(|node| Some(*node) != first).collect();
+    let [first, nodes, later] = [Vec::from_iter(first), in_time, later].map(|nodes| {
         sorted(nodes).into_iter().map(|node| control(Control::Node(node))).collect::<Vec<_>>()
     });
     let responded = attempt.contacts.iter().filter(|contact| contact.response.is_some());
@@ -304,6 +307,7 @@ fn places(shown: &Shown, control: Controls<'_>, put: &Account) -> Html {
     };
     html! {
         <span class="stored-on">
+            if !first.is_empty() { { " Stored first by" }{ sentence(first) } }
             if !nodes.is_empty() { { " Acknowledged by" }{ sentence(nodes) } }
             if !later.is_empty() { { " Later also by" }{ sentence(later) } }
             { hints.collect::<String>() }

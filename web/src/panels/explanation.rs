@@ -1,6 +1,5 @@
 //! The answer to "why?": a few steps, each with its picture, and all events behind a link.
 
-use dynamo_lab::health::variant::Variant;
 use dynamo_scene::steps::explanation::Reason;
 use dynamo_scene::words::instant;
 use dynamo_session::selection::why::Why;
@@ -54,7 +53,7 @@ pub fn Explanation(props: &PanelProps) -> Html {
         }
     };
     let replay = (*replay).clone().map(|it| {
-        let (label, result) = (format!("Replay with {}", setting(it.variant)), it.result);
+        let (label, result) = (format!("Replay with {}", it.setting), it.result);
         html! {
             <>
                 { tag::button("button", label, dispatch.callback::<MouseEvent>(Action::Replay(it))) }
@@ -70,16 +69,6 @@ pub fn Explanation(props: &PanelProps) -> Html {
             { for replay }
             if why.told.is_empty() { <p class="nothing">{ say::why::NO_CAUSES }</p> } else { { chain(shown, dispatch, why) } }
         </div>
-    }
-}
-
-fn setting(variant: Variant) -> String {
-    match variant {
-        Variant::Sloppy(true) => "a sloppy quorum".into(),
-        Variant::Sloppy(false) => "a strict quorum".into(),
-        Variant::Handoff(_) => "hinted handoff".into(),
-        Variant::LastWriteWins(_) => "siblings".into(),
-        Variant::Quorum(..) => variant.name(),
     }
 }
 

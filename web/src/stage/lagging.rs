@@ -28,7 +28,7 @@ pub fn caption(session: &Session, shown: &Shown, dispatch: &Dispatch) -> Option<
         &steps.all()[over.filter(|_| !is_guided && is_plain && session.player.stop().is_none())?];
     let is_old = view.moment.time > step.end.time + STALE_CAPTION;
     let key = shown.focus.as_ref().filter(|_| is_old || step.kind == Kind::Command)?;
-    let (node, text) = lagging(view, key)?;
+    let (node, text) = lagging(&shown.run, view, key)?;
     if shown.run.caption(view, None).is_some_and(|it| it.is_narrated) {
         return None;
     }

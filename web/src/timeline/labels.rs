@@ -27,7 +27,7 @@ pub fn of(shared: &SharedRun, focus: Option<&Key>) -> Vec<Label> {
     let (names, puts) = (Names::of_setup(&run.script().setup), index.puts(focus));
     let mut flags = audit.flags().iter().peekable();
     let labels = index.steps.all().iter().map(|step| {
-        let mut label = Label { text: step.label.clone(), version: None, class: "" };
+        let mut label = Label { text: step.name(run.trace()).into(), version: None, class: "" };
         if step.kind == Kind::Fault || step.failures > 0 {
             label.class = "is-fault";
         }

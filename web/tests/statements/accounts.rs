@@ -60,6 +60,7 @@ impl Audited {
             self.unnamed += usize::from(is_met && quorum.is_empty());
             for detour in account.detours(trace, view, attempt) {
                 self.check(raw, account, view, &detour.reason);
+                detour.setbacks.iter().for_each(|setback| self.check(raw, account, view, setback));
                 let is_chosen = |node| raw.fallbacks(request, now).contains(&(node, detour.node));
                 self.verdicts.judge(
                     "fallback",
@@ -72,8 +73,20 @@ impl Audited {
                 self.check(raw, account, view, &Statement { claim, proof: at, at });
             }
         }
+        let journey = account
+            .success()
+            .map(|_| [account.faults(trace, view), account.journey(trace, view)].concat());
+        let unhinted =
+            account.unhinted(trace, view).map(|it| [it.faults, vec![it.reason]].concat());
+        for statement in journey.iter().chain(&unhinted).flatten() {
+            self.check(raw, account, view, statement);
+        }
         let failure = account.failure(trace, view)?;
-        failure.all.iter().for_each(|statement| self.check(raw, account, view, statement));
+        failure
+            .all
+            .iter()
+            .chain(&failure.causes)
+            .for_each(|statement| self.check(raw, account, view, statement));
         let is_part = |it: &Statement| failure.all.iter().any(|other| other.claim == it.claim);
         self.verdicts.judge(
             "decisive",
@@ -96,7 +109,10 @@ impl Audited {
                 known.see(id, record);
             }
             let account = match &record.event {
-                TraceEvent::OperationEnded { request, .. } => Account::of(trace, &view, *request),
+                TraceEvent::OperationEnded { request, .. }
+                | TraceEvent::Noted { fact: Fact::LeavesBehind { request, .. }, .. } => {
+                    Account::of(trace, &view, *request)
+                }
                 TraceEvent::Noted { fact: Fact::HintKept { .. }, .. } => {
                     Account::behind(trace, &view, id)
                 }

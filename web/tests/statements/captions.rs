@@ -21,6 +21,8 @@ pub const KINDS: &[&str] = &[
     "caption: failure",
     "caption: success",
     "caption: fallback",
+    "caption: forward",
+    "caption: own hint",
 ];
 
 /// How a caption may report a success. `steps.rs` judges each of these.
@@ -33,6 +35,10 @@ pub fn judge_reasons(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) 
     let (trace, view) = (facts.trace, facts.view);
     let Some(caption) = shown.run.caption(view, None).filter(|it| !it.is_narrated) else { return };
     let (text, record) = (&caption.text, trace.get(caption.id).expect("a record"));
+    let names_only_dead_nodes = || {
+        let named = parts(text, "* is down").map(|[list]| nodes(list)).unwrap_or_default();
+        named.iter().all(|node| !view.nodes[node].is_up())
+    };
     match (&record.event, noted(record)) {
         (TraceEvent::OperationEnded { request, ended }, _) => {
             let account = Account::of(trace, view, *request).expect("an account");
@@ -48,10 +54,25 @@ pub fn judge_reasons(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) 
             let reasons = [1, 2].map(|most| account.words(view).summary(&failure, most));
             let is_true = match reasons[0] {
                 Some(_) if text.contains("reached its quorum") => true,
-                Some(_) => reasons.iter().flatten().any(|it| text.ends_with(&format!(" {it}."))),
+                Some(_) => reasons
+                    .iter()
+                    .flatten()
+                    .any(|it| ['.', ';'].iter().any(|end| text.contains(&format!(": {it}{end}")))),
                 None => text.ends_with(&ended_after_named(ended, None, shown.names())),
             };
             verdicts.judge("caption: failure", text, is_true);
+        }
+        (_, Some((by, Fact::HandsOn { to, .. } | Fact::Chooses { to, .. }))) => {
+            let is_true =
+                text.contains(&by.to_string()) && text.contains(&format!(" forwards to {to}"));
+            verdicts.judge("caption: forward", text, is_true && names_only_dead_nodes());
+        }
+        (_, Some((by, Fact::HintKept { .. }))) if text.contains(" coordinates, ") => {
+            let account = Account::behind(trace, view, caption.id).expect("an account");
+            let has_coordinated = trace.iter().filter_map(|(_, record)| noted(record)).any(|(node, fact)| {
+                node == by && matches!(fact, Fact::Coordinates { request, .. } if *request == account.started.request)
+            });
+            verdicts.judge("caption: own hint", text, has_coordinated && names_only_dead_nodes());
         }
         (
             _,

@@ -61,8 +61,14 @@ pub fn judge(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) {
             verdicts.judge("card: cause", &text, text.contains(&cause[1..]));
         }
         let detours = account.success().map(|it| account.detours(facts.trace, facts.view, it));
-        let reasons: Vec<String> =
-            detours.iter().flatten().filter_map(|it| words.detour(it)).chain(cause).collect();
+        let unhinted = account.unhinted(facts.trace, facts.view).and_then(|it| words.unhinted(&it));
+        let reasons: Vec<String> = detours
+            .iter()
+            .flatten()
+            .filter_map(|it| words.detour(it))
+            .chain(cause)
+            .chain(unhinted)
+            .collect();
         for line in text.lines().filter(|line| reasons.iter().all(|reason| reason != line)) {
             judge_line(line, result, id, facts, verdicts);
         }

@@ -75,10 +75,57 @@ macro_rules! case {
 /// A script, and what the places say about its last request. `!` marks what none of them may say.
 type Case = (&'static str, &'static [(&'static str, &'static str)]);
 
-const CASES: [Case; 13] = [
+const CASES: &[Case] = &[
+    case!("a-put-is-forwarded-to-the-first-healthy-primary",
+        "caption": "n5 is not a replica, so it forwards to n1.",
+        "caption": "n1 is down, so n5 forwards to n2.",
+        "card": "Acknowledged by n2, n3. Later also by n4.",
+        "why": "c1 wrote A: n1 was down.",
+        "why": "The load balancer sent the put to n5. n5 is not a replica",
+    ),
+    case!("a-fallback-has-to-coordinate",
+        "caption": "n1 is down: n2 coordinates, and stores A as a hint for n1.",
+        "card": "Stored first by n2.",
+        "!": "load balancer",
+    ),
+    case!("an-outsider-stores-the-put-first",
+        "caption": "n4 coordinates, and stores A as a hint for n1.",
+        "card": "Stored first by n4. Acknowledged by n2, n3.",
+        "!": "Later also by n4",
+    ),
+    case!("every-node-is-a-replica",
+        "caption": "n5 was down and got no hint: every node is already a replica.",
+        "card": "every node is already a replica",
+        "why": "every node is already a replica",
+    ),
+    case!("a-late-read-is-no-late-reply",
+        "caption": "the read to n3 was late",
+        "card": "The read to n3 was late",
+        "!": "reply was late",
+    ),
+    case!("a-lost-n-does-not-limit-r", "bar": "R = 3", "card": "Get succeeded"),
+    case!("a-rejected-forwarded-put-has-failed",
+        "caption": "c1’s put is not confirmed: n3 was down.",
+        "why": "No node stored the put, but n4 had forwarded it and cannot be sure of that.",
+        "!": "timeout",
+        "!": "imed out",
+    ),
+    case!("why-does-not-deny-a-returned-tombstone",
+        "caption": "c2 gets A and B, although A had been deleted.",
+    ),
+    case!("why-names-the-hint-after-two-fallbacks",
+        "why": "n5 stores B as a hint for n3",
+        "why": "to n3 was blocked by a partition",
+        "why": "to n4 was blocked by a partition",
+    ),
+    case!("why-names-the-hint-window",
+        "caption": "n3 was down; max-hint-window ruled out n4 and n5",
+        "card": "n3 was down; max-hint-window ruled out n4 and n5",
+        "why": "max-hint-window gets no fallback, which ruled out n4 and n5",
+    ),
     case!("a-full-disk",
         "caption": "n1’s disk was full: n4 stores A as a hint for n1.",
-        "card": "Acknowledged by n2, n3. n1’s disk was full, so n4 became n1’s fallback.",
+        "card": "Acknowledged by n2, n3. Later also by n4. n4 stores it as a hint for n1. n1’s disk was full, so n4 became n1’s fallback.",
         "bar": "W = 2: n2 and n3 ✓",
         "why": "n1’s disk was full",
         "!": "slow",
@@ -99,7 +146,7 @@ const CASES: [Case; 13] = [
     ),
     case!("the-second-ring",
         "caption": "W = 2 was also needed on the new ring, where n6 and n2 did not count",
-        "card": "W = 2 was also needed on the new ring, where n6 and n2 did not count; n6 and n2 were down",
+        "card": "W = 2 was also needed on the new ring, where n6 and n2 did not count; n2 and n6 were down",
         "why": "n1 counted n1 and n3 on the old ring (n1, n2, n3), and only n1 on the new ring (n6, n1, n2).",
     ),
     case!("what-a-wiped-node-waits-for",
@@ -109,8 +156,8 @@ const CASES: [Case; 13] = [
         "why": "n2 was wiped and waited for n5, because a join was in progress",
     ),
     case!("a-late-reply",
-        "caption": "n3’s reply was late, so n4 is its fallback.",
-        "card": "n3’s reply was late, so n4 became n3’s fallback.",
+        "caption": "n3 was slow, so n4 is its fallback.",
+        "card": "n3 was slow, so n4 became n3’s fallback.",
         "why": "The read from n1 to n3 was still in flight: n3 was slow.",
     ),
     case!("a-crash-before-the-response",
@@ -142,7 +189,7 @@ const CASES: [Case; 13] = [
         "!": "disk fault",
     ),
     case!("a-crash-and-a-pause",
-        "why": "A node crashed: n2 crashes. Other nodes can detect this only by timeout. n3 is paused.",
+        "why": "A node crashed: n2 crashes. Other nodes notice a crash only by missing responses. n3 is paused.",
         "!": "Nodes crashed",
     ),
 ];
@@ -161,7 +208,7 @@ fn every_place_names_the_reason() {
     }
     let mut errors = String::new();
     let scripts = runs::case_files();
-    for (name, expected) in CASES {
+    for &(name, expected) in CASES {
         let texts = explained(&scripts[name]).pop().expect("a request");
         for (place, part) in expected {
             let mut own = texts.iter().filter(|(of, _)| of == place || *place == "!");
@@ -171,4 +218,16 @@ fn every_place_names_the_reason() {
         }
     }
     assert!(errors.is_empty(), "{errors}");
+}
+
+#[test]
+fn five_strict_puts_name_the_same_dead_nodes_and_never_the_healthy_one() {
+    for texts in explained(&runs::case_files()["a-strict-failure-names-the-dead-nodes"]) {
+        for place in ["caption", "card", "why"] {
+            let (_, last) = texts.iter().rfind(|(of, _)| *of == place).expect(place);
+            assert!(last.contains("n2 and n3 were down"), "{last}");
+        }
+        let blames_n1 = |text: &str| text.contains("n1 could not") || text.contains("n1 was");
+        assert!(!texts.iter().any(|(_, text)| blames_n1(text)), "{texts:#?}");
+    }
 }

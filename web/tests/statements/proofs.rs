@@ -6,7 +6,9 @@ use dynamo_core::{
     Detector, Endpoint, Fact, Message, NodeId, NotFound, Outcome, Refusal, RequestId, Strictness,
 };
 use dynamo_scene::steps::noted;
-use dynamo_sim::account::{Claim, Discount, Halt, Obstacle, RingCount, Skip, Statement};
+use dynamo_sim::account::{
+    Claim, Discount, Fault, Forwarding, Halt, Obstacle, RingCount, Skip, Statement,
+};
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::MAX_TIME;
 use dynamo_sim::settings::Settings;
@@ -72,6 +74,21 @@ impl Proof<'_> {
         let is_own = |of: &RequestId| *of == request;
         *proof <= at
             && match claim {
+                Claim::Faulty { node, why } => self.has_fault(*node, *why),
+                Claim::Balanced(node) => started.via == Some(*node) && !self.is_addressed(),
+                Claim::Forwarded { by, to, why } => self.forwards(*by, *to, *why),
+                Claim::Retried { via } => {
+                    matches!(self.event(), TraceEvent::OperationRetried { request, via: to, .. }
+                    if is_own(request) && to == via)
+                }
+                Claim::Unsure(node) => self.is_unsure(*node),
+                Claim::AllReplicas => self.has_only_replicas(),
+                Claim::HintWindow { by, unused } => self.is_past_window(*by, unused),
+                Claim::NoHint { by, nodes } => {
+                    raw.fallbacks(request, at).iter().all(|(fallback, primary)| {
+                        !nodes.contains(primary) || !self.has_responded(*fallback, *by)
+                    })
+                }
                 Claim::Undelivered { kind, from, to, why } => raw.sent(request, at).any(|sent| {
                     (sent.name.kind, sent.name.from, sent.name.to) == (*kind, *from, *to)
                         && self.hinders(why, sent)
@@ -158,6 +175,95 @@ impl Proof<'_> {
                         && raw.time(raw.requests[&request].0) + *after == raw.time(at)
                 }
             }
+    }
+
+    fn has_fault(&self, node: NodeId, fault: Fault) -> bool {
+        let (raw, at) = (self.raw, self.statement.at);
+        match fault {
+            Fault::Down => raw.process(node, at).is_none(),
+            Fault::Cut(by) => {
+                let cuts = raw.links(at).cuts;
+                cuts.holds_back(by, node.into()) || cuts.holds_back(node.into(), by)
+            }
+            Fault::Paused => raw.machine(node, at).paused,
+            Fault::Slow => raw.machine(node, at).slow > 1,
+        }
+    }
+
+    fn is_addressed(&self) -> bool {
+        self.raw.commands(self.statement.at).any(|command| {
+            matches!(command, Command::Operation(it) if it.request == self.request && it.via.is_some())
+        })
+    }
+
+    /// The preference list of the node that noted the cited record. A client library has none.
+    fn list(&self) -> Option<dynamo_core::PreferenceList> {
+        let record = self.raw.record(self.statement.proof);
+        let TraceEvent::Noted { node, .. } = record.event else { return None };
+        let view = self.raw.run.view_at(record.moment);
+        Some(view.membership(node).ring.preference(&self.started().key, view.founding.n()))
+    }
+
+    fn has_only_replicas(&self) -> bool {
+        self.list().is_none_or(|list| list.others().is_empty())
+    }
+
+    fn forwards(&self, by: NodeId, to: NodeId, why: Forwarding) -> bool {
+        use dynamo_core::CoordinatorChoice::{Fastest, First};
+        let (raw, request, at) = (self.raw, self.request, self.statement.at);
+        let has_sent = |from: NodeId, to: NodeId| {
+            raw.sent(request, at)
+                .any(|sent| (sent.name.from, sent.name.to) == (from.into(), to.into()))
+        };
+        let choice = match self.fact(by.into()) {
+            Some(fact) if *fact == Fact::HandsOn { request, to } => None,
+            Some(Fact::Chooses { to: chosen, choice, .. }) if *chosen == to => Some(*choice),
+            _ => return false,
+        };
+        let list = || self.list().expect("a node");
+        match why {
+            Forwarding::NoReplica => !list().primaries().contains(&by),
+            Forwarding::NoMember => ![list().primaries(), list().others()].concat().contains(&by),
+            Forwarding::DiskFull => raw.disks.iter().any(|(id, node, _, outcome)| {
+                *id < at && *node == by && **outcome == Outcome::NoRoom
+            }),
+            Forwarding::First => choice == Some(First),
+            Forwarding::Fastest => choice == Some(Fastest),
+            Forwarding::Silent(node) => has_sent(by, node),
+            Forwarding::Returned(node) => has_sent(by, node) && has_sent(node, by),
+        }
+    }
+
+    fn is_unsure(&self, forwarder: NodeId) -> bool {
+        let (raw, request, at) = (self.raw, self.request, self.statement.at);
+        let stores = |sent: &Sent<'_>| matches!(sent.name.to, Endpoint::Node(node) if raw.stores(request, node, at).next().is_some());
+        let forwards = [MessageKind::Put, MessageKind::PutAgain];
+        raw.has_sent(request, forwarder, &forwards, [EventId(0), at])
+            && !raw.sent(request, at).any(stores)
+    }
+
+    /// Whether the unused nodes were free, and a primary's last heartbeat was older than the window.
+    fn is_past_window(&self, by: Endpoint, unused: &[NodeId]) -> bool {
+        let (raw, began) = (self.raw, self.statement.proof);
+        let (Some(window), Some(list)) =
+            (raw.run.script().setup.config.max_hint_window, self.list())
+        else {
+            return false;
+        };
+        let is_silent = |node: &NodeId| {
+            let mut recent = raw
+                .before(began)
+                .filter(|(_, record)| record.moment.time + window > raw.time(began));
+            by != (*node).into()
+                && !recent.any(|(_, record)| {
+                    matches!(record.event, TraceEvent::MessageArrived { sent }
+                    if raw.run.trace().message(sent).is_some_and(|(name, _)| {
+                        (name.kind, name.from, name.to) == (MessageKind::Pong, (*node).into(), by)
+                    }))
+                })
+        };
+        list.primaries().iter().any(is_silent)
+            && unused.iter().all(|node| list.others().contains(node))
     }
 
     fn hinders(&self, why: &Obstacle, sent: &Sent<'_>) -> bool {

@@ -4,6 +4,7 @@ use alloc::format;
 use alloc::vec::Vec;
 
 use dynamo_core::{Key, NodeId, RequestId, Sibling, Store, Subject};
+use dynamo_sim::account::Claim;
 use dynamo_sim::trace::{Ended, timeouts};
 use dynamo_sim::{EventId, TraceEvent};
 use dynamo_words::root_cause as say;
@@ -95,9 +96,22 @@ impl<'a> Inquiry<'a> {
                 && asked.iter().rfind(|other| other.place() == it.place()) == Some(*it)
                 && only.is_none_or(|node| node == it.place() || node == it.node)
         });
-        let nodes = self.nodes(&used.copied().collect::<Vec<_>>());
-        if !nodes.is_empty() {
+        let mut used: Vec<_> = used.copied().collect();
+        if !used.is_empty() {
             self.blame_request(put, only);
+        }
+        // A write that was lost did not go to its fallback.
+        if let Some(account) = self.account(put)
+            && let Some(unhinted) = account.unhinted(self.run.trace(), self.view)
+            && let Claim::NoHint { nodes, .. } = &unhinted.reason.claim
+        {
+            used.retain(|fallback| !nodes.contains(&fallback.place()));
+            if only.is_some_and(|node| nodes.contains(&node)) {
+                self.notes.extend(account.words(self.view).unhinted(&unhinted));
+            }
+        }
+        let nodes = self.nodes(&used);
+        if !nodes.is_empty() {
             self.note(say::sent_to_fallbacks((self.version)(put), nodes));
         }
     }
@@ -106,6 +120,11 @@ impl<'a> Inquiry<'a> {
         if let Some(account) = self.account(request)
             && let Some(failure) = account.failure(self.run.trace(), self.view)
         {
+            account
+                .words(self.view)
+                .lead(&failure.causes)
+                .into_iter()
+                .for_each(|lead| self.note(lead));
             for statement in &failure.all {
                 self.note(account.words(self.view).sentence(&statement.claim));
             }

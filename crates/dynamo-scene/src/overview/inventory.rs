@@ -54,6 +54,8 @@ pub struct Spoke {
     pub dots: Vec<Dot>,
     /// Whether it has concurrent versions.
     pub has_siblings: bool,
+    /// Whether all its latest versions are tombstones.
+    pub is_deleted: bool,
     /// The acknowledged versions that an empty node lacks.
     pub(super) values: u32,
     /// Where its acknowledged values survive, if one of them is on no disk of the cluster.
@@ -309,6 +311,8 @@ fn spoke(
     dots.extend(others.map(|it| replica(it.0)));
     let hints = stored.iter().filter(|it| it.1 != Store::Main);
     dots.extend(hints.map(|it| Dot { node: it.0, state: State::Hint, lacks: lacks(it) }));
-    let spoke = Spoke { key, position, dots, has_siblings, values, refuge: None };
+    let is_deleted =
+        !stored.is_empty() && latest.siblings().all(|(_, sibling)| sibling.value.is_none());
+    let spoke = Spoke { key, position, dots, has_siblings, is_deleted, values, refuge: None };
     Spoke { refuge: acknowledged.refuge(view, &spoke.key, spoke.lost()), ..spoke }
 }

@@ -48,6 +48,12 @@ pub fn tone(ended: &Ended) -> Tone {
     }
 }
 
+/// Whether a put has an unknown outcome that need not be a timeout. A forwarder reports no
+/// acknowledgements also when every coordinator has rejected the put at once.
+pub(crate) fn is_unconfirmed(ended: &Ended) -> bool {
+    matches!(ended, Ended::Unknown(Doubt::TooFewAcks { answers: 0, .. }))
+}
+
 /// How an operation ended. If nobody answered, the node that was asked is named.
 pub fn ended_after_named(ended: &Ended, asked: Option<NodeId>, names: Names<'_>) -> String {
     let silence = || match asked {
@@ -64,6 +70,7 @@ pub fn ended_after_named(ended: &Ended, asked: Option<NodeId>, names: Names<'_>)
         },
         Ended::Failed(Refusal::NoAnswer) => say::ended::read_timed_out(silence()),
         Ended::Failed(why) => say::ended::failed(refusal(why)),
+        _ if is_unconfirmed(ended) => "Not confirmed. The write may or may not be stored.".into(),
         Ended::Unknown(Doubt::NoAnswer) => say::ended::timed_out(silence()),
         Ended::Unknown(Doubt::TooFewAcks { answers, needed }) => {
             say::ended::timed_out(say::ended::too_few_acks(answers, needed))

@@ -66,7 +66,8 @@ pub(crate) fn label(message: &Message, of_get: bool) -> &'static str {
         Message::Get(_) => text::GET,
         Message::PutAgain(_) | Message::GetAgain(_) => text::RETRY,
         Message::PutReply(_) | Message::GetReply(_) => text::RESPONSE,
-        Message::Taken(_) | Message::RangeConfirm(_) => text::ACCEPTED,
+        Message::Taken(_) => "will coordinate",
+        Message::RangeConfirm(_) => text::ACCEPTED,
         Message::Write(write) | Message::DurableWrite(write) => match &write.subject {
             Subject::Task(task) => match task.kind {
                 TaskKind::Handoff { .. } => text::HANDOFF,

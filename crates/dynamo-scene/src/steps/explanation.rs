@@ -11,11 +11,12 @@ use dynamo_check::diagnosis::Diagnosis;
 use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_sim::account::{Account, Claim};
 use dynamo_sim::explain::Question;
+use dynamo_sim::machine::MachineFault;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::{Command, EventId, Moment, Run, Time, TraceEvent, View};
 
 use super::handoff;
-use super::narrator::{Narrator, nodes, version};
+use super::narrator::{Narrator, nodes, version, versions};
 use super::subject::Kind;
 use super::timeline::Step;
 use crate::phrases::Names;
@@ -121,7 +122,11 @@ impl Case<'_> {
                     Ended::Stored => {
                         let own = self.write(view, *request).unwrap_or_default();
                         let hints = hints(self.run, view, *request);
-                        let text = own.text.iter().cloned().chain(hints).chain(reason.text);
+                        let text = lead(self.run, view, *request)
+                            .into_iter()
+                            .chain(own.text.iter().cloned())
+                            .chain(hints)
+                            .chain(reason.text);
                         let text = text.chain(detours(self.run, view, *request)).collect();
                         return (Reason { text, ..own }, writes);
                     }
@@ -131,6 +136,7 @@ impl Case<'_> {
                         writes.extend(found.filter(|_| self.flag.is_none()));
                         let title = self.read(view, *request, &writes, &mut reason);
                         if self.flag.is_none() {
+                            reason.text.splice(..0, lead(self.run, view, *request));
                             reason.text.append(&mut detours(self.run, view, *request));
                         }
                         title
@@ -159,6 +165,12 @@ impl Case<'_> {
             reason.text.extend(self.flag.is_none().then(|| caption.clone()));
             (reason.caption, reason.quorums.read) = (Some(caption), Some(read));
             return title.into();
+        }
+        // The quorums explain nothing if the write was among the replies.
+        if let Some(caption) = self.returned(view) {
+            reason.text.insert(0, used);
+            (reason.caption, reason.quorums.read) = (Some(caption), Some(read));
+            return "What the replicas returned".into();
         }
         let write = match puts {
             [put] => Counted::of(trace, view, *put),
@@ -197,6 +209,26 @@ impl Case<'_> {
         title.into()
     }
 
+    /// What a replica returned, if the result is wrong although that includes the write.
+    fn returned(&self, view: &View) -> Option<String> {
+        let Flag { request, key, write, anomaly, .. } = self.flag?;
+        let account = Account::of(self.run.trace(), view, *request)?;
+        let attempt = account.success()?;
+        let mut contacts = attempt.responders().into_iter().rev();
+        let contact = contacts.find(|contact| contact.returned.contains(write))?;
+        let rest = match *anomaly {
+            Anomaly::Resurrected(value) if contact.returned.contains(&value) => {
+                format!("; only {} had been deleted", version(view, key, value))
+            }
+            Anomaly::Resurrected(value) => {
+                format!(", but another node still had {}", version(view, key, value))
+            }
+            _ => format!(", but the result lacks {}", version(view, key, *write)),
+        };
+        let returned = versions(view, key, &mut contact.returned.iter().copied());
+        Some(format!("{} returned {returned}{rest}.", view.name(contact.replica.node)))
+    }
+
     /// The step of an acknowledged put.
     fn write(&self, view: &View, put: RequestId) -> Option<Reason> {
         let state = view.requests.get(&put)?;
@@ -217,9 +249,12 @@ impl Case<'_> {
                 (if count == 1 { "A fallback counted" } else { "Fallbacks counted" }.into(), text)
             }
             0 => {
-                let verb = if is_delete { "deleted with" } else { "wrote" };
-                let text =
-                    format!("{} acknowledged {version} (W = {w}).", nodes(names, &counted.nodes));
+                let verb = if is_delete { "wrote tombstone" } else { "wrote" };
+                let rings = if account.success()?.rings() > 1 { " on each ring" } else { "" };
+                let text = format!(
+                    "{} acknowledged {version} (W = {w}{rings}).",
+                    nodes(names, &counted.nodes)
+                );
                 (format!("{} {verb} {version}", put.client), text)
             }
         };
@@ -257,7 +292,8 @@ impl Case<'_> {
         let reasons = all.into_iter().map(|(fault, mut reason, own)| {
             reason.title = fault.title(own.len()).into();
             if let Some(last) = own.last().filter(|_| fault == Fault::Crash) {
-                reason.text[*last].push_str(" Other nodes can detect this only by timeout.");
+                reason.text[*last]
+                    .push_str(" Other nodes notice a crash only by missing responses.");
             }
             reason
         });
@@ -272,6 +308,7 @@ enum Fault {
     Disk,
     Partition,
     Membership,
+    Slow,
     Machine,
     Setting,
     Network,
@@ -287,6 +324,7 @@ impl Fault {
             TraceEvent::CommandApplied { command, .. } => match command {
                 Command::Cut(_) => Fault::Partition,
                 Command::Membership { .. } => Fault::Membership,
+                Command::Machine(_, MachineFault::Slow(2..)) => Fault::Slow,
                 Command::Machine(..) => Fault::Machine,
                 Command::Set(_) => Fault::Setting,
                 _ => Fault::Network,
@@ -302,6 +340,8 @@ impl Fault {
             Fault::Disk => "A disk lost data",
             Fault::Partition => "The network split",
             Fault::Membership => "The ring changed",
+            Fault::Slow if count > 1 => "Nodes slowed down",
+            Fault::Slow => "A node slowed down",
             Fault::Machine => "A machine had a fault",
             Fault::Setting => "A setting changed",
             Fault::Network => "The network had a fault",
@@ -311,14 +351,32 @@ impl Fault {
     }
 }
 
-/// Why a successful request used fallbacks, or waited for more than W nodes.
+/// The faults that a successful request worked around. They have no step of their own unless the
+/// result depends on them.
+fn lead(run: &Run, view: &View, request: RequestId) -> Option<String> {
+    let account = Account::of(run.trace(), view, request)?;
+    let words = account.words(view);
+    match account.unhinted(run.trace(), view) {
+        Some(unhinted) => words.unhinted(&unhinted),
+        None => words.lead(&account.faults(run.trace(), view)),
+    }
+}
+
+/// Why a successful request used fallbacks or waited for more than W nodes, and then how it reached
+/// its coordinator.
 fn detours(run: &Run, view: &View, request: RequestId) -> Vec<String> {
     let Some(account) = Account::of(run.trace(), view, request) else { return Vec::new() };
     let Some(attempt) = account.success() else { return Vec::new() };
     let by = attempt.coordinator;
     let rings = account.rings(attempt).map(|rings| Claim::Rings { by, rings, is_rejected: false });
-    let detours = account.detours(run.trace(), view, attempt).into_iter().map(|it| it.reason.claim);
-    rings.into_iter().chain(detours).map(|claim| account.words(view).sentence(&claim)).collect()
+    let (trace, words) = (run.trace(), account.words(view));
+    let detours = account.detours(trace, view, attempt).into_iter();
+    let detours = detours.flat_map(|detour| [detour.reason].into_iter().chain(detour.setbacks));
+    let claims = detours.chain(account.journey(trace, view)).map(|statement| statement.claim);
+    let mut all: Vec<Claim> = rings.into_iter().chain(claims).collect();
+    // A full disk is the reason for both a fallback and a forward.
+    all.dedup();
+    all.iter().map(|claim| words.sentence(claim)).collect()
 }
 
 /// A sentence for each hint that holds a put.

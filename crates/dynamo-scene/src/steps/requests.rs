@@ -12,6 +12,7 @@ use dynamo_sim::{Command, EventId, Time, TraceEvent};
 use super::narrator::noted;
 use super::subject::{Kind, Subject};
 use super::timeline::{At, Step, Timeline};
+use crate::mark::hint_owner;
 
 /// More requests in flight than this are a batch.
 const MOST_CONCURRENT: usize = 2;
@@ -104,6 +105,16 @@ impl Requests {
                 has_conflict: false,
                 fallbacks: Vec::new(),
             });
+        }
+        // A forward has a caption, but does not move its step: the end times are a stored format.
+        if let Some((_, Fact::HandsOn { request, .. } | Fact::Chooses { request, .. })) =
+            noted(at.record)
+            && self.followed.iter().any(|own| own.id == *request && own.phase != Phase::Ended)
+            && let Some(step) = line.find(&is_of(Kind::Request, *request))
+            && line.steps[step].requests.len() == 1
+        {
+            line.steps[step].record = at.id;
+            line.cue(at);
         }
         let Some(id) = request_of(at) else { return };
         let Some(index) = self.followed.iter().position(|it| it.id == id) else {
@@ -225,7 +236,9 @@ impl Request {
                 if before == Phase::Ended && !self.is_get && !is_batch {
                     let step = line.carry_on(at, Subject::Fallback).0;
                     (step.record, step.key) = (at.id, key);
-                    step.requests.push(id);
+                    if !step.requests.contains(&id) {
+                        step.requests.push(id);
+                    }
                 }
                 advance(Phase::Waiting, Phase::Ending)
             }
@@ -258,7 +271,14 @@ impl Request {
                 return;
             }
             // The picture explains a message that ends at a partition or a dead node.
-            (TraceEvent::MessageLost { why, .. }, _) => {
+            (TraceEvent::MessageLost { sent, why }, _) => {
+                // A step must not end on the announcement of a fallback that got nothing.
+                if let Some(step) = line.steps.last_mut().filter(|step| is_of(Kind::Hint, id)(step))
+                    && step.subject == Subject::Fallback
+                    && at.trace.message(*sent).is_some_and(|(_, lost)| hint_owner(lost).is_some())
+                {
+                    step.record = at.id;
+                }
                 before != Phase::Ended && !matches!(why, Loss::Cut | Loss::ReceiverDown)
             }
             (event, _) => matches!(event, TraceEvent::OperationRetried { .. }),

@@ -12,7 +12,7 @@ use dynamo_words::{caption, fact as say, number, recovery};
 
 use super::narrator::Narrator;
 use super::requests::captions as requests;
-use super::{faults, handoff, membership, messages, repair};
+use super::{faults, forwarding, handoff, membership, messages, repair};
 use crate::mark::hint_owner;
 use crate::overview::{Overview, Rumour};
 use crate::phrases::members::{bad_change_named, change_named};
@@ -24,7 +24,7 @@ pub fn state(view: &View, overview: Overview<'_>) -> Option<String> {
     Some(match overview {
         Overview::Keys(placement) => match (placement.shown_rebalance(), &placement.requested) {
             (Some(rebalance), _) => membership::moves(view, rebalance),
-            (None, Some(key)) => requests::stored(view, placement, key)?,
+            (None, Some(key)) => super::placement::stored(view, placement, key)?,
             (None, None) => placement
                 .outage
                 .as_ref()
@@ -71,7 +71,9 @@ impl Narrator<'_> {
             // A caption announces a message. Elsewhere, only its arrival is worded.
             TraceEvent::MessageSent { .. } => self.view.and_then(|_| message(self, self.id))?,
             TraceEvent::MessageArrived { sent } => message(self, *sent)?,
-            TraceEvent::MessageLost { sent, why } => faults::lost(self, *sent, *why)?,
+            TraceEvent::MessageLost { sent, why } => {
+                requests::lost_hint(self).or_else(|| faults::lost(self, *sent, *why))?
+            }
             TraceEvent::DiskCompleted { node, asked, outcome } => {
                 requests::write(self, *node, *asked, outcome)?
             }
@@ -117,6 +119,9 @@ pub(crate) fn decision(it: &Narrator<'_>, actor: Endpoint, fact: &Fact) -> Optio
             let (all, fallbacks) = requests::replicas(names, replicas);
             say::coordinates(by, request.client, key_words(key), needed, all, fallbacks)
         }
+        Fact::HandsOn { .. } | Fact::Chooses { .. } if let Some(text) = forwarding::forward(it) => {
+            text
+        }
         Fact::HandsOn { request, to } => say::hands_on(by, request.client, name(to)),
         Fact::KnowsAlready { request } => say::knows_already(by, request.client),
         Fact::Refuses { request, why } => say::refuses(by, request.client, refusal(why)),
@@ -141,7 +146,9 @@ pub(crate) fn decision(it: &Narrator<'_>, actor: Endpoint, fact: &Fact) -> Optio
             handoff::fallback(it, actor, *fallback, *missing)
         }
         Fact::HintKept { owner, key } => {
-            handoff::kept(it, actor, &handoff::hinted(it, actor, *owner, key), *owner)
+            let what = &handoff::hinted(it, actor, *owner, key);
+            forwarding::own_hint(it, actor, what, *owner)
+                .unwrap_or_else(|| handoff::kept(it, actor, what, *owner))
         }
         Fact::HintOffered { owner, key } => say::hint_offered(by, name(owner), key_words(key)),
         Fact::HintDelivered { owner, key } => say::hint_delivered(

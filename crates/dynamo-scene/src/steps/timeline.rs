@@ -8,7 +8,7 @@ use dynamo_sim::trace::Record;
 use dynamo_sim::{Command, EventId, Moment, Trace, TraceEvent};
 
 use super::subject::{Kind, Subject};
-use crate::phrases::Names;
+use crate::phrases::{Names, is_unconfirmed};
 
 /// How many steps are searched for one that goes on.
 const MOST_SEARCHED: usize = 64;
@@ -82,6 +82,18 @@ pub(super) struct Timeline {
 }
 
 impl Step {
+    /// Its label as the page shows it. Lesson files store `label`, which therefore cannot change.
+    pub fn name(&self, trace: &Trace) -> &str {
+        match trace.get(self.record).map(|record| &record.event) {
+            Some(TraceEvent::OperationEnded { ended, .. })
+                if self.subject == Subject::PutTimedOut && is_unconfirmed(ended) =>
+            {
+                "put unconfirmed"
+            }
+            _ => &self.label,
+        }
+    }
+
     pub(super) fn set_subject(&mut self, subject: Subject, at: &At<'_>) {
         let label = subject.label(self.requests.len(), &self.nodes, at.names);
         (self.subject, self.kind, self.label) = (subject, subject.kind(), label);

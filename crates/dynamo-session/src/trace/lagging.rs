@@ -1,14 +1,16 @@
 //! A replica that is up and stays out of date, because nothing is about to repair it.
 
-use dynamo_core::{Key, NodeId};
+use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_scene::replicas::merged;
 use dynamo_scene::steps::versions;
-use dynamo_sim::View;
+use dynamo_sim::trace::DiskFault;
+use dynamo_sim::{TraceEvent, View};
 
 use crate::trace::cluster::{are_connected, is_running};
+use crate::trace::shared::SharedRun;
 
 /// The first such replica of a key, and why it is behind.
-pub fn lagging(view: &View, key: &Key) -> Option<(NodeId, String)> {
+pub fn lagging(run: &SharedRun, view: &View, key: &Key) -> Option<(NodeId, String)> {
     let is_busy = view.flights.values().any(|it| it.message.key() == Some(key))
         || !view.under_way.is_empty()
         || view.settings.config.exchange_every.is_some();
@@ -36,7 +38,34 @@ pub fn lagging(view: &View, key: &Key) -> Option<(NodeId, String)> {
             Some(holder) => format!("its hint is on {}, which is down", view.name(*holder)),
             None => "no hint is waiting for it".into(),
         };
-        let missed = versions(view, key, &mut missed.into_iter());
-        Some((*node, format!("{} missed {missed}, and {cause}.", view.name(*node))))
+        let names = |puts: Vec<RequestId>| versions(view, key, &mut puts.into_iter());
+        let fault = |put: &RequestId| loss(run, view, *node, *put);
+        let what = match missed.iter().find_map(fault) {
+            None => format!("missed {}", names(missed)),
+            Some(first) => {
+                let lost = missed.into_iter().filter(|put| fault(put) == Some(first));
+                let event = match first {
+                    DiskFault::Wiped => "the wipe",
+                    DiskFault::BufferLost => "the crash",
+                    _ => "a disk fault",
+                };
+                format!("lost {} in {event}", names(lost.collect()))
+            }
+        };
+        Some((*node, format!("{} {what}, and {cause}.", view.name(*node))))
+    })
+}
+
+/// The fault that took a put from a replica which had stored it.
+fn loss(shared: &SharedRun, view: &View, node: NodeId, put: RequestId) -> Option<DiskFault> {
+    let (run, request) = (shared.get(), view.requests.get(&put)?);
+    // Every disk fault has a cue, and there are far fewer cues than records.
+    let past = shared.index().steps.cues().iter().rev().filter(|cue| cue.moment <= view.moment);
+    past.take_while(|cue| cue.moment.time >= request.at).find_map(|cue| {
+        let record = run.trace().get(cue.record)?;
+        let TraceEvent::DiskChanged { node: of, fault, slots } = &record.event else { return None };
+        slots.iter().find(|(slot, _)| *of == node && slot.key == request.started.key)?;
+        let before = run.view_at(run.previous_moment(record.moment)?);
+        before.nodes.get(&node)?.replica(&request.started.key)?.dot_of(put).map(|_| *fault)
     })
 }

@@ -1,7 +1,7 @@
 //! Finds a setting under which a wrong or failed request ends differently, by playing the run again.
 
 use dynamo_check::audit::{Anomaly, Audit};
-use dynamo_core::{Duration, RequestId};
+use dynamo_core::{Duration, RequestId, Strictness};
 use dynamo_lab::health::variant::Variant;
 use dynamo_sim::explain::Question;
 use dynamo_sim::trace::{Access, Ended};
@@ -19,6 +19,8 @@ const SLACK: Duration = Duration::seconds(2);
 pub struct Replay {
     /// The changed setting.
     pub variant: Variant,
+    /// Its name, which follows "Replay with".
+    pub setting: String,
     /// What happens instead.
     pub result: &'static str,
     /// When the request begins, and when it has ended in both runs.
@@ -65,11 +67,26 @@ impl Replay {
                 let (end, result) = outcome(script, until, request, flag.map(|it| it.write))?;
                 Some(Replay {
                     variant,
+                    setting: setting(variant, state.started.strictness),
                     result,
                     span: [Moment::at(state.at), end.max(record.moment)],
                 })
             },
         )
+    }
+}
+
+fn setting(variant: Variant, mode: Strictness) -> String {
+    match variant {
+        // That quorum is sloppy already.
+        Variant::Sloppy(true) if matches!(mode, Strictness::Primaries(_)) => {
+            "no required primaries".into()
+        }
+        Variant::Sloppy(true) => "a sloppy quorum".into(),
+        Variant::Sloppy(false) => "a strict quorum".into(),
+        Variant::Handoff(_) => "hinted handoff".into(),
+        Variant::LastWriteWins(_) => "siblings".into(),
+        Variant::Quorum(..) => variant.name(),
     }
 }
 

@@ -77,8 +77,5 @@ fn a_get_of_all_replicas_waits_for_a_slow_one_and_playback_rests_there() {
     assert!(bar.starts_with("R = 3") && bar.ends_with("n3 ✓"), "{bar}");
     let caption =
         dynamo_session::shown::sight::Sight::of(&session, session.playhead()).caption(None);
-    assert_eq!(
-        caption.as_deref(),
-        Some("c1 gets A. n3’s reply was late, so n4 became n3’s fallback.")
-    );
+    assert_eq!(caption.as_deref(), Some("c1 gets A. n3 was slow, so n4 became n3’s fallback."));
 }

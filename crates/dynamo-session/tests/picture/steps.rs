@@ -106,7 +106,10 @@ impl Still<'_> {
         }
         let is_up = |node: &NodeId| view.nodes[node].is_up();
         let has = |part: &str| text.contains(part);
-        assert!(!has("reply was late") || !self.is_held(nodes[0]), "its message is held");
+        assert!(
+            !has(" was late") && !has(" was slow,") || !self.is_held(nodes[0]),
+            "its message is held"
+        );
         Some(if has(" times out: ") || has(" not confirmed: ") || has(" fails: ") {
             // `statements.rs` judges the reason.
             assert!(matches!(self.ended(), Ended::Failed(_) | Ended::Unknown(_)));

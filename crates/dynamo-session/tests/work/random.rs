@@ -25,7 +25,12 @@ fn is_authored(version: &Version) -> bool {
 fn demonstration(session: &Session, below: &mut dyn FnMut(usize) -> usize) -> Option<Action> {
     let (risks, span) = (Risk::QUESTIONS.concat(), [session.playhead(); 2]);
     Some(match below(8) {
-        0 => Action::Replay(Replay { variant: Variant::Sloppy(false), result: "", span }),
+        0 => Action::Replay(Replay {
+            setting: String::new(),
+            variant: Variant::Sloppy(false),
+            result: "",
+            span,
+        }),
         1 => Action::PlayExample(SLOPPY_AGAINST_STRICT),
         2 => Action::Read(Reader::GivesUp),
         _ => show_me(session, risks[below(risks.len())])?,

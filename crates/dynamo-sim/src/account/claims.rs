@@ -22,6 +22,22 @@ pub struct Statement {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "the fields are explained with their claim")]
 pub enum Claim {
+    /// A command had put a node out of order.
+    Faulty { node: NodeId, why: Fault },
+    /// The load balancer chose this node.
+    Balanced(NodeId),
+    /// A node forwarded the request.
+    Forwarded { by: NodeId, to: NodeId, why: Forwarding },
+    /// The client had no response in time, and sent the request again.
+    Retried { via: Option<NodeId> },
+    /// This node had forwarded the put, and so reported a rejection as an unknown outcome.
+    Unsure(NodeId),
+    /// The ring has no node that could be a fallback.
+    AllReplicas,
+    /// These nodes could have been fallbacks, but a primary had been silent for `max-hint-window`.
+    HintWindow { by: Endpoint, unused: Vec<NodeId> },
+    /// No fallback had acknowledged a hint for these primaries.
+    NoHint { by: Endpoint, nodes: Vec<NodeId> },
     /// A message had not been processed by its receiver.
     Undelivered { kind: MessageKind, from: Endpoint, to: Endpoint, why: Obstacle },
     /// A message arrived with a flipped bit.
@@ -59,6 +75,38 @@ pub enum Claim {
     NoHandoff,
     /// The client stopped waiting after this time.
     GaveUp(Duration),
+}
+
+/// The lasting effect of a command on a node, the gravest first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Fault {
+    /// It had crashed.
+    Down,
+    /// A partition separated it from this endpoint.
+    Cut(Endpoint),
+    /// It was paused.
+    Paused,
+    /// It was slowed down.
+    Slow,
+}
+
+/// Why a node forwarded a request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Forwarding {
+    /// It was not a replica of the key.
+    NoReplica,
+    /// It was not a member of the ring.
+    NoMember,
+    /// Its disk was full.
+    DiskFull,
+    /// The setting prefers the first node of the preference list.
+    First,
+    /// The setting prefers the fastest node of the client's last read.
+    Fastest,
+    /// It had forwarded the request to this node, and timed out.
+    Silent(NodeId),
+    /// It had forwarded the request to this node, which returned it.
+    Returned(NodeId),
 }
 
 /// What kept a message from its receiver.
@@ -150,7 +198,9 @@ impl Claim {
     /// Whether it says what went wrong, and not only what was needed or achieved.
     pub fn is_cause(&self) -> bool {
         match self {
-            Claim::Undelivered { .. }
+            Claim::Faulty { .. }
+            | Claim::HintWindow { .. }
+            | Claim::Undelivered { .. }
             | Claim::Altered { .. }
             | Claim::Halted { .. }
             | Claim::Uncounted { .. }
@@ -160,7 +210,13 @@ impl Claim {
             | Claim::TooFewReplicas { .. }
             | Claim::NoRing
             | Claim::AllDown => true,
-            Claim::Shortfall { .. }
+            Claim::Balanced(_)
+            | Claim::Forwarded { .. }
+            | Claim::Retried { .. }
+            | Claim::Unsure(_)
+            | Claim::AllReplicas
+            | Claim::NoHint { .. }
+            | Claim::Shortfall { .. }
             | Claim::Rings { .. }
             | Claim::Rejected { .. }
             | Claim::Met { .. }
@@ -180,7 +236,8 @@ impl Claim {
             Claim::Undelivered {
                 why: Lost(Loss::ReceiverDown | Loss::Cut) | Down | Cut | Held,
                 ..
-            } | Claim::Halted { why: Halt::Crashed, .. }
+            } | Claim::Faulty { why: Fault::Down | Fault::Cut(_), .. }
+                | Claim::Halted { why: Halt::Crashed, .. }
                 | Claim::Skipped { why: Skip::Suspected | Skip::Tried, .. }
         )
     }

@@ -14,6 +14,12 @@ pub(super) fn is_request(kind: MessageKind) -> bool {
     matches!(kind, Get | GetAgain | Put | PutAgain)
 }
 
+/// Whether a message travels toward the replicas, and is no reply.
+pub(super) fn is_outbound(kind: MessageKind) -> bool {
+    use MessageKind::{DurableWrite, Read, Write};
+    is_request(kind) || matches!(kind, Read | Write | DurableWrite)
+}
+
 /// Whether a message carries the result of the request.
 pub(super) fn is_response(name: &MessageName) -> bool {
     matches!(name.kind, MessageKind::GetReply | MessageKind::PutReply)
@@ -70,7 +76,7 @@ impl Past<'_> {
             .or_else(|| self.crash(down?, at).map(with(Obstacle::Down)))
             .or_else(|| self.block(link, true, at).map(with(Obstacle::Cut)))
             .unwrap_or_else(|| {
-                let slow = ends.find(|end| self.is_slow(*end, transit.original));
+                let slow = ends.find(|end| self.slowdown(*end, transit.original).is_some());
                 (Obstacle::Late { slow }, transit.sent)
             })
     }

@@ -4,7 +4,7 @@ use alloc::vec::Vec;
 
 use dynamo_core::{
     Endpoint, Fact, Message, MessageKind, NodeId, NotFound, Operation, Outcome, Replica, RequestId,
-    Role, Strictness, Subject, Timer,
+    Role, Strictness, Subject, Timer, Versions,
 };
 
 use super::past::Past;
@@ -27,9 +27,9 @@ pub(super) fn read(
     end: usize,
 ) -> Option<Account> {
     let TraceEvent::OperationStarted(started) = &trace.get(began)?.event else { return None };
-    let (attempts, ended, messages, jobs) = Default::default();
+    let (attempts, ended, messages, jobs, turns) = Default::default();
     let (started, horizon) = (started.clone(), EventId(end as u32));
-    let account = Account { started, attempts, ended, began, horizon, messages, jobs };
+    let account = Account { started, attempts, ended, began, horizon, messages, jobs, turns };
     let mut fold = Fold { account, trace, past: view.map(|view| Past { trace, view }) };
     trace.show(began.0 as usize, end, |id, record| _ = fold.see(id, record));
     Some(fold.account)
@@ -39,6 +39,8 @@ pub(super) fn read(
 pub(super) fn request_of(fact: &Fact) -> Option<RequestId> {
     match fact {
         Fact::Coordinates { request, .. }
+        | Fact::HandsOn { request, .. }
+        | Fact::Chooses { request, .. }
         | Fact::StandsIn { request, .. }
         | Fact::Refuses { request, .. }
         | Fact::QuorumMet { request, .. }
@@ -56,7 +58,7 @@ fn attempt_of(attempts: &mut [Attempt], by: Endpoint) -> Option<&mut Attempt> {
 
 impl Fold<'_> {
     fn see(&mut self, id: EventId, record: &Record) -> Option<()> {
-        let Account { started, attempts, ended, messages, jobs, .. } = &mut self.account;
+        let Account { started, attempts, ended, messages, jobs, turns, .. } = &mut self.account;
         let request = started.request;
         let find = |sent: &EventId| messages.binary_search_by_key(sent, |it| it.sent).ok();
         match &record.event {
@@ -132,9 +134,13 @@ impl Fold<'_> {
             TraceEvent::OperationEnded { request: of, ended: result } if *of == request => {
                 *ended = Some((id, result.clone()));
             }
+            TraceEvent::OperationRetried { request: of, .. } if *of == request => turns.push(id),
             event => {
                 let (by, fact) = event.fact().filter(|it| request_of(it.1) == Some(request))?;
-                self.decide(id, record.cause, by, fact);
+                match fact {
+                    Fact::HandsOn { .. } | Fact::Chooses { .. } => turns.push(id),
+                    _ => _ = self.decide(id, record.cause, by, fact),
+                }
             }
         }
         None
@@ -239,9 +245,9 @@ impl Fold<'_> {
         }
         match message {
             Message::WriteAck(_) | Message::BufferedAck(_) if !self.account.is_get() => {
-                self.respond(id, name.to, from, false)
+                self.respond(id, name.to, from, None)
             }
-            Message::ReadReply(reply) => self.respond(id, name.to, from, reply.versions.is_empty()),
+            Message::ReadReply(reply) => self.respond(id, name.to, from, Some(&reply.versions)),
             Message::NotMine(_) => {
                 let attempt = attempt_of(&mut self.account.attempts, name.to)?;
                 let contact = attempt.contacts.iter_mut().find(|it| it.replica.node == from)?;
@@ -253,12 +259,21 @@ impl Fold<'_> {
         }
     }
 
-    fn respond(&mut self, id: EventId, by: Endpoint, from: NodeId, is_empty: bool) -> Option<()> {
+    fn respond(
+        &mut self,
+        id: EventId,
+        by: Endpoint,
+        from: NodeId,
+        read: Option<&Versions>,
+    ) -> Option<()> {
+        let is_empty = read.is_some_and(Versions::is_empty);
         let (access, attempt) =
             (&self.account.started.access, attempt_of(&mut self.account.attempts, by)?);
         let mut open = attempt.contacts.iter_mut().filter(|contact| contact.response.is_none());
         let contact = open.find(|contact| contact.replica.node == from)?;
         (contact.response, contact.is_empty, contact.has_declined) = (Some(id), is_empty, false);
+        let siblings = read.into_iter().flat_map(Versions::siblings);
+        contact.returned = siblings.map(|(_, sibling)| sibling.request).collect();
         contact.counts_from = (!is_empty).then_some(id);
         attempt.count_empty(access, id, false);
         None
@@ -272,6 +287,10 @@ impl Fold<'_> {
         } else if timer == Timer::Silence(started.request) {
             let silent = attempt.contacts.iter().filter(|contact| contact.is_silent());
             let silent: Vec<NodeId> = silent.map(|contact| contact.replica.node).collect();
+            attempt
+                .contacts
+                .iter_mut()
+                .for_each(|contact| contact.has_timed_out |= contact.is_silent());
             self.substitute(id, by, &silent);
         }
         None
@@ -358,9 +377,9 @@ impl Fold<'_> {
                 attempt.end.get_or_insert((id, End::Rejected(dynamo_core::Refusal::NoRoom)));
                 None
             }
-            Outcome::Read(versions) => self.respond(id, by, node, versions.is_empty()),
+            Outcome::Read(versions) => self.respond(id, by, node, Some(versions)),
             Outcome::Updated { .. } | Outcome::Merged { .. } | Outcome::Synced { .. } => {
-                self.respond(id, by, node, false)
+                self.respond(id, by, node, None)
             }
             _ => None,
         }
@@ -380,10 +399,12 @@ impl Attempt {
             self.contacts.push(Contact {
                 replica,
                 response,
+                returned: Vec::new(),
                 asked,
                 counts_from,
                 is_empty,
                 has_declined,
+                has_timed_out: false,
             });
         }
     }

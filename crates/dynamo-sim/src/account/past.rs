@@ -85,12 +85,13 @@ impl<'a> Past<'a> {
         (!has_ended && self.crash(node, at) < Some(pause)).then_some(pause)
     }
 
-    pub fn is_slow(self, node: NodeId, at: EventId) -> bool {
+    /// The command that has slowed a node down.
+    pub fn slowdown(self, node: NodeId, at: EventId) -> Option<EventId> {
         let sets = |event: &TraceEvent| match fault(event)? {
             MachineFault::Slow(times) => Some(times > 1),
             _ => None,
         };
-        self.state(Topic::Process(node), at, &sets).is_some()
+        self.state(Topic::Process(node), at, &sets)
     }
 
     /// When a wiped node began to fetch the ring, if it does not have it yet.

@@ -2,6 +2,7 @@
 
 use alloc::vec::Vec;
 
+use dynamo_core::collections::Map;
 use dynamo_core::{Endpoint, MessageKind, NodeId, Refusal, Strictness};
 
 use super::fates::{halted, is_request, is_response};
@@ -17,6 +18,8 @@ pub struct Failure {
     pub all: Vec<Statement>,
     /// The part of that which led to the client's result.
     pub decisive: Vec<Statement>,
+    /// The same for a short text, with faults first and in place of their symptoms.
+    pub causes: Vec<Statement>,
 }
 
 /// A node that a request had to do without.
@@ -28,24 +31,8 @@ pub struct Detour {
     pub fallback: Option<NodeId>,
     /// Why.
     pub reason: Statement,
-}
-
-impl Failure {
-    /// Whether somebody waited in vain. Otherwise nodes have only rejected the request.
-    pub fn has_timed_out(&self) -> bool {
-        let has =
-            |test: fn(&Claim) -> bool| self.all.iter().any(|statement| test(&statement.claim));
-        !has(|claim| matches!(claim, Claim::Rejected { .. }))
-            || has(|claim| {
-                matches!(
-                    claim,
-                    Claim::GaveUp(_)
-                        | Claim::Undelivered { .. }
-                        | Claim::Shortfall { .. }
-                        | Claim::Rings { is_rejected: false, .. }
-                )
-            })
-    }
+    /// Why earlier fallbacks for it were replaced.
+    pub setbacks: Vec<Statement>,
 }
 
 impl Account {
@@ -61,18 +48,14 @@ impl Account {
         // Nodes may have acted on another request than the client's, so nothing else is certain.
         let altered: Vec<Statement> = self.altered(at).collect();
         if !altered.is_empty() {
-            return Some(Failure { all: altered.clone(), decisive: altered });
+            return Some(Failure {
+                all: altered.clone(),
+                decisive: altered.clone(),
+                causes: altered,
+            });
         }
 
-        // Each path begins with a record: a message that carries the request or its result, or an
-        // attempt.
-        let mut paths = dynamo_core::collections::Map::new();
-        for message in self.messages.iter().filter(|it| it.sent == it.original && it.sent < at) {
-            paths.insert(message.sent, self.route(past, message, at));
-        }
-        for attempt in self.attempts.iter().filter(|attempt| attempt.began < at) {
-            paths.insert(attempt.began, self.attempt(past, attempt, at));
-        }
+        let mut paths = self.paths(past, at);
         if self.started.via.is_none() && past.ring_source(client.into(), at).is_none() {
             paths.insert(self.began, Vec::from([known(Claim::NoRing)]));
         }
@@ -84,6 +67,9 @@ impl Account {
         let has_cause = |path: &&Vec<Statement>| path.iter().any(|it| it.claim.is_cause());
         let decisive = decisive.or(paths.values().rfind(has_cause)).or(paths.values().next_back());
         failure.decisive.extend(decisive.into_iter().flatten().cloned());
+        for turn in self.turns(past) {
+            paths.insert(turn.proof, Vec::from([turn]));
+        }
         for statement in paths.values().flatten() {
             if failure.all.iter().all(|other| other.claim != statement.claim) {
                 failure.all.push(statement.clone());
@@ -118,7 +104,27 @@ impl Account {
         if has_given_up && failure.all.iter().all(|it| it.claim != Claim::AllDown) {
             failure.all.push(known(Claim::GaveUp(past.time(at).since(past.time(self.began)))));
         }
+        if let Some(via) = self.started.via.filter(|via| self.last_target(*via, at).is_some())
+            && matches!(ended, Ended::Unknown(Doubt::TooFewAcks { answers: 0, .. }))
+            && self.attempts.iter().all(|attempt| attempt.contacts.is_empty())
+        {
+            failure.all.push(known(Claim::Unsure(via)));
+        }
+        failure.causes = self.causes(past, &failure);
         Some(failure)
+    }
+
+    /// What had gone wrong on each path before a record. A path begins with a message that carries
+    /// the request or its result, or with an attempt.
+    pub(super) fn paths(&self, past: Past<'_>, at: EventId) -> Map<EventId, Vec<Statement>> {
+        let mut paths = Map::new();
+        for message in self.messages.iter().filter(|it| it.sent == it.original && it.sent < at) {
+            paths.insert(message.sent, self.route(past, message, at));
+        }
+        for attempt in self.attempts.iter().filter(|attempt| attempt.began < at) {
+            paths.insert(attempt.began, self.attempt(past, attempt, at));
+        }
+        paths
     }
 
     /// What went wrong with a message between the client, a forwarding node and a coordinator.
@@ -213,6 +219,9 @@ impl Account {
                 all.append(&mut self.gaps(past, attempt, at));
             }
         }
+        if let Some((_, End::Missed | End::Rejected(Refusal::TooFewReachable { .. }))) = end {
+            all.extend(self.restriction(past, attempt, at));
+        }
         all
     }
 
@@ -223,7 +232,10 @@ impl Account {
             let (Some(node), at) = (contact.replica.hint(), contact.asked) else { continue };
             let fallback = Some(contact.replica.node);
             if let Some(earlier) = all.iter_mut().find(|detour| detour.node == node) {
-                earlier.fallback = fallback;
+                let replaced = core::mem::replace(&mut earlier.fallback, fallback);
+                earlier
+                    .setbacks
+                    .extend(replaced.and_then(|node| self.silence(past, attempt, node, at)));
                 continue;
             }
             let reason = match attempt.contact(node).filter(|primary| primary.asked < at) {
@@ -231,13 +243,18 @@ impl Account {
                 Some(_) => self.silence(past, attempt, node, at),
                 None => self.avoided(past, attempt.coordinator, node, at),
             };
-            all.extend(reason.map(|reason| Detour { node, fallback, reason }));
+            all.extend(reason.map(|reason| Detour {
+                node,
+                fallback,
+                reason,
+                setbacks: Vec::new(),
+            }));
         }
         for job in &self.jobs {
             if let Some(refused) = job.refused.filter(|_| all.iter().all(|it| it.node != job.node))
             {
                 let reason = halted(job.node, Halt::DiskFull, refused, self.horizon);
-                all.push(Detour { node: job.node, fallback: None, reason });
+                all.push(Detour { node: job.node, fallback: None, reason, setbacks: Vec::new() });
             }
         }
         all

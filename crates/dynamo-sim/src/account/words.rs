@@ -1,6 +1,7 @@
 //! The wording of claims: a sentence for "Why?", and a clause for captions and the result card.
 //! Both are in the past tense, because they stay on the page while the run goes on.
 
+mod route;
 mod sentences;
 
 use alloc::format;
@@ -10,7 +11,10 @@ use alloc::vec::Vec;
 use dynamo_core::{BadContext, Change, Endpoint, MessageKind, NodeId, Refusal, Strictness};
 use dynamo_words::refusal;
 
-use super::{Account, Claim, Detour, Discount, Failure, Halt, Obstacle, RingCount, Skip};
+use super::{
+    Account, Claim, Detour, Discount, Failure, Fault, Halt, Obstacle, RingCount, Skip, Statement,
+    Unhinted,
+};
 use crate::trace::{Access, Loss};
 use crate::view::View;
 
@@ -29,6 +33,15 @@ enum Clause {
     /// A node and its state, which other nodes may share: `n2 was down`, `n2 and n3 were down`.
     State(NodeId, &'static str),
     Text(String),
+}
+
+fn state(fault: Fault) -> &'static str {
+    match fault {
+        Fault::Down => "down",
+        Fault::Cut(_) => "beyond the partition",
+        Fault::Paused => "paused",
+        Fault::Slow => "slow",
+    }
 }
 
 fn listed(mut parts: Vec<String>) -> String {
@@ -130,8 +143,34 @@ impl Words<'_> {
 
     /// Why a request failed, as part of a sentence with at most so many causes.
     pub fn summary(self, failure: &Failure, most: usize) -> Option<String> {
+        let mut text = self.clauses(&failure.causes, most)?;
+        if let Claim::Stored { nodes } = &failure.decisive.last()?.claim {
+            text += &format!(", but {} stored it", self.nodes(nodes));
+        }
+        Some(text)
+    }
+
+    /// The faults among some causes, as the first sentence of an explanation.
+    pub fn lead(self, causes: &[Statement]) -> Option<String> {
+        let mut faults = causes.to_vec();
+        faults.retain(|cause| matches!(cause.claim, Claim::Faulty { .. }));
+        Some(self.clauses(&faults, usize::MAX)? + ".")
+    }
+
+    /// Why a put has left no hint.
+    pub fn unhinted(self, unhinted: &Unhinted) -> Option<String> {
+        let faults = self.clauses(&unhinted.faults, 2)?;
+        let reason = self.clause(&unhinted.reason.claim)?;
+        Some(match unhinted.reason.claim {
+            Claim::NoHint { .. } => format!("{faults}: {reason}."),
+            _ => format!("{faults} and got no hint: {reason}."),
+        })
+    }
+
+    /// At most so many clauses. Nodes in the same state share one.
+    fn clauses(self, statements: &[Statement], most: usize) -> Option<String> {
         let mut parts: Vec<(Vec<NodeId>, Clause)> = Vec::new();
-        for clause in failure.decisive.iter().filter_map(|it| self.short(&it.claim)) {
+        for clause in statements.iter().filter_map(|it| self.short(&it.claim)) {
             let same = parts.iter_mut().find(|(_, other)| match (other, &clause) {
                 (Clause::State(_, one), Clause::State(_, other)) => one == other,
                 (Clause::Text(one), Clause::Text(other)) => one == other,
@@ -147,11 +186,7 @@ impl Words<'_> {
             }
         }
         let parts = parts.into_iter().take(most).map(|(nodes, clause)| self.join(&nodes, clause));
-        let mut text = Some(parts.collect::<Vec<_>>().join("; ")).filter(|it| !it.is_empty())?;
-        if let Claim::Stored { nodes } = &failure.decisive.last()?.claim {
-            text += &format!(", but {} stored it", self.nodes(nodes));
-        }
-        Some(text)
+        Some(parts.collect::<Vec<_>>().join("; ")).filter(|text| !text.is_empty())
     }
 
     fn join(self, nodes: &[NodeId], clause: Clause) -> String {
@@ -190,12 +225,21 @@ impl Words<'_> {
     fn short(self, claim: &Claim) -> Option<Clause> {
         let (needed, letter) = (self.account.started.needed, self.letter());
         Some(Clause::Text(match claim {
+            Claim::Faulty { node, why } => return Some(Clause::State(*node, state(*why))),
+            Claim::AllReplicas => "every node is already a replica".into(),
+            Claim::HintWindow { unused, .. } => {
+                format!("max-hint-window ruled out {}", self.nodes(unused))
+            }
+            Claim::NoHint { nodes, .. } => {
+                format!("no fallback stored a hint for {}", self.nodes(nodes))
+            }
             Claim::Undelivered { kind, from, to, why } => {
-                use MessageKind::{BufferedAck, DurableWrite, Read, ReadReply, Write, WriteAck};
+                use MessageKind::{DurableWrite, Read, Write};
                 let (what, sender, receiver) =
                     (self.message(*kind), self.name(*from), self.name(*to));
                 let is_to_replica = matches!(kind, Read | Write | DurableWrite);
-                let message = match is_to_replica || super::fates::is_request(*kind) {
+                let is_outbound = super::fates::is_outbound(*kind);
+                let message = match is_outbound {
                     true => format!("the {what} to {receiver}"),
                     false => format!("{sender}’s {what}"),
                 };
@@ -223,15 +267,14 @@ impl Words<'_> {
                         self.fetching(&receiver, awaited, change.as_ref())
                     }
                     (Obstacle::Fenced(node), _) => return Some(Clause::State(*node, "fenced")),
-                    (Obstacle::Late { .. }, _) if is_to_replica => {
-                        format!("{receiver}’s reply was late")
+                    (Obstacle::Late { slow: Some(node) }, _) => {
+                        match (is_outbound, *from == (*node).into()) {
+                            (true, true) => format!("{sender} was slow to reach {receiver}"),
+                            (false, false) => format!("{receiver} was slow to hear from {sender}"),
+                            _ => return Some(Clause::State(*node, state(Fault::Slow))),
+                        }
                     }
-                    (Obstacle::Late { .. }, _)
-                        if matches!(kind, ReadReply | WriteAck | BufferedAck) =>
-                    {
-                        format!("{sender}’s reply was late")
-                    }
-                    (Obstacle::Late { .. }, _) => format!("{message} was late"),
+                    (Obstacle::Late { slow: None }, _) => format!("{message} was late"),
                 }
             }
             Claim::Altered { kind, to, .. } => {
@@ -287,7 +330,11 @@ impl Words<'_> {
             }
             Claim::NoRing => "the client library had no ring yet".into(),
             Claim::AllDown => "every node was down".into(),
-            Claim::Rejected { .. }
+            Claim::Balanced(_)
+            | Claim::Forwarded { .. }
+            | Claim::Retried { .. }
+            | Claim::Unsure(_)
+            | Claim::Rejected { .. }
             | Claim::Shortfall { .. }
             | Claim::Met { .. }
             | Claim::Stored { .. }

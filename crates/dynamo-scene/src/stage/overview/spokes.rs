@@ -238,6 +238,17 @@ impl<'a> Spokes<'a> {
             items.push(Item::new(format!("beads.{node}.{}", look.id()), class, shape));
         }
         items.extend(names);
+        // A key without a name has no label to say that it is deleted, so it is struck through.
+        let is_unnamed = !self.has_names() && !self.are_ranges();
+        for (spoke, angle) in self.all().filter(|(spoke, _)| spoke.is_deleted && is_unnamed) {
+            let from = plan.polar(angle, self.lane(plan, 0) - self.radius);
+            let to = plan.polar(angle, self.lane(plan, spoke.dots.len()) - self.radius);
+            items.push(Item::new(
+                format!("deleted.{}", spoke.key),
+                "deleted-key",
+                Shape::Line { from, to },
+            ));
+        }
     }
 
     /// Joins the equal dots of neighbouring keys in one range into arcs.
@@ -292,7 +303,8 @@ impl<'a> Spokes<'a> {
     /// Names the keys, if they are few.
     pub fn paint_names(&self, scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item>) {
         for (spoke, angle) in self.all().filter(|_| self.has_names()) {
-            let (plan, text) = (scene.plan, isolated(&fitted(spoke.key.as_str(), 13.0, 96.0)));
+            let (plan, name) = (scene.plan, isolated(&fitted(spoke.key.as_str(), 13.0, 96.0)));
+            let text = name + deletion(spoke);
             let size = (text_width(&text, 13.0 * 0.95), 15.0);
             let around = |lane: usize| {
                 let dot =
@@ -341,6 +353,11 @@ impl<'a> Spokes<'a> {
     }
 }
 
+/// What follows the name of a key whose nodes store only its tombstone.
+fn deletion(spoke: &Spoke) -> &'static str {
+    if spoke.is_deleted { " (deleted)" } else { "" }
+}
+
 /// A key and its dots in words.
 fn describe(scene: &Scene<'_>, spoke: &Spoke, outage: Option<&Outage>) -> String {
     let dot = |it: &Dot| match it.state {
@@ -351,5 +368,5 @@ fn describe(scene: &Scene<'_>, spoke: &Spoke, outage: Option<&Outage>) -> String
         state => format!("{} ({})", scene.view.name(it.node), look::name(state)),
     };
     let dots: Vec<String> = spoke.dots.iter().map(dot).collect();
-    format!("Key {}: {}", shortened(spoke.key.as_str(), 40), listed(&dots))
+    format!("Key {}{}: {}", shortened(spoke.key.as_str(), 40), deletion(spoke), listed(&dots))
 }

@@ -46,7 +46,7 @@ pub(in crate::stage) fn add_history(
     let is_forwarded =
         |it: &Hop| it.name.from == node.into() && matches!(*it.message, Message::Put(_));
     if tile.roles.iter().all(|it| it.name != "role") && trail.hops.iter().any(is_forwarded) {
-        tile.roles.insert(0, Note::new("role", "role", "forwarder").or("relay"));
+        tile.roles.insert(0, Note::new("role", "role", "forwarder").or("fwd."));
     }
     if trail.wiped.contains(&node) && scene.view.nodes[&node].disk.is_empty() {
         tile.notes.insert(0, Note::new("wiped", "down-word", "disk wiped").or("wiped"));

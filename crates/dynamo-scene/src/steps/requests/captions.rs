@@ -6,8 +6,8 @@ use alloc::vec::Vec;
 
 use dynamo_check::audit::Anomaly;
 use dynamo_core::{
-    Endpoint, EngineKind, Fact, Key, NodeId, Operation, Outcome, Refusal, Replica, RequestId,
-    Store, Strictness,
+    Endpoint, EngineKind, NodeId, Operation, Outcome, Refusal, Replica, RequestId, Store,
+    Strictness,
 };
 use dynamo_sim::account::{Account, Claim};
 use dynamo_sim::trace::{Access, Doubt, Ended, Record, Started};
@@ -16,10 +16,11 @@ use dynamo_sim::{EventId, Trace, TraceEvent, View};
 use dynamo_words as say;
 
 use crate::excerpt::{self, within_characters};
-use crate::overview::{Placement, State};
-use crate::phrases::{Names, ended_after_named, isolated, key_words, listed, shortened};
+use crate::phrases::{
+    Names, ended_after_named, is_unconfirmed, isolated, key_words, listed, shortened,
+};
 use crate::steps::narrator::{MOST_READ, Narrator, few, nodes, version, versions};
-use crate::steps::{Step, handoff};
+use crate::steps::{Step, Subject, handoff};
 
 /// A caption has room for a second cause within this many bytes.
 const LONGEST_CAUSES: usize = 48;
@@ -81,11 +82,13 @@ pub fn replication(it: &Narrator<'_>, put: RequestId, by: &str) -> Option<String
     let instant = later.take(MOST_READ).take_while(|next| next.moment.time == first.moment.time);
     let receiver = |record: &Record| {
         let TraceEvent::MessageSent { name, message, .. } = &record.event else { return None };
-        let to = message.as_write().map(|_| it.names.endpoint(name.to))?;
-        Some(if is_fallback(put, name.to) { format!("fallback {to}") } else { to })
+        message.as_write().map(|_| name.to)
     };
-    let to: Vec<String> =
-        instant.filter(|next| next.cause == first.cause).filter_map(receiver).collect();
+    let receivers = instant.filter(|next| next.cause == first.cause).filter_map(receiver);
+    // In "fallback n4 and n3", both would seem to be fallbacks.
+    let (fallbacks, primaries): (Vec<_>, Vec<_>) = receivers.partition(|to| is_fallback(put, *to));
+    let mut to: Vec<String> = primaries.into_iter().map(|to| it.names.endpoint(to)).collect();
+    to.extend(fallbacks.into_iter().map(|to| format!("fallback {}", it.names.endpoint(to))));
     Some(format!("{by} sends {} to {}.", written(view, put), few(&to)))
 }
 
@@ -108,22 +111,18 @@ pub fn response(it: &Narrator<'_>, request: RequestId, ended: &Ended) -> String 
 
 /// A response as its client sees it.
 fn received(it: &Narrator<'_>, id: RequestId, ended: &Ended) -> String {
-    let (mut started, mut acks) = (None, None);
-    for record in it.earlier() {
-        match &record.event {
-            TraceEvent::OperationStarted(it) if it.request == id => {
-                started = Some(it);
-                break;
-            }
-            TraceEvent::Noted { fact: Fact::QuorumMet { request, answers }, .. }
-                if *request == id =>
-            {
-                acks = acks.or(Some(*answers))
-            }
-            _ => {}
-        }
-    }
-    match started.zip(acks.map(say::number::replicas)).filter(|_| *ended == Ended::Stored) {
+    let earlier = it.earlier().zip((0..it.id.0).rev().map(EventId));
+    let mut starts = earlier.filter_map(|(record, began)| match &record.event {
+        TraceEvent::OperationStarted(started) if started.request == id => Some((started, began)),
+        _ => None,
+    });
+    // With more responses than W, only "Why?" has room to say which counted, and on which ring.
+    let acks = |started: &Started, began| match Account::responses(it.trace, began, it.id) {
+        Some(count) if count == usize::from(started.needed) => say::number::replicas(count),
+        _ => "a write quorum".into(),
+    };
+    let put = starts.next().filter(|_| *ended == Ended::Stored);
+    match put.map(|(started, began)| (started, acks(started, began))) {
         Some((Started { access: Access::Put { value: None, .. }, needed, .. }, acks)) => {
             say::ended::delete_succeeded(acks, needed)
         }
@@ -144,6 +143,14 @@ fn explained(it: &Narrator<'_>, request: RequestId, ended: &Ended) -> Option<Str
             if let Some(flag) = it.audit?.flag(*request, it.id.0 as usize + 1) {
                 let missed = version(view, key, flag.write);
                 return Some(match flag.anomaly {
+                    Anomaly::Resurrected(value)
+                        if siblings.iter().any(|sibling| sibling.request != value) =>
+                    {
+                        format!(
+                            "{client} gets {found}, although {} had been deleted.",
+                            version(view, key, value)
+                        )
+                    }
                     Anomaly::Resurrected(_) => {
                         format!("{client} gets {found}, which had been deleted.")
                     }
@@ -187,6 +194,12 @@ fn explained(it: &Narrator<'_>, request: RequestId, ended: &Ended) -> Option<Str
             let fallbacks: Vec<NodeId> = fallbacks.map(|replica| replica.node).collect();
             let named = nodes(it.names, &fallbacks);
             merge(view, state, replaces).unwrap_or_else(|| match fallbacks.len() {
+                0 if let Some(unhinted) =
+                    account.unhinted(it.trace, view).filter(|unhinted| unhinted.is_final)
+                    && let Some(text) = account.words(view).unhinted(&unhinted) =>
+                {
+                    format!("{verb} succeeded. {text}")
+                }
                 0 => format!("{verb} succeeded: write quorum reached."),
                 1 => format!("{verb} succeeded: fallback {named} counted toward W."),
                 2 | 3 => format!("{verb} succeeded: fallbacks {named} counted toward W."),
@@ -196,6 +209,13 @@ fn explained(it: &Narrator<'_>, request: RequestId, ended: &Ended) -> Option<Str
         (Ended::Failed(_) | Ended::Unknown(_), _) => failure(it.trace, view, account, ended)?,
         (Ended::Stored, Access::Get { .. }) => return None,
     })
+}
+
+/// The last write to a fallback is lost.
+pub fn lost_hint(it: &Narrator<'_>) -> Option<String> {
+    let put = it.step.filter(|step| step.subject == Subject::Fallback)?.requests.last()?;
+    let (view, account) = (it.view?, Account::of(it.trace, it.view?, *put)?);
+    account.words(view).unhinted(&account.unhinted(it.trace, view)?)
 }
 
 /// A request that has not succeeded, with its first causes.
@@ -220,15 +240,15 @@ fn failure(trace: &Trace, view: &View, account: &Account, ended: &Ended) -> Opti
                 && failure.decisive.iter().all(|it| !matches!(it.claim, Claim::Rings { .. })) =>
         {
             let primaries = if *needed == 1 { "primary" } else { "primaries" };
-            format!("{client}’s strict {verb} fails: it needs {needed} {primaries}, but {cause}.")
+            format!("{client}’s strict {verb} fails: {cause}; it needs {needed} {primaries}.")
         }
-        (Ended::Unknown(_), _) if !failure.has_timed_out() => {
+        (Ended::Unknown(_), _) if is_unconfirmed(ended) => {
             format!("{client}’s {verb} is not confirmed: {cause}.")
         }
         (Ended::Unknown(Doubt::TooFewAcks { answers, needed }), Claim::Shortfall { .. })
             if cause.len() <= LONGEST_CAUSES =>
         {
-            format!("{client}’s {verb} times out: {answers} of {needed} counted; {cause}.")
+            format!("{client}’s {verb} times out: {cause}; {answers} of {needed} counted.")
         }
         (Ended::Failed(Refusal::NoAnswer) | Ended::Unknown(_), _) => {
             format!("{client}’s {verb} times out: {cause}.")
@@ -265,21 +285,4 @@ fn merge(view: &View, put: &RequestView, replaced: &[RequestId]) -> Option<Strin
     };
     let old = versions(view, key, &mut replaced.iter().copied());
     Some(format!("Merged: {} replaces {old} on {places}.", written(view, put)))
-}
-
-/// In All keys: where a key is, once its request has succeeded.
-pub fn stored(view: &View, placement: &Placement, key: &Key) -> Option<String> {
-    let request = crate::request::latest_request(view, key)?;
-    let Ended::Stored = request.ended.as_ref()?.1 else { return None };
-    let spoke = placement.inventory.spokes.iter().find(|it| it.key == *key)?;
-    let with = |wanted: &dyn Fn(State) -> bool| {
-        let nodes = spoke.dots.iter().filter(|it| wanted(it.state)).map(|it| view.name(it.node));
-        Some(nodes.collect::<Vec<_>>()).filter(|it| !it.is_empty()).map(|it| listed(&it))
-    };
-    let (key, current) = (key_words(key), with(&|it| it <= State::Sibling)?);
-    Some(match with(&|it| it == State::Hint) {
-        _ if spoke.has_siblings => format!("{key} has concurrent versions on {current}."),
-        Some(holders) => format!("{key} is stored on {current}, and as a hint on {holders}."),
-        None => format!("{key} is stored on {current}."),
-    })
 }

@@ -7,8 +7,8 @@ use alloc::vec::Vec;
 use dynamo_core::Strictness;
 use dynamo_words::root_cause;
 
-use super::Words;
-use crate::account::{Claim, Discount, Halt, Obstacle, RingCount, Skip};
+use super::{Words, state};
+use crate::account::{Claim, Discount, Forwarding, Halt, Obstacle, RingCount, Skip};
 use crate::trace::{Access, Loss};
 
 impl Words<'_> {
@@ -18,6 +18,38 @@ impl Words<'_> {
         let (verb, letter, needed, client) =
             (self.verb(), self.letter(), started.needed, started.request.client);
         match claim {
+            Claim::Faulty { node, why } => format!("{} was {}.", self.name(*node), state(*why)),
+            Claim::Balanced(node) => {
+                format!("The load balancer sent the {verb} to {}.", self.name(*node))
+            }
+            Claim::Forwarded { by, to, why } => {
+                let action = format!("forwarded the {verb} to {}", self.name(*to));
+                match why {
+                    // The sentences before it say what became of the earlier forward.
+                    Forwarding::Silent(_) | Forwarding::Returned(_) => {
+                        format!("{} then {action}.", self.name(*by))
+                    }
+                    _ => self.forwarding(*by, *why, &action),
+                }
+            }
+            Claim::Retried { via } => {
+                let via = via.map(|node| format!(" through {}", self.name(node)));
+                format!("{client} had no response in time, and retried{}.", via.unwrap_or_default())
+            }
+            Claim::Unsure(node) => format!(
+                "No node stored the {verb}, but {} had forwarded it and cannot be sure of that.",
+                self.name(*node)
+            ),
+            Claim::AllReplicas => {
+                "Every node is already a replica, so there is no fallback.".into()
+            }
+            Claim::HintWindow { unused, .. } => format!(
+                "A replica that has not responded for max-hint-window gets no fallback, which ruled out {}.",
+                self.nodes(unused)
+            ),
+            Claim::NoHint { nodes, .. } => {
+                format!("No fallback stored a hint for {}.", self.nodes(nodes))
+            }
             Claim::Undelivered { kind, from, to, why } => {
                 let (what, from, to) = (self.message(*kind), self.name(*from), self.name(*to));
                 let fate = match why {
@@ -153,7 +185,10 @@ impl Words<'_> {
                     root_cause::strict_quorum(letter, needed)
                 }
                 Strictness::Local => root_cause::local_quorum_missed(letter, needed),
-                Strictness::Primaries(count) => root_cause::primaries_needed(letter, needed, count),
+                Strictness::Primaries(count) => format!(
+                    "The quorum is sloppy, but {}",
+                    root_cause::primaries_needed(letter, needed, count)
+                ),
             },
             Claim::NoHandoff => root_cause::no_handoff(letter, needed),
             Claim::GaveUp(after) => root_cause::client_timeout(client, after),

@@ -1,0 +1,190 @@
+//! What the page answers after a few clicks. The result card is tested with the statements of `web`.
+
+use dynamo_core::{Fact, NodeId};
+use dynamo_session::commands::offers::quorum_limits;
+use dynamo_session::commands::presets::Preset;
+use dynamo_session::selection::{Mode, why};
+use dynamo_session::session::{Action, Session};
+use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::trace::lagging::lagging;
+use dynamo_session::trace::replay::Replay;
+use dynamo_sim::explain::Question;
+use dynamo_sim::{Run, Time};
+
+use super::driver::{
+    after, after_all, caption, clicked, cluster, key, labels, opened, runs, script, submitted, view,
+};
+
+/// A script of `driver/cases` at its last step.
+fn case(name: &str) -> Session {
+    let session = opened(&runs::case_files()[name]);
+    session.reduce(Action::GoTo(labels(&session).len() - 1))
+}
+
+fn question(session: &Session, request: &str) -> Question {
+    let view = view(session);
+    let state = view.requests.values().find(|state| state.started.request.to_string() == request);
+    Question::Event(state.expect(request).ended.as_ref().expect("a result").2)
+}
+
+/// The heading, texts and captions of "Why?".
+fn explanation(session: &Session, request: &str) -> String {
+    let why = why::find(&session.document.run, &session.selection, &question(session, request));
+    let steps = why.reasons.iter().flat_map(|step| step.text.iter().chain(&step.caption));
+    let heading = why.told.last().map(|outcome| &outcome.text);
+    heading.into_iter().chain(steps).cloned().collect::<Vec<_>>().join(" ")
+}
+
+#[track_caller]
+fn assert_says(text: &str, part: &str) {
+    assert!(text.contains(part), "“{part}” is not in “{text}”");
+}
+
+#[test]
+fn a_forward_reaches_the_first_healthy_primary_without_a_step_or_a_via() {
+    let session = after(&clicked(&["crash n1"]), submitted("c1 put basket milk"));
+    let dot = view(&session).requests.values().find_map(|put| put.dot).expect("a version");
+    assert_eq!(dot.actor.node(), NodeId(2));
+    assert_eq!(labels(&session), ["crash n1", "put", "hint"]);
+    assert!(!script(&session).contains("via"));
+}
+
+#[test]
+fn a_failure_leads_with_the_crashes_whichever_node_gets_the_request() {
+    let outages: [(&[u16], _); 4] = [
+        (&[1, 2], "n1 and n2"),
+        (&[1, 3], "n1 and n3"),
+        (&[2, 3], "n2 and n3"),
+        (&[1, 2, 3], "n1, n2 and n3"),
+    ];
+    for (dead, names) in outages {
+        let crash = |session, node| after_all(&session, &[&format!("crash n{node}")]);
+        let broken = dead.iter().fold(clicked(&["set mode=strict"]), crash);
+        for entry in (1..=5).filter(|node| !dead.contains(node)) {
+            let mut session = broken.clone();
+            // Suspicions grow from one request to the next.
+            for request in ["put basket a", "put basket b", "put basket c", "get basket"] {
+                session = after_all(&session, &[&format!("c1 {request} via n{entry}")]);
+                assert_says(&caption(&session), &format!(": {names} were down"));
+            }
+        }
+    }
+}
+
+#[test]
+fn a_put_whose_fallbacks_are_down_ends_without_a_hint() {
+    let session = clicked(&["crash n3", "crash n4", "crash n5", "c1 put basket milk"]);
+    let text = "n3, n4 and n5 were down: no fallback stored a hint for n3.";
+    assert_eq!(caption(&session), text);
+    assert_says(&explanation(&session, "c1.1"), text);
+    assert!(!explanation(&session, "c1.1").contains("went to"));
+}
+
+#[test]
+fn a_rejected_forward_is_not_called_a_timeout_but_keeps_its_stored_label() {
+    let session = case("a-rejected-forwarded-put-has-failed");
+    assert_says(&explanation(&session, "c1.3"), "c1: Not confirmed.");
+    let run = &session.document.run;
+    let step = run.index().steps.all().last().expect("a step");
+    assert_eq!((step.name(run.get().trace()), &*step.label), ("put unconfirmed", "put timeout"));
+}
+
+#[test]
+fn why_names_retries_rings_and_returned_tombstones() {
+    let retry = explanation(&case("why-names-a-retry"), "c1.1");
+    assert_says(
+        &retry,
+        "The response from n1 to c1 was dropped. c1 had no response in time, and retried",
+    );
+    let rings = explanation(&case("why-counts-both-rings"), "c1.2");
+    assert_says(&rings, "a write quorum acknowledged it");
+    assert_says(&rings, "n1, n3 and n6 acknowledged B (W = 2 on each ring).");
+    let deleted = explanation(&case("why-does-not-deny-a-returned-tombstone"), "c2.1");
+    assert_says(&deleted, "n3 returned A and B; only A had been deleted.");
+}
+
+#[test]
+fn a_quorum_with_required_primaries_is_always_called_sloppy() {
+    let session = case("primaries-2-has-one-name");
+    for put in ["c1.1", "c1.2"] {
+        assert_says(&explanation(&session, put), "The quorum is sloppy");
+    }
+    let replay = Replay::find(&session.document.run, &question(&session, "c1.1"));
+    assert_eq!(replay.expect("a replay").setting, "no required primaries");
+}
+
+#[test]
+fn the_command_line_names_the_hint_window() {
+    let script = runs::case_files()["why-names-the-hint-window"].parse().expect("a script");
+    let (run, review) = dynamo_check::Review::play(script);
+    let text = "c1.2 did not succeed: n3 was down; max-hint-window ruled out n4 and n5.";
+    assert_says(&review.warnings.concat(), text);
+    assert_says(&dynamo_check::report(&run), text);
+}
+
+#[test]
+fn a_wiped_replica_has_lost_only_what_it_had() {
+    let text = |session: Session| {
+        lagging(&session.document.run, &view(&session), &key()).expect("a replica").1
+    };
+    assert_says(&text(case("a-wiped-node-lost-the-write")), "n2 lost A in the wipe");
+    let late = [
+        "set mode=strict",
+        "c1 put basket a",
+        "crash n2",
+        "c1 put basket b",
+        "wipe n2",
+        "restart n2",
+    ];
+    assert_says(&text(clicked(&late)), "n2 missed B");
+}
+
+#[test]
+fn a_lost_change_of_n_does_not_limit_r() {
+    let session = case("a-lost-n-does-not-limit-r");
+    assert_eq!(quorum_limits(&view(&session)), [5, 3]);
+    assert_eq!(view(&after_all(&session, &["set r=3"])).quorum().r(), 3);
+    // A change that other nodes know survives the same wipe.
+    let kept = clicked(&["replicas 2 via n1", "wipe n1", "set r=3"]);
+    assert_eq!(view(&kept).quorum().r(), 2);
+}
+
+#[test]
+fn a_paused_node_starts_its_repair_when_it_resumes() {
+    let start = |more: &str| {
+        let text = runs::case_files()["a-paused-node-starts-no-repair"]
+            .replace("until 3s", &format!("{more}\nuntil 3s"));
+        let run = Run::new(text.parse().expect("a script"));
+        let mut records = run.trace().iter().map(|(_, record)| record);
+        let begun = records.find(|record| {
+            matches!(dynamo_scene::steps::noted(record), Some((_, Fact::RepairBegun { .. })))
+        });
+        begun.map(|record| record.moment.time)
+    };
+    assert_eq!(start(""), None);
+    assert_eq!(start("at 2500ms resume n1"), Some(Time(2_500_000)));
+    assert_eq!(start("at 2500ms crash n1\nat 2500ms restart n1"), None);
+}
+
+#[test]
+fn all_keys_names_the_nodes_of_each_concurrent_version() {
+    let written = after_all(&cluster("nodes=6"), &["c1 put colour red"]);
+    let split = after(&written, Action::Preset(Preset::Partition));
+    let session = after_all(&split, &["c1 put colour green", "c2 put colour blue"]);
+    let text = caption(&session.reduce(Action::Mode(Mode::Keys)));
+    assert_says(&text, "has concurrent versions: B on n1, n2 and n5; C on n3 and n4.");
+}
+
+#[test]
+fn all_keys_marks_a_deleted_key() {
+    let drawn = |session: &Session| {
+        format!("{:?}", Sight::of(session, session.playhead()).items(Frame::default()))
+    };
+    let deleted =
+        clicked(&["c1 put basket milk", "c1 delete basket"]).reduce(Action::Mode(Mode::Keys));
+    assert_says(&caption(&deleted), "is deleted: its tombstone is on n1, n2 and n3.");
+    assert_says(&drawn(&deleted), "(deleted)");
+    assert!(!drawn(&after_all(&deleted, &["c1 put basket tea"])).contains("deleted"));
+    let put = |session, number| after_all(&session, &[&format!("c2 put key{number} a")]);
+    assert_says(&drawn(&(0..12).fold(deleted, put)), "deleted-key");
+}

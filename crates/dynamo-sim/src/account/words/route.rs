@@ -1,0 +1,45 @@
+//! The wording of forwarding. Its caption is in the present tense, because it passes with the message.
+
+use alloc::format;
+use alloc::string::String;
+
+use dynamo_core::NodeId;
+
+use super::{Words, state};
+use crate::account::{Claim, Forwarding};
+
+impl Words<'_> {
+    /// A fault that still lasts, as part of a caption.
+    pub fn present(self, fault: &Claim) -> Option<String> {
+        let Claim::Faulty { node, why } = fault else { return None };
+        Some(format!("{} is {}", self.name(*node), state(*why)))
+    }
+
+    /// The caption of a forward, given the fault that the one before it ran into.
+    pub fn forwards(self, forward: &Claim, fault: Option<&Claim>) -> Option<String> {
+        let Claim::Forwarded { by, to, why } = *forward else { return None };
+        let action = format!("forwards to {}", self.name(to));
+        Some(match fault.and_then(|fault| self.present(fault)) {
+            Some(fault) => format!("{fault}, so {} {action}.", self.name(by)),
+            None => self.forwarding(by, why, &action),
+        })
+    }
+
+    /// A forwarder's action with its reason.
+    pub(super) fn forwarding(self, by: NodeId, why: Forwarding, action: &str) -> String {
+        let by = self.name(by);
+        match why {
+            Forwarding::NoReplica => format!("{by} is not a replica, so it {action}."),
+            Forwarding::NoMember => format!("{by} is not on the ring, so it {action}."),
+            Forwarding::DiskFull => format!("{by}’s disk was full, so it {action}."),
+            Forwarding::First => format!("{by} {action}, the first healthy replica."),
+            Forwarding::Fastest => format!("{by} {action}, the fastest in the last get."),
+            Forwarding::Silent(node) => {
+                format!("{} did not respond, so {by} {action}.", self.name(node))
+            }
+            Forwarding::Returned(node) => {
+                format!("{} could not coordinate, so {by} {action}.", self.name(node))
+            }
+        }
+    }
+}
