@@ -4,6 +4,7 @@ import { after } from "node:test";
 import { FAST, fixFrames } from "./frame-clock.mjs";
 import { test } from "../suite.mjs";
 import { launch, opened, openTab, serve } from "./support.mjs";
+import { FONTS } from "./windows.mjs";
 
 // A page lives for seconds here, so only its hottest WebAssembly functions are worth optimizing.
 const FLAGS = ["--js-flags=--wasm-tiering-budget=300000000"];
@@ -48,11 +49,26 @@ async function interrupt(browser) {
   }));
 }
 
+// The page prefers narrower fonts, but its layout has to hold in the widest that a system may choose.
+function withWideFont(browser) {
+  const newContext = browser.newContext.bind(browser);
+  browser.newContext = async (options) => {
+    const context = await newContext(options);
+    await context.addInitScript((font) => {
+      const sheet = new CSSStyleSheet();
+      sheet.replaceSync(`html:root { --font: ${font}; }`);
+      document.adoptedStyleSheets.push(sheet);
+    }, FONTS.wide);
+    return context;
+  };
+  return browser;
+}
+
 // A test that opens its own tabs, usually on a site that embeds the page.
 export function hostJourney(claim, body, timeout = 600_000) {
   test(claim, { timeout: timeout + 15_000 }, async () => {
     const { origin, url } = await (server ??= serve());
-    const browser = idle.pop() ?? await launch(FLAGS);
+    const browser = idle.pop() ?? withWideFont(await launch(FLAGS));
     browsers.add(browser);
     const watchdog = setTimeout(() => interrupt(browser), timeout).unref();
     try {

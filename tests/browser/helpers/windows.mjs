@@ -2,7 +2,7 @@
 import { devices } from "playwright-core";
 import { randomNumbers } from "./seeds.mjs";
 
-const FONTS = { narrow: '"Liberation Sans", Arial', wide: '"DejaVu Sans", Verdana' };
+export const FONTS = { narrow: '"Liberation Sans", Arial', wide: '"DejaVu Sans", Verdana' };
 const DEVICES = [...new Map(Object.values(devices).filter((it) => it.isMobile).map(({ viewport }) => [JSON.stringify(viewport), viewport])).values()];
 
 // `count` random windows, and as many devices or all of them. Each scene has its own.
