@@ -59,6 +59,19 @@ pub fn of(value: &str, others: &[Value], fits: &dyn Fn(&str) -> bool) -> String 
     shortest(value, &others.iter().map(Value::as_str).collect::<Vec<_>>(), fits)
 }
 
+/// The number of bytes with which a value begins like the most similar of some other values.
+#[doc(hidden)]
+pub fn shared_start(value: &str, others: &[&str]) -> usize {
+    let rivals = others.iter().filter(|other| **other != value);
+    rivals.map(|other| common(value, other)).max().unwrap_or(0)
+}
+
+/// The characters from where a value begins to differ from others. Unlike [`of`], this also tells
+/// apart values that have the same parts in another order.
+pub(crate) fn from_difference(value: &str, others: &[&str], fits: &dyn Fn(&str) -> bool) -> String {
+    inside(value, shared_start(value, others), false, fits).replace(char::is_control, " ")
+}
+
 fn shortest(value: &str, others: &[&str], fits: &dyn Fn(&str) -> bool) -> String {
     let others: Vec<&str> = others.iter().copied().filter(|it| *it != value).collect();
     let ranges = ranges(value, &others);

@@ -33,6 +33,7 @@ mod waiting;
 
 use alloc::string::String;
 use alloc::vec::Vec;
+use core::cell::OnceCell;
 
 use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_sim::View;
@@ -45,6 +46,7 @@ use crate::shape::Item;
 use crate::steps::Wait;
 use board::Board;
 use overview::spokes::Spokes;
+use parts::chip::Texts;
 use parts::preference::Walk;
 use parts::room::{Room, Taken};
 use parts::scene::Scene;
@@ -176,7 +178,13 @@ pub struct Drawing<'a> {
 /// Where the tiles, ways and labels of One key were last drawn.
 #[doc(hidden)]
 #[derive(Default)]
-pub struct Geometry(Option<(Plan, Taken)>);
+pub struct Geometry(Option<Placed>);
+
+struct Placed {
+    plan: Plan,
+    taken: Taken,
+    texts: OnceCell<Texts>,
+}
 
 impl<'a> Drawing<'a> {
     /// A view at the default size, with nothing in focus.
@@ -240,14 +248,15 @@ impl<'a> Drawing<'a> {
         let believed = eyes.map(|it| parts::belief::believed(view, it));
         let view = believed.as_ref().unwrap_or(view);
         let kept = last.0.take().filter(|_| wanted == [Layer::Messages]);
-        let (plan, taken) = match kept {
-            Some((plan, taken)) => (plan, Some(taken)),
-            None => (Plan::of(view, self.size), None),
+        let (plan, taken, texts) = match kept {
+            Some(Placed { plan, taken, texts }) => (plan, Some(taken), texts),
+            None => (Plan::of(view, self.size), None, OnceCell::new()),
         };
         let has_power = has_power && eyes.is_none();
         let plain = Scene::of(view, &plan, eyes, focus, pick);
         let Drawing { quorums, discards, has_contexts, is_animated, .. } = *self;
         let scene = Scene {
+            texts,
             differences,
             wait: self.wait,
             quorums,
@@ -276,7 +285,8 @@ impl<'a> Drawing<'a> {
         let room = Room::with(&plan, taken);
         let layers = wanted.iter().map(|which| paint(*which, &scene, &mut board, &room)).collect();
         let taken = room.into_taken();
-        last.0 = Some((plan, taken));
+        let texts = scene.texts;
+        last.0 = Some(Placed { plan, taken, texts });
         layers
     }
 }

@@ -27,6 +27,7 @@ mod outage;
 mod overview;
 mod shapes;
 mod steps;
+mod values;
 
 /// The stage on a laptop, beside a lesson and a view, on two phones, in the documented iframe and
 /// as an inset.

@@ -157,6 +157,9 @@ fn a_held_message_has_its_buttons_at_any_size() {
         };
         assert_eq!([stops(&first, RELEASE), stops(&first, GET_THROUGH)], [1, 1], "{width}");
         assert_eq!(stops(&both, "stop.held."), 2, "{width}");
+        assert_eq!([stops(&both, RELEASE), stops(&both, GET_THROUGH)], [0, 0], "{width}");
+        let selected = both.reduce(Action::Pick(Some(Pick::Message(write_to(&both, 3)))));
+        assert_eq!(stops(&selected, RELEASE), 1, "{width}");
     }
 }
 

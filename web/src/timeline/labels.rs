@@ -27,7 +27,8 @@ pub fn of(shared: &SharedRun, focus: Option<&Key>) -> Vec<Label> {
     let (names, puts) = (Names::of_setup(&run.script().setup), index.puts(focus));
     let mut flags = audit.flags().iter().peekable();
     let labels = index.steps.all().iter().map(|step| {
-        let mut label = Label { text: step.name(run.trace()).into(), version: None, class: "" };
+        let name = step.name(run.trace());
+        let mut label = Label { text: name.into(), version: None, class: "" };
         if step.kind == Kind::Fault || step.failures > 0 {
             label.class = "is-fault";
         }
@@ -45,10 +46,10 @@ pub fn of(shared: &SharedRun, focus: Option<&Key>) -> Vec<Label> {
         }
         while let Some(flag) = flags.next_if(|it| it.time <= step.end.time) {
             label.text = match flag.anomaly {
-                Anomaly::LostWrite => format!("⚠ {}", step.label),
+                Anomaly::LostWrite => format!("⚠ {name}"),
                 _ if own != Some(&flag.request) => continue,
                 _ if flag.is_stale => "⚠ stale get".into(),
-                _ => format!("⚠ {}", step.label),
+                _ => format!("⚠ {name}"),
             };
             label.class = flags::severity(flag.anomaly);
         }

@@ -26,8 +26,8 @@ pub const KINDS: &[&str] = &[
 ];
 
 /// How a caption may report a success. `steps.rs` judges each of these.
-const SUCCESSES: [&str; 6] =
-    [" succeeded", " gets ", " finds no value", "Merged: ", " a tombstone", " did not succeed"];
+const SUCCESSES: [&str; 5] =
+    [" succeeded", " gets ", " finds no value", " a tombstone", " did not succeed"];
 
 /// A caption about a result or a fallback gives the account's reason, whose claims `accounts.rs`
 /// proves, or none at all. Any other wording is false.

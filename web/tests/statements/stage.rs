@@ -85,7 +85,7 @@ pub fn judge_one_key(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) 
         }
     }
     let text = line(&items, "conflict");
-    if let Some([siblings]) = parts(&text, "Conflict *").filter(|_| !text.contains("resolved")) {
+    if let Some([siblings]) = parts(&text, "Conflict *") {
         let all = facts.versions(siblings);
         let is_sibling = |put: &RequestId| {
             !facts.holders(*put).is_empty()
@@ -93,7 +93,7 @@ pub fn judge_one_key(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) 
         };
         verdicts.judge("label: conflict", &text, all.len() > 1 && all.iter().all(is_sibling));
     } else if let Some([put, siblings]) =
-        parts(&text, "resolved: * merges *").or(parts(&text, "resolved: * deletes *"))
+        parts(&text, "* replaces *").or(parts(&text, "* deletes *"))
     {
         let put = facts.version(put);
         let is_true = facts.versions(siblings).is_subset(&facts.bases(put))

@@ -29,7 +29,7 @@ pub(super) fn place(view: &View, plan: &mut Plan, limit: Detail) {
     plan.clients = Map::new();
     let clients = network::clients(view);
     let most = match clients.len() {
-        ..=FEW if plan.detail.has_values() => plan.detail,
+        ..=FEW if plan.detail <= Compact => plan.detail,
         ..=FEW if plan.size.width < 340.0 && plan.size.width.min(plan.size.height) < 280.0 => Mini,
         ..=FEW if plan.size.height < 340.0 || plan.size.width < 460.0 => Compact,
         ..=FEW => Small,

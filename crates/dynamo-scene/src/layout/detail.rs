@@ -9,6 +9,8 @@ pub(crate) enum Detail {
     Small,
     /// Values, of at most two versions: what a phone has room for.
     Compact,
+    /// Short values, for a phone on which two nodes are close together.
+    Narrow,
     /// The role, and the names of the versions.
     Letters,
     /// The names of the versions.
@@ -28,6 +30,7 @@ impl Detail {
             Detail::Large => (156.0, 116.0),
             Detail::Small => (128.0, 96.0),
             Detail::Compact => (106.0, 64.0),
+            Detail::Narrow => (82.0, 64.0),
             Detail::Letters => (82.0, 51.0),
             Detail::Mini => (54.0, 45.0),
             Detail::Tiny => (40.0, 36.0),
@@ -56,7 +59,7 @@ impl Detail {
             Detail::Large => 26.0,
             Detail::Small => 18.0,
             Detail::Compact | Detail::Letters => 8.0,
-            Detail::Mini => 6.0,
+            Detail::Narrow | Detail::Mini => 6.0,
             _ => 2.0,
         }
     }
@@ -98,7 +101,7 @@ impl Detail {
         match self {
             Detail::Large => [30.0, 24.0, 3.0, 26.0, 5.0],
             Detail::Small => [23.0, 20.0, 3.0, 22.0, 4.0],
-            Detail::Compact | Detail::Letters => [21.0, 18.0, 2.0, 19.0, 3.0],
+            Detail::Compact | Detail::Narrow | Detail::Letters => [21.0, 18.0, 2.0, 19.0, 3.0],
             Detail::Mini => [19.0, 18.0, 2.0, 16.0, 3.0],
             _ => [16.0, 16.0, 2.0, 14.0, 2.0],
         }
@@ -116,7 +119,7 @@ impl Detail {
     }
 
     pub fn has_values(self) -> bool {
-        self <= Detail::Compact
+        self <= Detail::Narrow
     }
 
     /// Whether there is anything below the name.

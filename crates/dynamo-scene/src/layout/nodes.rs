@@ -27,6 +27,12 @@ use crate::shape::Point;
 const GAP: f64 = 6.0;
 /// How far a node on the ring may be from its token, which it then still covers.
 const SHIFT: f64 = 12.0;
+/// The same for a narrow tile. Any key between it and its token is drawn on the token's side.
+const NARROW_SHIFT: f64 = 18.0;
+/// The distance along the ring that two narrow tiles need.
+const NARROW_PITCH: f64 = 102.0;
+/// A larger cluster needs the room of a narrow tile for its roles.
+const MOST_NARROW: usize = 6;
 /// The room outside a ring of single tokens, for the key's marker.
 const RIM: f64 = 12.0;
 
@@ -74,7 +80,7 @@ pub(super) struct Seat {
 }
 
 pub(super) fn place(view: &View, size: Size) -> Nodes {
-    use Detail::{Compact, Large, Letters, Mini, Name, Number, Small, Tiny};
+    use Detail::{Compact, Large, Letters, Mini, Name, Narrow, Number, Small, Tiny};
     let has_tokens = has_single_tokens(&view.ring);
     let mut wanted = if has_tokens { by_token(view) } else { evenly(view) };
     let inside = if has_tokens { Form::Pointing } else { Form::Virtual };
@@ -91,8 +97,13 @@ pub(super) fn place(view: &View, size: Size) -> Nodes {
         }
     }
     // Values matter more than a seat on the ring, and that matters more than large type.
-    let levels = [&[Large, Small, Compact][..], &[Letters], &[Mini], &[Tiny], &[Name], &[Number]];
-    let is_offered = |it: &&[Detail]| size.mode == Mode::Key || !matches!(it[0], Large | Tiny);
+    let levels =
+        [&[Large, Small, Compact][..], &[Narrow], &[Letters], &[Mini], &[Tiny], &[Name], &[Number]];
+    let is_offered = |details: &&[Detail]| match details[0] {
+        Large | Tiny => size.mode == Mode::Key,
+        Narrow => size.mode == Mode::Key && has_tokens && wanted.len() <= MOST_NARROW,
+        _ => true,
+    };
     for details in levels.into_iter().filter(is_offered) {
         for &form in forms {
             let mut attempts = details.iter().map(|detail| attempt(&wanted, size, *detail, form));
@@ -123,7 +134,11 @@ fn attempt(wanted: &[(f64, NodeId)], size: Size, detail: Detail, form: Form) -> 
         (_, true) => (3.0, RIM - 2.0),
         (_, false) => (4.0, RIM),
     };
-    let tokens: Vec<f64> = wanted.iter().map(|it| it.0).collect();
+    let exact: Vec<f64> = wanted.iter().map(|it| it.0).collect();
+    let (tokens, shift) = match (detail, form) {
+        (Detail::Narrow, Form::OnRing) => (moved_apart(&exact, size, rim), NARROW_SHIFT),
+        _ => (exact.clone(), SHIFT.min(detail.reach() / 3.0)),
+    };
     let on_ring = if form == Form::OnRing { &tokens[..] } else { &[] };
     let (centre, band, line) = ring(size, detail, on_ring, rim);
     let overhang = ((detail.with_footer().1 - detail.size().1) / 2.0).max(2.0);
@@ -152,9 +167,7 @@ fn attempt(wanted: &[(f64, NodeId)], size: Size, detail: Detail, form: Form) -> 
         Mode::Keys => spread_around(&tokens, roomy),
         _ => spread_around(&tokens, sector),
     };
-    let is_near = |(angle, token): (&f64, &f64)| {
-        (angle - token).abs() * band <= SHIFT.min(detail.reach() / 3.0)
-    };
+    let is_near = |(angle, token): (&f64, &f64)| (angle - token).abs() * band <= shift;
     let seat = |(&(token, node), angle): (_, &f64)| Seat { node, token, angle: *angle, orbit };
     let seats: Vec<Seat> = wanted.iter().zip(&angles).map(seat).collect();
     // The inside of the ring has to stay free for messages.
@@ -172,8 +185,17 @@ fn attempt(wanted: &[(f64, NodeId)], size: Size, detail: Detail, form: Form) -> 
         && (sector * spacing * seats.len() as f64 <= TAU
             || has_gates && leave_gates(&angles, orbit, detail))
         && (form != Form::OnRing
-            || angles.iter().zip(&tokens).all(is_near) && angles.iter().all(is_shown));
+            || angles.iter().zip(&exact).all(is_near) && angles.iter().all(is_shown));
     (Nodes { form, detail, centre, band, half, rim, orbit, seats, line }, fits)
+}
+
+/// The angles of narrow tiles on the ring. Moving them changes its radius, so this takes two rounds.
+fn moved_apart(tokens: &[f64], size: Size, rim: f64) -> Vec<f64> {
+    let round = |angles: &[f64]| {
+        let (_, band, _) = ring(size, Detail::Narrow, angles, rim);
+        spread_around(tokens, NARROW_PITCH / band)
+    };
+    round(&round(tokens))
 }
 
 /// Whether tiles at these ascending angles leave a gate on the line from the centre between each two,
@@ -211,7 +233,7 @@ fn ring(size: Size, detail: Detail, angles: &[f64], rim: f64) -> (Point, f64, Op
         |radius: f64, share: f64, tile: f64| (radius + rim).max(radius * share + tile / 2.0);
     // Clients show values even where the nodes cannot.
     let client = match size.width.min(size.height) {
-        _ if detail.has_values() => (width, height),
+        _ if detail <= Detail::Compact => (width, height),
         ..460.0 if detail >= Detail::Number => (width, height),
         460.0.. => Detail::Small.size(),
         // Nodes inside a ring of ranges have little room as it is.

@@ -1,5 +1,5 @@
-//! The line above the ring: the focused key, and how its versions relate. That is a conflict, its
-//! merge, or a write that last write wins discarded.
+//! The line above the ring: the focused key, and how its versions relate. That is a conflict, the
+//! version that replaced it, or a write that last write wins discarded.
 
 use alloc::format;
 use alloc::string::String;
@@ -57,9 +57,8 @@ fn relation(scene: &Scene<'_>) -> Option<(&'static str, Vec<Wording>)> {
     }
     match &scene.view.requests.get(&put)?.started.access {
         Access::Put { replaces, value, .. } if replaces.iter().any(|it| *it != replaces[0]) => {
-            let verb = if value.is_some() { "merges" } else { "deletes" };
-            let wording = |start| vec![(start, chips(&[put])), (verb, chips(replaces))];
-            Some(("merged", ["Conflict resolved:", ""].map(wording).into()))
+            let verb = if value.is_some() { "replaces" } else { "deletes" };
+            Some(("merged", vec![vec![("", chips(&[put])), (verb, chips(replaces))]]))
         }
         _ => None,
     }

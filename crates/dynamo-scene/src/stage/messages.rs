@@ -235,11 +235,19 @@ fn has_rival(scene: &Scene<'_>, flight: &Flight) -> bool {
     others.any(|(_, other)| other.at == own.at && other.started.key == own.started.key)
 }
 
+/// The width of a message with the text of a version, unless that is too long for one.
+fn width_with_text(scene: &Scene<'_>, chip: &Chip) -> Option<f64> {
+    let detail = scene.plan.detail;
+    let width = chip.width(detail.font()).min(detail.size().0);
+    let fits = chip.line_count(chip::Space { width, lines: 1 }).is_some();
+    (fits && !chip.text().is_empty()).then_some(width)
+}
+
 /// The size of the chips of a message. A single one may show its value.
 pub(super) fn size_of(scene: &Scene<'_>, carried: &[Chip], has_value: bool) -> (f64, f64) {
     let detail = scene.plan.detail;
     match (carried, has_value) {
-        ([only], true) => (only.width(detail.font()).min(detail.size().0 - 12.0), detail.row()),
+        ([only], true) if let Some(width) = width_with_text(scene, only) => (width, detail.row()),
         _ => (chip::row_width(&chip::shortened_row(carried, LETTERS)), detail.row().min(20.0)),
     }
 }
@@ -254,7 +262,9 @@ pub(super) fn chips(
 ) -> Vec<Item> {
     let (id, left) = (format!("{id}.chip"), Point::new(area.left(), area.at.y));
     match (carried, has_value) {
-        ([only], true) => only.items(&id, area, scene.plan.detail.font()),
+        ([only], true) if width_with_text(scene, only).is_some() => {
+            only.items(&id, area, scene.plan.detail.font())
+        }
         _ => chip::row_items(&id, &chip::shortened_row(carried, LETTERS), left, area.height),
     }
 }

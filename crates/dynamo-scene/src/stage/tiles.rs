@@ -5,6 +5,7 @@ pub(super) mod clients;
 pub(super) mod content;
 pub(super) mod context;
 pub(super) mod nodes;
+mod texts;
 pub(super) mod tile;
 
 use alloc::vec::Vec;
@@ -28,7 +29,7 @@ const ARROW: f64 = 22.0;
 
 /// The nodes, then the clients.
 pub(super) fn of(scene: &Scene<'_>, trail: &Trail, quorum: Option<&Quorum>) -> Vec<Tile> {
-    let (plan, mut tiles, mut seats) = (scene.plan, Vec::new(), Vec::new());
+    let (plan, mut tiles) = (scene.plan, Vec::new());
     let coordinator = quorum.map(|it| it.at);
     // An explanation outlines the quorums instead.
     let tally = |at: Endpoint| {
@@ -40,32 +41,73 @@ pub(super) fn of(scene: &Scene<'_>, trail: &Trail, quorum: Option<&Quorum>) -> V
         content.footer = tally(node.into());
         let is_tall = content.footer.is_some() || plan.detail.has_values();
         let size = if is_tall { plan.detail.with_footer() } else { plan.detail.size() };
-        seats.push(Area::new(plan.nodes[&node].at, size));
-        tiles.push(Tile::new(content, plan.detail, seats[tiles.len()]));
+        tiles.push(Tile::new(content, plan.detail, Area::new(plan.nodes[&node].at, size)));
     }
     for (client, place) in plan.clients.iter().filter(|(_, it)| !it.is_hidden) {
         let mut content = clients::content(scene, trail, *client);
         content.footer = tally((*client).into()).or_else(|| context::footer(scene, trail, *client));
-        seats.push(place.area);
         tiles.push(Tile::new(content, place.detail, place.area));
     }
     // Under fast traffic, tiles would twitch.
-    for (index, seat) in seats.into_iter().enumerate().filter(|_| !scene.is_fast) {
-        if tiles[index].is_cramped()
-            && let Some(room) =
-                larger(plan, &tiles[index], seat).find(|it| is_free(plan, &tiles, index, seat, it))
-        {
-            tiles[index].fit(room);
+    if !scene.is_fast {
+        grow_nodes(plan, &mut tiles);
+        for index in plan.nodes.len()..tiles.len() {
+            grow(plan, &mut tiles, index, &WIDER);
         }
     }
+    // Equal replicas must look equal.
+    let nodes = &mut tiles[..plan.nodes.len()];
+    let has_replica = |tile: &Tile| tile.content.groups.iter().any(|group| group.holder.is_none());
+    if nodes.iter().any(|tile| has_replica(tile) && !tile.shows_values()) {
+        nodes.iter_mut().for_each(Tile::hide_values);
+    }
+    let texts = texts::choose(scene, &tiles);
+    tiles.iter_mut().for_each(|tile| tile.show(&texts));
+    scene.texts.get_or_init(|| texts);
     tiles
+}
+
+/// Gives all nodes with a long value the same width: the one at which they show the most.
+fn grow_nodes(plan: &Plan, tiles: &mut [Tile]) {
+    let count = plan.nodes.len();
+    let has_long_value =
+        plan.detail.has_values() && tiles[..count].iter().any(Tile::has_long_value);
+    // How many values are shown, and how many of them whole. None if a node cannot be that wide.
+    let mut attempt = |wider: f64| {
+        if has_long_value {
+            tiles[..count].iter_mut().for_each(|tile| tile.fit(tile.seat));
+        }
+        for index in 0..count {
+            let has_grown = grow(plan, tiles, index, &[wider]);
+            if !has_grown && wider > 0.0 && tiles[index].has_long_value() {
+                return None;
+            }
+        }
+        let spaces = || tiles[..count].iter().flat_map(Tile::spaces);
+        let whole = spaces().filter(|(chip, space)| chip.lines(chip.text(), *space).is_some());
+        Some([spaces().count(), whole.count()])
+    };
+    let widths = WIDER.into_iter().rev().filter(|_| has_long_value);
+    let best = widths.max_by_key(|wider| attempt(*wider));
+    attempt(best.unwrap_or(0.0));
+}
+
+/// Gives a cramped tile the largest area that is free, and returns whether there was one.
+fn grow(plan: &Plan, tiles: &mut [Tile], index: usize, widths: &[f64]) -> bool {
+    let tile = &tiles[index];
+    if !tile.is_cramped() {
+        return false;
+    }
+    let widths = if tile.has_long_value() { widths } else { &[0.0] };
+    let room = larger(plan, tile, widths).find(|area| is_free(plan, tiles, index, tile.seat, area));
+    room.map(|room| tiles[index].fit(room)).is_some()
 }
 
 /// The areas that a tile would like to have, from the largest. A node keeps its centre, and a client
 /// its edge of the picture.
-fn larger(plan: &Plan, tile: &Tile, seat: Area) -> impl Iterator<Item = Area> + use<> {
+fn larger(plan: &Plan, tile: &Tile, widths: &[f64]) -> impl Iterator<Item = Area> {
     let (row, is_client) = (tile.detail.row() + tile.detail.spacing(), tile.content.is_client());
-    let widths = if tile.has_long_value() { &WIDER[..] } else { &[0.0] };
+    let seat = tile.seat;
     let inward = |at: f64, centre: f64| if is_client { 0.5_f64.copysign(centre - at) } else { 0.0 };
     let (x, y) = (inward(seat.at.x, plan.centre.x), inward(seat.at.y, plan.centre.y));
     let extra = move |it: usize| (widths[it % widths.len()], (2 - it / widths.len()) as f64 * row);

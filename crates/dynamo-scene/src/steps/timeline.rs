@@ -90,6 +90,8 @@ impl Step {
             {
                 "put unconfirmed"
             }
+            // Dynamo cannot know whether a put merges the siblings that it replaces.
+            _ if self.subject == Subject::Merge => "put",
             _ => &self.label,
         }
     }

@@ -40,14 +40,14 @@ fn why_of_last_result(session: &Session) -> why::Why {
 
 #[test]
 fn the_ring_labels_a_conflict_until_a_write_follows_its_merge() {
-    for (more, wide, phone) in [
-        ("", "Conflict B C", "Conflict B C"),
-        ("at 4s c3 put basket m", "Conflict resolved: D merges B C", "D merges B C"),
-        ("at 4s c3 delete basket", "Conflict resolved: D deletes B C", "D deletes B C"),
-        ("at 4s c3 put basket m; at 5s c3 put basket n", "", ""),
+    for (more, label) in [
+        ("", "Conflict B C"),
+        ("at 4s c3 put basket m", "D replaces B C"),
+        ("at 4s c3 delete basket", "D deletes B C"),
+        ("at 4s c3 put basket m; at 5s c3 put basket n", ""),
     ] {
         let session = ended(&format!("nodes=5 positions=even; {FORK}; {more}"));
-        assert_eq!([WIDE, SIZES[3]].map(|size| texts(&session, size, "conflict")), [wide, phone]);
+        assert_eq!([WIDE, SIZES[3]].map(|size| texts(&session, size, "conflict")), [label; 2]);
     }
 }
 
@@ -86,7 +86,7 @@ fn the_chip_of_a_merge_shows_both_changes() {
         );
         for text in [merge, sibling] {
             assert!(
-                text.contains('…') || text.contains(r#""Ada""#) && text.ends_with("]}"),
+                text.contains('…') || text.contains(r#""Ada""#) && text.contains("]}"),
                 "{text}"
             );
         }

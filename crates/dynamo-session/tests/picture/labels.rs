@@ -38,7 +38,16 @@ fn the_tour_has_values_on_a_phone_and_contexts_from_its_third_chapter() {
             let ids = picture.items.iter().filter_map(|it| it.id.strip_suffix(".letter"));
             for chip in ids.filter(|id| id.starts_with("node.") || id.starts_with("client.")) {
                 let value = picture.find(&format!("{chip}.value"));
-                assert!(value.is_some(), "{chip} in {:?} at {:?}", picture.size, session.insight());
+                // A client's warning may take the second line that the nodes' text needs.
+                let flag = chip
+                    .rsplit_once('.')
+                    .and_then(|(tile, _)| picture.find(&format!("{tile}.flag")));
+                assert!(
+                    value.or(flag).is_some(),
+                    "{chip} in {:?} at {:?}",
+                    picture.size,
+                    session.insight()
+                );
             }
             assert!(!picture.items.iter().any(|it| has(it, "island")));
         }

@@ -1,4 +1,5 @@
 //! Held messages. Each rests on its way, between the buttons that release it and overtake it.
+//! Among several, only the selected one has buttons, and each of the others is one label.
 
 use alloc::format;
 use alloc::string::String;
@@ -40,20 +41,23 @@ pub fn behind_held(view: &View, flight: &Flight) -> Option<NodeId> {
 /// Places the held messages. One that has no room for its buttons can still be selected, and its
 /// card has them.
 pub(in crate::stage) fn paint(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item>) {
+    let (is_alone, first) = (hold::held(scene.view).nth(1).is_none(), items.len());
     for (id, flight) in hold::held(scene.view).filter(|_| !scene.compares_quorums()) {
+        let has_buttons = is_alone || scene.is_picked(&Pick::Message(id));
         let Some(way) = scene.plan.way(flight.name.from, flight.name.to) else { continue };
         let title = scene.title(&flight.name, &flight.message, false);
         let receiver = behind_held(scene.view, flight).filter(|_| scene.has_shortcuts);
         let get = receiver
             .map(|it| format!("Get through {}", fitted(&scene.view.name(it), SMALLEST, NAME)));
         let release = if scene.has_power { "held · Release" } else { "held" };
-        let size = body_size(scene, flight);
+        let size = if has_buttons { body_size(scene, flight) } else { label_size(scene, flight) };
         let (ends, parts) =
             ([flight.name.from, flight.name.to], [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2, 0.9, 0.1]);
         let places = parts.map(|part| way.at(part));
         // From the most complete form to the bare message.
         let forms = [(Some(release), get.as_deref()), (Some(release), None), (None, None)];
-        let placed = forms.into_iter().find_map(|(above, below)| {
+        let mut forms = forms.into_iter().filter(|(above, _)| has_buttons || above.is_none());
+        let placed = forms.find_map(|(above, below)| {
             let width = above.into_iter().chain(below).map(pill_width).fold(size.0, f64::max);
             let [up, down] = [above, below].map(|it| if it.is_some() { PITCH } else { 0.0 });
             let (whole, shift) = ((width, PILL.max(size.1) + up + down), (down - up) / 2.0);
@@ -71,13 +75,15 @@ pub(in crate::stage) fn paint(scene: &Scene<'_>, room: &mut Room<'_>, items: &mu
         let at = area.at;
         if way.points(20).all(|it| area.distance(it) > 4.0) {
             let tether = Shape::Line { from: places[0], to: at };
-            items.push(Item::new(format!("held.{}.tether", id.0), "tether", tether));
+            // It passes behind the other messages.
+            items.insert(first, Item::new(format!("held.{}.tether", id.0), "tether", tether));
         }
         let stop = |prefix: &str, area: Area, title: String| {
             let item = Item::new(format!("{prefix}{}", id.0), "stop", area.shape(13.0));
             item.titled(title).picking(Pick::Message(id)).stopping()
         };
-        paint_body(scene, id, flight, area, items);
+        let paint = if has_buttons || area.width == DOT { paint_body } else { paint_label };
+        paint(scene, id, flight, area, items);
         items.push(stop("stop.held.", area.at_least((FINGER.0, PILL)), format!("Held: {title}")));
         for (prefix, text, side) in [(RELEASE, above, -1.0), (GET_THROUGH, below, 1.0)] {
             let Some(text) = text else { continue };
@@ -102,6 +108,31 @@ pub(in crate::stage) fn paint(scene: &Scene<'_>, room: &mut Room<'_>, items: &mu
 
 fn pill_width(text: &str) -> f64 {
     text_width(text, SMALLEST) + 14.0
+}
+
+/// The words of a label. The letters of the versions follow them.
+fn label_words(scene: &Scene<'_>, flight: &Flight) -> String {
+    match scene.carried(&flight.message)[..] {
+        [] => format!("held {}", label(&flight.message, scene.is_of_get(&flight.name))),
+        _ => "held".into(),
+    }
+}
+
+fn label_size(scene: &Scene<'_>, flight: &Flight) -> (f64, f64) {
+    let (letters, _) = size_of(scene, &scene.carried(&flight.message), false);
+    (pill_width(&label_words(scene, flight)) + letters + 2.0, PILL)
+}
+
+/// Draws one of several messages.
+fn paint_label(scene: &Scene<'_>, id: EventId, flight: &Flight, area: Area, items: &mut Vec<Item>) {
+    let (id, words) = (format!("held.{}", id.0), label_words(scene, flight));
+    items.push(Item::new(&id, "held-message", area.shape(8.0)));
+    let width = pill_width(&words);
+    let word = centred(area.at.shifted((width - area.width) / 2.0, 0.0), words, SMALLEST);
+    items.push(Item::new(format!("{id}.word"), "held", word));
+    let size = (area.width - width, PILL - 6.0);
+    let letters = Area::from_corner(area.left() + width - 2.0, area.top() + 3.0, size);
+    items.extend(chips(scene, &id, &scene.carried(&flight.message), letters, false));
 }
 
 fn body_size(scene: &Scene<'_>, flight: &Flight) -> (f64, f64) {

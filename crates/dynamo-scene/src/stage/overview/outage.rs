@@ -28,7 +28,7 @@ fn predicate(outage: &Outage, risk: Risk) -> [String; 2] {
             (format!("unreachable for {client}"), "unreachable")
         }
         Risk::Unreachable => ("unreachable".into(), "unreachable"),
-        Risk::Stale => (format!("with only stale copies {up}"), "only stale"),
+        Risk::Stale => (format!("with only stale copies {up}"), "out of date"),
         Risk::One => (format!("with only one copy {up}"), "with 1 copy"),
         _ if outage.is_partition => (format!("reachable for {client}"), "reachable"),
         _ => ("reachable".into(), "reachable"),
@@ -117,8 +117,10 @@ pub(in crate::stage) fn paint_availability(
     }
     // A phone has room for one kind of quorum in each lower corner.
     for (column, ids) in SHORT.into_iter().enumerate().filter(|_| scene.plan.size.width >= 300.0) {
-        let mut lines =
-            block(SMALLEST, ids[0].into(), &|verb, it| format!("{verb} ✓{}", it[column].working()));
+        let mut lines = block(SMALLEST, format!("if {}", ids[0]), &|verb, predictions| {
+            let ability = if verb == "put" { "writable" } else { "readable" };
+            format!("{} {ability}", predictions[column].working())
+        });
         lines.iter_mut().zip(ids).for_each(|(line, id)| line.id = id);
         legend::force(scene.plan, &lines, [column as f64 * 0.99, 1.0], room, items);
     }

@@ -4,8 +4,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::{Shared, Value};
-use dynamo_words as say;
+use dynamo_core::{RequestId, Value};
 
 use super::text::{REGULAR, SMALLEST, centred, ending, starting, text_width, wrapped};
 use crate::excerpt;
@@ -36,18 +35,37 @@ fn broken(mut text: &str, size: f64, width: f64, most: usize) -> Option<Vec<&str
     (text_width(text, size) <= width + 1e-9).then_some(lines)
 }
 
+/// The room that a tile has for a chip.
+#[derive(Clone, Copy)]
+pub(in crate::stage) struct Space {
+    pub width: f64,
+    pub lines: usize,
+}
+
+/// The put that a chip stands for.
+#[derive(Clone, Debug, PartialEq)]
+pub(in crate::stage) struct Source {
+    pub put: RequestId,
+    /// None for a tombstone.
+    pub value: Option<Value>,
+    /// What is shown in place of a long JSON document.
+    pub fields: Option<excerpt::Fields>,
+}
+
+/// The text that was chosen for each version in a picture. One without a text shows its letter.
+pub(in crate::stage) type Texts = Vec<(RequestId, String)>;
+
 #[derive(Clone, Debug, PartialEq)]
 pub(in crate::stage) struct Chip {
     /// Empty for a value that no disk stores.
     pub name: String,
     /// The class of its colour.
     pub hue: &'static str,
-    /// None for a tombstone.
-    pub value: Option<String>,
-    /// The values that a shortened one must differ from.
-    pub others: Shared<[Value]>,
-    /// What is shown in place of a JSON document.
-    pub fields: Option<excerpt::Fields>,
+    pub source: Option<Source>,
+    /// The most that any chip shows of its value, on one line.
+    pub longest: String,
+    /// Its text in this picture. None while the tiles are being measured.
+    pub chosen: Option<String>,
     pub is_superseded: bool,
     pub is_unflushed: bool,
     /// The space around its name in a row of chips that is too long for the usual one.
@@ -59,13 +77,12 @@ pub(in crate::stage) struct Chip {
 impl Chip {
     /// A chip that is no version.
     pub fn plain(name: String) -> Self {
-        let (value, others) = (Some(String::new()), Shared::from([]));
         Chip {
             name,
             hue: "plain",
-            value,
-            others,
-            fields: None,
+            source: None,
+            longest: String::new(),
+            chosen: None,
             is_superseded: false,
             is_unflushed: false,
             padding: None,
@@ -79,13 +96,41 @@ impl Chip {
             "{part} {}{}{}{}",
             self.hue,
             flag(self.is_superseded, " old"),
-            flag(self.value.is_none(), " tombstone"),
+            flag(self.is_tombstone(), " tombstone"),
             flag(self.is_unflushed, " unflushed")
         )
     }
 
-    fn text(&self) -> &str {
-        self.value.as_deref().unwrap_or(say::ring_label::DELETED)
+    pub fn put(&self) -> Option<RequestId> {
+        self.source.as_ref().map(|source| source.put)
+    }
+
+    pub fn is_tombstone(&self) -> bool {
+        self.source.as_ref().is_some_and(|source| source.value.is_none())
+    }
+
+    /// Takes the text of its version.
+    pub fn choose(&mut self, texts: &Texts) {
+        let own = texts.iter().find(|(put, _)| Some(*put) == self.put());
+        self.chosen = Some(own.map(|(_, text)| text.clone()).unwrap_or_default());
+    }
+
+    pub fn text(&self) -> &str {
+        self.chosen.as_deref().unwrap_or(&self.longest)
+    }
+
+    /// The word at the end of a superseded version.
+    fn tag(&self) -> Option<&'static str> {
+        self.is_superseded.then_some(if self.is_newest { "lost" } else { "old" })
+    }
+
+    fn tag_width(&self) -> f64 {
+        self.tag().map_or(0.0, |tag| text_width(tag, SMALLEST) + 3.0)
+    }
+
+    /// An excerpt is always in small type.
+    fn font(&self, usual: f64) -> f64 {
+        if self.text() == self.longest { usual } else { SMALLEST }
     }
 
     /// The width before the value.
@@ -93,9 +138,10 @@ impl Chip {
         PAD + if self.name.is_empty() { 0.0 } else { text_width(&self.name, font) + 0.35 * font }
     }
 
-    /// The width that shows its whole value.
+    /// The width that shows its text on one line.
     pub fn width(&self, font: f64) -> f64 {
-        self.indent(font) + text_width(self.text(), font * REGULAR) + PAD
+        let font = self.font(font);
+        self.indent(font) + text_width(self.text(), font * REGULAR) + self.tag_width() + PAD
     }
 
     /// The width without its value.
@@ -112,56 +158,50 @@ impl Chip {
     fn plate(&self, id: &str, area: Area) -> Item {
         // A tombstone has round ends.
         let corner =
-            if self.value.is_none() { area.height / 2.0 } else { (area.width / 3.3).min(6.0) };
+            if self.is_tombstone() { area.height / 2.0 } else { (area.width / 3.3).min(6.0) };
         Item::new(id, self.class("chip"), area.shape(corner))
     }
 
-    /// As much of the value as fits.
-    fn lines(&self, width: f64, font: f64, most: usize) -> Vec<String> {
-        let (size, room) = (font * REGULAR, width - self.indent(font) - 2.0);
-        let fits = |text: &str| broken(text, size, room, most).is_some();
-        let text = match &self.fields {
-            Some(fields) => fields.fitted(&fits),
-            None => excerpt::of(self.text(), &self.others, &fits),
-        };
-        let lines = broken(&text, size, room, most).unwrap_or_else(|| Vec::from([&*text]));
-        match lines[..] {
-            // The mark of an excerpt is not worth a line.
-            [_, "…}"] => self.lines(width, font, 1),
-            _ => lines.into_iter().map(String::from).collect(),
+    /// The lines of a text between its name and its tag, if they fit.
+    pub fn lines<'a>(&self, text: &'a str, space: Space) -> Option<Vec<&'a str>> {
+        let room = space.width - self.indent(SMALLEST) - self.tag_width() - 2.0;
+        broken(text, SMALLEST * REGULAR, room.max(0.0), space.lines)
+    }
+
+    /// How many lines of a space it uses. None if its chosen text does not fit.
+    pub fn line_count(&self, space: Space) -> Option<usize> {
+        let whole = self.lines(self.text(), space).map(|lines| lines.len());
+        if whole.is_some() || self.chosen.is_some() {
+            return whole;
         }
+        // An excerpt needs no more than two lines.
+        let fields = self.source.as_ref().and_then(|source| source.fields.as_ref());
+        let line = Space { lines: 1, ..space };
+        let is_brief = fields.is_some_and(|fields| self.lines(&fields.brief(), line).is_some());
+        Some(if is_brief { 1 } else { space.lines.min(2) })
     }
 
-    /// How many of `most` lines it uses at a width. An excerpt needs no more than two.
-    pub fn line_count(&self, width: f64, most: usize) -> usize {
-        let room = width - self.indent(SMALLEST) - 2.0;
-        let whole = broken(self.text(), SMALLEST * REGULAR, room, most);
-        let is_brief = |it: &excerpt::Fields| text_width(&it.brief(), SMALLEST * REGULAR) <= room;
-        let excerpt = || if self.fields.as_ref().is_some_and(is_brief) { 1 } else { most.min(2) };
-        whole.map_or_else(excerpt, |lines| lines.len())
-    }
-
-    /// The plate, then the name and as much of the value as fits: in smaller type before it is shortened.
+    /// The plate, the name, the text and the tag.
     pub fn items(&self, id: &str, area: Area, font: f64) -> Vec<Item> {
         let most = (2..=4).rfind(|lines| height(*lines) <= area.height).unwrap_or(1);
-        let font = if most > 1 || self.width(font) > area.width + 4.0 { SMALLEST } else { font };
+        let is_tight = most > 1 || self.width(font) > area.width + 4.0;
+        let font = if is_tight { SMALLEST } else { self.font(font) };
         let at = |x: f64| Point::new(area.left() + x, area.at.y);
         let mut items = Vec::from([self.plate(id, area)]);
         if !self.name.is_empty() {
             let name = starting(at(PAD), self.name.clone(), font);
             items.push(Item::new(format!("{id}.letter"), self.class("chip-letter"), name));
         }
-        let lines = self.lines(area.width, font, most);
+        let lines =
+            self.lines(self.text(), Space { width: area.width, lines: most }).unwrap_or_default();
         for (index, line) in lines.iter().enumerate() {
             let y = LINE * (index as f64 - (lines.len() - 1) as f64 / 2.0);
             let line = starting(at(self.indent(font)).shifted(0.0, y), isolated(line), font);
             let id = format!("{id}.value{}", ".rest".repeat(index));
             items.push(Item::new(id, self.class("value"), line));
         }
-        let tag = if self.is_newest { "lost" } else { "old" };
-        let has_room = self.width(font) + text_width(tag, SMALLEST) + 3.0 <= area.width;
-        if self.is_superseded && has_room && lines.len() == 1 {
-            let word = ending(at(area.width - PAD), tag.into(), SMALLEST);
+        if let Some(tag) = self.tag() {
+            let word = ending(at(area.width - PAD + 1.0), tag.into(), SMALLEST);
             items.push(Item::new(format!("{id}.old"), "stale", word));
         }
         items

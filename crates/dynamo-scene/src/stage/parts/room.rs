@@ -73,15 +73,18 @@ impl<'a> Room<'a> {
 
     /// The nearest free place for a message that has no room on its way, in sight of a point on it.
     pub fn near(&self, at: Point, size: (f64, f64), ends: [Endpoint; 2]) -> Option<Area> {
-        let point = |it: u16| around(at, TAU * f64::from(it) / 16.0, 9.0 * f64::from(it / 16 + 1));
-        let points = (0..256).map(point);
-        let is_seen = |area: &Area| {
-            let mut tiles = self.taken.areas.iter().filter(|it| it.distance(at) > 0.0);
-            !tiles.any(|it| it.is_crossed_by(&[at, area.at]))
-        };
-        points
-            .map(|it| Area::new(it, size))
-            .find(|it| self.is_free_between(it, ends) && is_seen(it))
+        nearby(at, size).find(|area| self.is_free_between(area, ends) && self.is_seen(at, area))
+    }
+
+    /// Takes the nearest place for a text that a short line can connect with a point.
+    pub fn take_in_sight(&mut self, at: Point, size: (f64, f64)) -> Option<Area> {
+        let places = nearby(at, size).take(144).filter(|area| self.is_seen(at, area));
+        self.take_clear(places.collect::<Vec<_>>())
+    }
+
+    fn is_seen(&self, from: Point, area: &Area) -> bool {
+        let mut tiles = self.taken.areas.iter().filter(|tile| tile.distance(from) > 0.0);
+        !tiles.any(|tile| tile.is_crossed_by(&[from, area.at]))
     }
 
     /// The first free place for the name of a way: beside one of these parts of it, and farther
@@ -153,6 +156,13 @@ impl<'a> Room<'a> {
                 && !plan.regions.iter().any(|it| area.grown(3.0).is_crossed_by(&it.boundary))
         })
     }
+}
+
+/// Places on ever larger circles around a point.
+fn nearby(at: Point, size: (f64, f64)) -> impl Iterator<Item = Area> {
+    (0..256_u16).map(move |step| {
+        Area::new(around(at, TAU * f64::from(step) / 16.0, 9.0 * f64::from(step / 16 + 1)), size)
+    })
 }
 
 /// The area of some size that touches a circle around the centre at an angle: from outside if `side`

@@ -2,7 +2,7 @@
 
 use alloc::string::String;
 use alloc::vec::Vec;
-use core::cell::RefCell;
+use core::cell::{OnceCell, RefCell};
 
 use dynamo_check::audit::Discard;
 use dynamo_core::node::get::GetOutcome;
@@ -15,7 +15,7 @@ use dynamo_sim::{Time, View};
 use dynamo_words as say;
 
 use super::belief::Difference;
-use super::chip::Chip;
+use super::chip::{Chip, Source, Texts};
 use super::preference::Walk;
 use super::quorum::Quorums;
 use crate::excerpt;
@@ -71,7 +71,9 @@ pub(in crate::stage) struct Scene<'a> {
     /// Whether it is a frame of an animation.
     pub is_animated: bool,
     /// The chips so far. Comparing documents is slow, and many tiles show the same ones.
-    pub chips: RefCell<Vec<(RequestId, Chip)>>,
+    pub chips: RefCell<Vec<Chip>>,
+    /// The texts of the versions, once the tiles have been measured.
+    pub texts: OnceCell<Texts>,
 }
 
 impl<'a> Scene<'a> {
@@ -109,6 +111,7 @@ impl<'a> Scene<'a> {
             is_fast: false,
             is_animated: false,
             chips: RefCell::default(),
+            texts: OnceCell::new(),
         }
     }
 
@@ -121,27 +124,38 @@ impl<'a> Scene<'a> {
     pub fn chip(&self, put: RequestId, value: Option<&Value>) -> Chip {
         let mut chips = self.chips.borrow_mut();
         let is_same =
-            |it: &(RequestId, Chip)| it.0 == put && it.1.value.is_some() == value.is_some();
+            |chip: &Chip| chip.put() == Some(put) && chip.is_tombstone() == value.is_none();
         let index = chips.iter().position(is_same).unwrap_or_else(|| {
-            chips.push((put, self.new_chip(put, value)));
+            chips.push(self.new_chip(put, value));
             chips.len() - 1
         });
-        chips[index].1.clone()
+        let mut chip = chips[index].clone();
+        if let Some(texts) = self.texts.get() {
+            chip.choose(texts);
+        }
+        chip
+    }
+
+    /// As much of a version's value as fits.
+    pub fn excerpt(&self, source: &Source, fits: &dyn Fn(&str) -> bool) -> String {
+        match (&source.value, &source.fields) {
+            (None, _) => excerpt::of(say::ring_label::DELETED, &[], fits),
+            (Some(_), Some(fields)) => fields.fitted(fits),
+            (Some(value), None) => excerpt::of(value.as_str(), &self.values, fits),
+        }
     }
 
     fn new_chip(&self, put: RequestId, value: Option<&Value>) -> Chip {
         let stored = self.letters.index(put);
         let number = stored.or_else(|| self.puts.iter().position(|it| *it == put));
-        let (fields, fits) = (excerpt::Fields::of(self.view, put), excerpt::within_characters(200));
+        let source =
+            Source { put, value: value.cloned(), fields: excerpt::Fields::of(self.view, put) };
         Chip {
             name: number.map(|it| Names::of(self.view).version(it)).unwrap_or_default(),
             hue: number.map_or("plain", hue),
-            value: value.map(|it| match &fields {
-                Some(fields) => fields.fitted(&fits),
-                None => excerpt::of(it.as_str(), &self.values, &fits),
-            }),
-            fields,
-            others: self.values.clone(),
+            longest: self.excerpt(&source, &excerpt::within_characters(200)),
+            source: Some(source),
+            chosen: None,
             // One node cannot see what has been superseded elsewhere.
             is_superseded: stored.is_some()
                 && self.eyes.is_none()

@@ -27,6 +27,8 @@ const MOST: usize = 100;
 const LABELLED: usize = 12;
 /// The greatest width of an unfocused key's name, if the whole name has no room.
 const SHORT: f64 = 70.0;
+/// The room of a key's dot.
+const DOT: (f64, f64) = (10.0, 10.0);
 /// The room of the focused key's marker.
 const MARKER: (f64, f64) = (14.0, 14.0);
 
@@ -41,17 +43,25 @@ fn dot(plan: &Plan, angle: f64) -> Point {
     plan.polar(angle, plan.band + if plan.form == Form::Virtual { plan.half } else { 0.0 })
 }
 
-/// Draws the keys that are not in focus.
+/// The keys besides the focused one that have a label.
+fn named<'a>(scene: &Scene<'a>) -> Vec<&'a Key> {
+    let view = scene.view;
+    let is_named = |key: &&Key| view.minted.len() <= LABELLED || view.ring.is_key_placed(key);
+    drawn(view).filter(|key| scene.focus != Some(key)).filter(is_named).take(LABELLED).collect()
+}
+
+fn mark(view: &View, key: &Key, class: &str, shape: Shape) -> Item {
+    let name = with_position(view, key, shortened(key.as_str(), 40));
+    let item = Item::new(format!("key.dot.{key}"), class, shape);
+    item.titled(say::ring_label::other_key(name)).picking(Pick::Key(key.clone()))
+}
+
+/// Draws the keys that have no label.
 pub(in crate::stage) fn paint_dots(scene: &Scene<'_>, items: &mut Vec<Item>) {
-    for key in drawn(scene.view).filter(|key| scene.focus != Some(key)) {
-        let position = scene.view.ring.position(key);
-        let at = dot(scene.plan, angle_of(position));
-        let name = with_position(scene.view, key, shortened(key.as_str(), 40));
-        let is_named = scene.view.minted.len() <= LABELLED || scene.view.ring.is_key_placed(key);
-        let (class, radius) =
-            if is_named { ("key-mark named", 4.5) } else { ("key-mark other", 3.0) };
-        let item = Item::new(format!("key.dot.{key}"), class, Shape::Circle { at, radius });
-        items.push(item.titled(say::ring_label::other_key(name)).picking(Pick::Key(key.clone())));
+    let named = named(scene);
+    for key in drawn(scene.view).filter(|key| scene.focus != Some(key) && !named.contains(key)) {
+        let at = dot(scene.plan, angle_of(scene.view.ring.position(key)));
+        items.push(mark(scene.view, key, "key-mark other", Shape::Circle { at, radius: 3.0 }));
     }
 }
 
@@ -79,8 +89,30 @@ fn hash(key: &Key) -> String {
     format!("{:04x}", Position::of(key).0 >> 112)
 }
 
-/// Draws the focused key's marker, which points clockwise, and returns its area. If a tile covers
-/// the key's position, the marker stands beside that tile, on the side of its token that the key is on.
+/// The angle and radius at which a key on the ring is drawn. If a tile covers its position, it
+/// stands beside that tile, on the side of its token that the key is on.
+fn uncovered(plan: &Plan, exact: f64, is_free: &dyn Fn(&Area) -> bool) -> (f64, f64) {
+    let radius = plan.walk();
+    if plan.form != Form::OnRing {
+        return (exact, radius);
+    }
+    let turns = || plan.nodes.values().map(|it| turn(it.angle, exact));
+    let nearest = turns().min_by_key(|it| it.abs().to_bits());
+    let step = if nearest.is_some_and(|it| it > 0.0) { 3.0 } else { -3.0 } / plan.band;
+    // It must not pass the next token.
+    let ahead = turns().filter(|it| it * step < 0.0).map(f64::abs).fold(1.0, f64::min);
+    let along = (0..40)
+        .map(|it| step * f64::from(it))
+        .take_while(|it| it.abs() < ahead)
+        .map(|it| (exact + it, radius));
+    let across =
+        (1..28).flat_map(|it| [4.0, -4.0].map(|step| (exact, radius + step * f64::from(it))));
+    let is_free =
+        |(angle, radius): &(f64, f64)| is_free(&Area::new(plan.polar(*angle, *radius), DOT));
+    along.chain(across).find(is_free).unwrap_or((exact, radius))
+}
+
+/// Draws the focused key's marker, which points clockwise, and returns its area.
 pub(in crate::stage) fn paint_marker(
     scene: &Scene<'_>,
     room: &mut Room<'_>,
@@ -88,24 +120,7 @@ pub(in crate::stage) fn paint_marker(
 ) -> Area {
     let (Some(key), plan) = (scene.focus, scene.plan) else { return Area::default() };
     let exact = angle_of(scene.view.ring.position(key));
-    let (mut angle, mut radius) = (exact, plan.walk());
-    if plan.form == Form::OnRing {
-        let turns = || plan.nodes.values().map(|it| turn(it.angle, exact));
-        let nearest = turns().min_by_key(|it| it.abs().to_bits());
-        let step = if nearest.is_some_and(|it| it > 0.0) { 3.0 } else { -3.0 } / plan.band;
-        // It must not pass the next token.
-        let ahead = turns().filter(|it| it * step < 0.0).map(f64::abs).fold(1.0, f64::min);
-        let along = (0..40)
-            .map(|it| step * f64::from(it))
-            .take_while(|it| it.abs() < ahead)
-            .map(|it| (exact + it, radius));
-        let across =
-            (1..28).flat_map(|it| [4.0, -4.0].map(|step| (exact, radius + step * f64::from(it))));
-        let is_free = |(angle, radius): &(f64, f64)| {
-            room.is_free(&Area::new(plan.polar(*angle, *radius), (10.0, 10.0)))
-        };
-        (angle, radius) = along.chain(across).find(is_free).unwrap_or((angle, radius));
-    }
+    let (angle, radius) = uncovered(plan, exact, &|area| room.is_free(area));
     let area = Area::new(plan.polar(angle, radius), MARKER);
     room.reserve(area.grown(2.0));
     let corner = |turn: f64, length: f64| place(around(area.at, angle + turn, length));
@@ -132,7 +147,7 @@ pub(in crate::stage) fn paint_labels(
     items: &mut Vec<Item>,
 ) -> Vec<(Key, Area)> {
     let (view, plan) = (scene.view, scene.plan);
-    let mut place = |at: Point, texts: &[String], font: f64| {
+    let place = |room: &mut Room<'_>, at: Point, texts: &[String], font: f64| {
         let (angle, radius) = (plan.bearing(at), at.distance(plan.centre));
         let sides = [
             (radius.max(plan.walk()) + 11.0, 1.0),
@@ -157,18 +172,44 @@ pub(in crate::stage) fn paint_labels(
             false => Vec::from([format!("MD5({name})"), "key".into()]),
         };
         let is_roomy = plan.band > 140.0 && key.as_str().len() <= 24;
-        let label =
-            place(marker, &texts[if is_roomy { 0 } else { texts.len() - 1 }..], SMALLEST * REGULAR);
+        let label = place(
+            room,
+            marker,
+            &texts[if is_roomy { 0 } else { texts.len() - 1 }..],
+            SMALLEST * REGULAR,
+        );
         items.extend(label.map(|(_, text)| Item::new("key.hash", "note plain", text)));
     }
-    let is_named = |key: &&Key| view.minted.len() <= LABELLED || view.ring.is_key_placed(key);
-    let others = drawn(view).filter(|key| scene.focus != Some(key)).filter(is_named).take(LABELLED);
+    let mut covered: Vec<Area> =
+        plan.nodes.keys().filter_map(|node| plan.port((*node).into())).collect();
+    covered.push(Area::new(marker, DOT));
     let mut areas = Vec::new();
-    for key in others {
+    for key in named(scene) {
+        let exact = angle_of(view.ring.position(key));
+        let is_free = |area: &Area| covered.iter().all(|other| !other.overlaps(&area.grown(2.0)));
+        let (angle, radius) = uncovered(plan, exact, &is_free);
+        let at =
+            if plan.form == Form::OnRing { plan.polar(angle, radius) } else { dot(plan, exact) };
+        covered.push(Area::new(at, (4.0, 4.0)));
         let name =
             |width| with_position(view, key, isolated(&fitted(key.as_str(), SMALLEST, width)));
-        let at = dot(plan, angle_of(view.ring.position(key)));
-        if let Some((area, text)) = place(at, &[3.0 * SHORT, SHORT].map(name), SMALLEST * 0.95) {
+        let (names, font) = ([3.0 * SHORT, SHORT].map(name), SMALLEST * 0.95);
+        let label = place(room, at, &names, font).or_else(|| {
+            let [_, short] = names;
+            let area = room.take_in_sight(at, (text_width(&short, font), 14.0))?;
+            let to = Point::new(
+                at.x.max(area.left()).min(area.right()),
+                at.y.max(area.top()).min(area.bottom()),
+            );
+            items.push(Item::new(
+                format!("key.tether.{key}"),
+                "tether",
+                Shape::Line { from: at, to },
+            ));
+            Some((area, centred(area.at, short, SMALLEST)))
+        });
+        items.push(mark(view, key, "key-mark named", Shape::Circle { at, radius: 4.5 }));
+        if let Some((area, text)) = label {
             items.push(Item::new(format!("key.label.{key}"), "key-name other", text));
             areas.push((key.clone(), area));
         }

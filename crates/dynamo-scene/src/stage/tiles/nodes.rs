@@ -161,6 +161,8 @@ fn role(
             })
         })
     };
+    let hints = scene.focus.into_iter().flat_map(|key| replicas::stored(state, key));
+    let owners: Vec<NodeId> = hints.filter_map(|(owner, _)| owner).collect::<Set<_>>().into();
     Some(match step.map(|it| (it.choice, say::ring::place(it.rank))) {
         Some((Choice::Primary, rank)) => note(&say::ring_label::primary(&rank)).or(rank),
         Some((Choice::Fallback(owner), _)) => {
@@ -169,6 +171,9 @@ fn role(
             let is_named = scene.plan.detail.has_values() && !groups.is_empty();
             if is_named {
                 note(say::card::FALLBACK)
+            } else if owners.len() > 1 {
+                let (names, count) = (say::ring::for_owner(scene.names(&owners)), owners.len());
+                note(&names).or(format!("{count} hints")).or(format!("×{count}"))
             } else {
                 note(&say::ring_label::fallback(scene.view.name(owner))).or(short)
             }
@@ -213,7 +218,10 @@ fn groups(scene: &Scene<'_>, node: NodeId, state: &NodeView, key: &Key) -> Vec<G
         let names: Vec<String> = owners.iter().map(|it| scene.view.name(*it)).collect();
         let holder = Note::new("hints", "hint-owner", say::ring_label::hint_for(names.join(", ")))
             .or(say::ring::for_owner(names.join(", ")))
-            .or(say::ring_label::HINT);
+            .or(match owners.len() {
+                1 => say::ring_label::HINT.into(),
+                count => format!("{count} hints"),
+            });
         let title = say::ring::hint(name, shortened(key.as_str(), 24), scene.names(&owners));
         groups.push(Group { chips, holder: Some(holder), title: Some(title) });
     }

@@ -9,7 +9,7 @@ use super::content::{Content, Group, Note};
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;
 use crate::shape::Point;
-use crate::stage::parts::chip::{self, Chip};
+use crate::stage::parts::chip::{self, Chip, Space, Texts};
 use crate::stage::parts::footer::Footer;
 use crate::stage::parts::text::{SMALLEST, fitted_name, text_width};
 
@@ -36,7 +36,7 @@ fn pad(detail: Detail) -> f64 {
     match detail {
         Detail::Large => 8.0,
         Detail::Compact | Detail::Letters | Detail::Mini => 4.0,
-        Detail::Tiny => 3.0,
+        Detail::Narrow | Detail::Tiny => 3.0,
         _ => 6.0,
     }
 }
@@ -46,6 +46,11 @@ pub(in crate::stage) struct Tile {
     pub content: Content,
     pub detail: Detail,
     pub area: Area,
+    /// The room that it is sure to have, and the room that it was last given.
+    pub seat: Area,
+    room: Area,
+    /// Whether it shows values if they fit.
+    allows_values: bool,
     /// Its width with a body. Only a long value makes a tile wider than usual.
     width: f64,
     rows: Rows,
@@ -57,8 +62,18 @@ pub(in crate::stage) struct Tile {
 impl Tile {
     pub fn new(content: Content, detail: Detail, room: Area) -> Self {
         let (rows, notes) = (Rows::One, Vec::new());
-        let mut tile =
-            Tile { content, detail, area: room, width: 0.0, rows, notes, has_footer: false };
+        let mut tile = Tile {
+            content,
+            detail,
+            area: room,
+            seat: room,
+            room,
+            allows_values: detail.has_values(),
+            width: 0.0,
+            rows,
+            notes,
+            has_footer: false,
+        };
         tile.fit(room);
         tile
     }
@@ -66,6 +81,7 @@ impl Tile {
     /// Shows as much as fits in some room, and takes no more of it than that needs.
     pub fn fit(&mut self, room: Area) {
         let detail = self.detail;
+        self.room = room;
         self.width = self.widest().min(room.width).max(detail.size().0);
         self.area = Area::new(room.at, (self.width, room.height));
         if !detail.has_body() || self.content.is_card {
@@ -75,8 +91,10 @@ impl Tile {
         let (whole, essential) = (room.height - detail.frame(), LINE * self.essential() as f64);
         let rows = |height: f64| {
             let all = [Rows::Four, Rows::Three, Rows::Two, Rows::EachVersion, Rows::EachGroup];
-            let fits =
-                |rows: &Rows| detail.has_values() && self.height(*rows) + essential <= height;
+            let fits = |rows: &Rows| {
+                (self.allows_values || detail.has_values() && *rows == Rows::EachGroup)
+                    && self.height(*rows) + essential <= height
+            };
             all.into_iter().find(fits).unwrap_or(Rows::One)
         };
         let above = whole - detail.footer();
@@ -111,7 +129,49 @@ impl Tile {
             // A short tile still covers the start of its lane.
             let above = (detail.usual().1 - self.area.height).max(0.0) / 2.0;
             self.area.at.y = room.top() + above + self.area.height / 2.0;
+            // It leaves its edge of the picture no more than its width requires.
+            let play = (room.width - self.width).max(0.0) / 2.0;
+            self.area.at.x += (self.seat.at.x - room.at.x).max(-play).min(play);
         }
+    }
+
+    /// Fits it again after it has less to show. Its neighbours may have taken the rest of its room.
+    fn shrink(&mut self) {
+        let mut room = Area::new(self.area.at, (self.width, self.area.height));
+        if self.content.is_client() {
+            room.at.y = self.room.top() + room.height / 2.0;
+        }
+        self.fit(room);
+    }
+
+    /// Shows only the letters of its versions.
+    pub fn hide_values(&mut self) {
+        if self.shows_values() {
+            self.allows_values = false;
+            self.shrink();
+        }
+    }
+
+    /// Shows the chosen texts of its versions, or their letters if it is too small for those.
+    pub fn show(&mut self, texts: &Texts) {
+        if self.shows_values() {
+            let chips = self.content.groups.iter_mut().flat_map(|group| &mut group.chips);
+            chips.for_each(|chip| chip.choose(texts));
+            self.shrink();
+        }
+    }
+
+    pub fn shows_values(&self) -> bool {
+        self.rows <= Rows::EachVersion && !self.content.groups.is_empty()
+    }
+
+    /// The chips whose values it shows, each with its room.
+    pub fn spaces(&self) -> impl Iterator<Item = (&Chip, Space)> {
+        let groups = self.content.groups.iter().filter(|_| self.shows_values());
+        groups.flat_map(|group| &group.chips).filter_map(|chip| {
+            let most = self.space(self.rows);
+            Some((chip, Space { lines: chip.line_count(most)?, ..most }))
+        })
     }
 
     /// Whether it has nothing below its name.
@@ -168,16 +228,22 @@ impl Tile {
         }
     }
 
-    fn chip_height(&self, rows: Rows, chip: &Chip) -> f64 {
-        let most = match rows {
+    fn space(&self, rows: Rows) -> Space {
+        let lines = match rows {
             Rows::Four => 4,
             Rows::Three => 3,
             Rows::Two => 2,
-            _ => return self.detail.row(),
+            _ => 1,
         };
-        match chip.line_count(self.width - 2.0 * self.pad(), most) {
-            1 => self.detail.row(),
-            lines => chip::height(lines),
+        Space { width: self.width - 2.0 * self.pad(), lines }
+    }
+
+    /// Infinite if its text needs more lines.
+    fn chip_height(&self, rows: Rows, chip: &Chip) -> f64 {
+        match chip.line_count(self.space(rows)) {
+            Some(1) => self.detail.row(),
+            Some(lines) => chip::height(lines),
+            None => f64::INFINITY,
         }
     }
 
@@ -187,7 +253,7 @@ impl Tile {
 
     /// A narrow coordinator needs that room for its role.
     fn power_inside(&self) -> bool {
-        let is_full = self.detail == Detail::Compact && self.content.footer.is_some();
+        let is_full = self.detail >= Detail::Compact && self.content.footer.is_some();
         self.content.has_power && self.detail.has_values() && !is_full
     }
 
@@ -212,7 +278,7 @@ impl Tile {
     fn name(&self) -> (String, f64, f64) {
         let font = match self.detail {
             Detail::Tiny => SMALLEST,
-            Detail::Mini | Detail::Letters | Detail::Compact => SMALLEST + 1.0,
+            Detail::Mini | Detail::Letters | Detail::Narrow | Detail::Compact => SMALLEST + 1.0,
             _ => self.detail.font() + 2.0,
         };
         let has_icon = self.content.is_client() && self.detail.has_values();

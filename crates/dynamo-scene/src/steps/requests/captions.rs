@@ -15,10 +15,7 @@ use dynamo_sim::view::RequestView;
 use dynamo_sim::{EventId, Trace, TraceEvent, View};
 use dynamo_words as say;
 
-use crate::excerpt::{self, within_characters};
-use crate::phrases::{
-    Names, ended_after_named, is_unconfirmed, isolated, key_words, listed, shortened,
-};
+use crate::phrases::{Names, ended_after_named, is_unconfirmed, isolated, key_words, listed};
 use crate::steps::narrator::{MOST_READ, Narrator, few, nodes, version, versions};
 use crate::steps::{Step, Subject, handoff};
 
@@ -36,7 +33,7 @@ pub fn request(it: &Narrator<'_>, started: &Started) -> String {
     let verb = match &started.access {
         Access::Get { .. } => "reads",
         Access::Put { value: None, .. } => "deletes",
-        Access::Put { replaces, .. } if replaces.len() > 1 => "merges the siblings of",
+        Access::Put { replaces, .. } if replaces.len() > 1 => "replaces the siblings of",
         Access::Put { .. } => "writes",
     };
     format!("{} {verb} {}.", started.request.client, key_words(&started.key))
@@ -51,11 +48,17 @@ pub fn replicas(names: Names<'_>, replicas: &[Replica]) -> (String, String) {
     (listed(&all), fallbacks.collect())
 }
 
+/// A short value after a punctuation mark. A long one is left to the ring, which has its own excerpt.
+fn quoted(mark: &str, value: &str) -> String {
+    let is_short = value.chars().count() <= 30 && !value.contains(char::is_control);
+    if is_short { format!("{mark} “{}”", isolated(value)) } else { String::new() }
+}
+
 /// A disk write that changed a replica or a hint.
 pub fn write(it: &Narrator<'_>, node: NodeId, asked: EventId, outcome: &Outcome) -> Option<String> {
     let (slot, numbers, value) = match (it.trace.operation(asked)?, outcome) {
         (Operation::Update { slot, request, value, .. }, Outcome::Updated { .. }) => {
-            let value = value.as_ref().map(|it| format!(": “{}”", shortened(it.as_str(), 30)));
+            let value = value.as_ref().map(|value| quoted(":", value.as_str()));
             let numbers = (it.letters)(&slot.key).numbers([*request].into_iter());
             (slot, numbers, value.unwrap_or_else(|| ": a tombstone".into()))
         }
@@ -168,14 +171,7 @@ fn explained(it: &Narrator<'_>, request: RequestId, ended: &Ended) -> Option<Str
                 [_] if let Some(delay) = delay(it.trace, view, account) => {
                     format!("{client} gets {found}{delay}")
                 }
-                [only] => {
-                    let others = excerpt::values(view, key);
-                    let value = match excerpt::Fields::of(view, only.request) {
-                        Some(fields) => fields.fitted(&within_characters(30)),
-                        None => excerpt::of(only.text()?, &others, &within_characters(30)),
-                    };
-                    format!("{client} gets {found}, “{}”.", isolated(&value))
-                }
+                [only] => format!("{client} gets {found}{}.", quoted(",", only.text()?)),
                 [first, rest @ ..] if rest.iter().all(|it| it.request == first.request) => {
                     format!("{client} gets duplicates of {found}, which several nodes coordinated.")
                 }
@@ -193,7 +189,9 @@ fn explained(it: &Narrator<'_>, request: RequestId, ended: &Ended) -> Option<Str
             let fallbacks = quorum.iter().flatten().filter(|replica| replica.hint().is_some());
             let fallbacks: Vec<NodeId> = fallbacks.map(|replica| replica.node).collect();
             let named = nodes(it.names, &fallbacks);
-            merge(view, state, replaces).unwrap_or_else(|| match fallbacks.len() {
+            let replaced =
+                merge(view, state, replaces).map(|text| format!("{verb} succeeded: {text}"));
+            replaced.unwrap_or_else(|| match fallbacks.len() {
                 0 if let Some(unhinted) =
                     account.unhinted(it.trace, view).filter(|unhinted| unhinted.is_final)
                     && let Some(text) = account.words(view).unhinted(&unhinted) =>
@@ -284,5 +282,5 @@ fn merge(view: &View, put: &RequestView, replaced: &[RequestId]) -> Option<Strin
         count => format!("{count} of {} replicas", primaries.len()),
     };
     let old = versions(view, key, &mut replaced.iter().copied());
-    Some(format!("Merged: {} replaces {old} on {places}.", written(view, put)))
+    Some(format!("{} replaces {old} on {places}.", written(view, put)))
 }
