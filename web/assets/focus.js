@@ -12,7 +12,7 @@
   const REPEATED = ".timebar :not(.step-edit), [role=tab], dialog *";
   /** For a part of the page, what is next when one of its controls goes. Elsewhere, the nearest is. */
   const SUCCESSORS = {
-    ".merge": ["#merge-put", ".next", "#merge-open", ".write .is-main"],
+    ".merge": ["#merge-put", ".next", "#merge-open", ".write [type=submit]"],
     ".cluster-down": [".cluster-down button", ".cluster-actions button"],
     ".goal-advice": [".goal :checked"],
     ".views": [".views .view-size"],

@@ -4,6 +4,7 @@ pub mod answer;
 pub mod cluster;
 pub mod commands;
 pub mod compare;
+mod dropped;
 pub mod exercise;
 pub mod explanation;
 pub mod faults;

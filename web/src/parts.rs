@@ -1,5 +1,6 @@
 //! Nodes, keys, requests, versions and times as they look in every panel. A press selects them.
 
+mod abridged;
 pub mod enlarge;
 mod term;
 mod value;
@@ -22,6 +23,7 @@ use yew::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::text;
 use crate::state::store::Dispatch;
+pub use abridged::Abridged;
 pub use term::Term;
 pub use value::{Chip, stored_value};
 
@@ -37,6 +39,15 @@ pub fn chip(shown: &Shown, key: &Key, put: RequestId) -> Html {
         None => {
             html! { <span class="version is-unborn" title={say::common::not_stored(put)}>{ stored_value(shown.value(put).as_deref(), &[]) }</span> }
         }
+    }
+}
+
+/// A version with its value as it was typed, in about `most` characters. A longer one keeps its
+/// start and what tells it from its siblings.
+pub fn typed(shown: &Shown, key: &Key, put: RequestId, siblings: &[&str], most: usize) -> Html {
+    match (look(shown, key, put), shown.value(put)) {
+        (Some(look), Some(value)) if !value.is_empty() => look.with_typed(&value, siblings, most),
+        _ => chip(shown, key, put),
     }
 }
 

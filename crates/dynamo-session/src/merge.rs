@@ -4,11 +4,13 @@
 mod ancestry;
 mod comparison;
 mod draft;
+mod dropped;
 mod effects;
 mod lists;
 mod numbers;
 mod order;
 mod prose;
+mod replacements;
 mod row;
 mod rules;
 mod table;
@@ -19,6 +21,7 @@ use std::rc::Rc;
 pub use ancestry::{Ancestry, Version};
 pub use comparison::Comparison;
 pub use draft::{Choice, Draft, Rule, Start};
+pub use dropped::dropped;
 use dynamo_core::{ClientId, Key, RequestId, Sibling, Value};
 use dynamo_scene::json::Matching;
 use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind};
@@ -26,6 +29,7 @@ use dynamo_sim::trace::Ended;
 use dynamo_sim::{Command, View};
 pub use effects::{Change, Edit, Loss, Verdict};
 pub use lists::{Content, List};
+pub use replacements::Replacement;
 pub use row::{Cell, Kind, Row};
 
 /// A merge that the user has begun.

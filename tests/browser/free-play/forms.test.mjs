@@ -114,3 +114,31 @@ journey("Settings warns when zones are too far apart for the timeouts, and raise
   await answer(page).getByText(/^Get succeeded/).waitFor();
   assert.doesNotMatch(await page.evaluate(() => dynamo.transcript()), /hint/);
 });
+
+journey("no control moves when a long value loses the focus", { ...FREE, hasTouch: true }, async ({ page }) => {
+  const places = () => page.locator(".write button:visible").evaluateAll((all) => all.map((it) => it.getBoundingClientRect().top));
+  for (const [index, [width, height]] of [[750, 342], [393, 659]].entries()) {
+    await page.setViewportSize({ width, height });
+    await value(page).tap();
+    await value(page).fill(USER);
+    await rendered(page);
+    const before = await places();
+    await value(page).blur();
+    await rendered(page);
+    assert.deepEqual(await places(), before);
+    await value(page).focus();
+    await button(page, "Put").tap();
+    await rested(page);
+    assert.equal((await commands(page)).length, index + 1);
+  }
+});
+
+journey("in a short laptop window Restart is in view, also below a long value", FREE, async ({ page }) => {
+  await ask(page, "Put", { value: USER });
+  await rested(page);
+  await perform(page, "Crash a replica");
+  for (const [width, height] of [[1280, 550], [1280, 585], [1093, 560], [1366, 641], [1440, 660]]) {
+    await page.setViewportSize({ width, height });
+    await expect(button(page, "Restart n3")).toBeInViewport({ ratio: 1 });
+  }
+});

@@ -51,12 +51,12 @@ journey("JSON objects are merged row by row, and the table says what each choice
   await expect(page.locator(".merge")).not.toContainText(/Ancestor|removed|Three-way|Add up/);
   await ancestor.click();
   for (const remedy of ["Use c2’s", "Leave it out"]) await button(page, remedy).click();
-  await expect(warnings(page)).toBeEmpty();
+  await expect(warnings(page)).toHaveText("If visits is a counter, an increment is lost: it should be 12. Add up the changes");
   await button(page, /^Three-way/).click();
   await expect(page.locator(".merge-status")).toHaveText("One row is open: both sides changed visits.");
   await expect(page.locator(".merge")).not.toContainText("12");
   await row(page, "visits").getByRole("textbox").fill("13");
-  await expect(page.locator(".merge .pane-foot")).toHaveText(/^“13” is your own value: no sibling has it.Edit/);
+  await expect(page.locator(".merge-status")).toHaveText("“13” is your own value: no sibling has it.");
   await button(page, "Add up the changes").press("Enter");
   await expect(row(page, "visits").getByRole("textbox")).toBeFocused();
   await expect(warnings(page)).toBeEmpty();
@@ -74,7 +74,7 @@ journey("on a phone, single items are united into the version that the table sho
   await expect(checked(page)).toHaveCount(0);
   await page.getByLabel("Compare as").selectOption("items");
   const text = `D coffee, tea ${await page.locator(".is-clocks .merge-text").textContent()}`;
-  await clean(page, "the merge table", { part: ".merge" });
+  await clean(page, "the merge table");
   assert.equal(await submit(page), "coffee, tea");
   await seek(page, 900_000);
   await view(page, "Replicas");
@@ -124,6 +124,9 @@ journey("six siblings of 4,096 bytes with a tombstone leave Put on a phone's scr
   await button(page, "Merge siblings").tap();
   await button(page, /^Keep B/).tap();
   await expect(page.locator(".merge-value")).toContainText(value(1));
+  const sibling = page.locator(".merge-sibling").nth(1);
+  await sibling.locator("summary").tap();
+  await expect(sibling.getByText(value(2))).toBeVisible();
   await expect(button(page, "Put merged value")).toBeInViewport({ ratio: 1 });
   await fits(page);
   await button(page, "Edit as text").tap();
@@ -144,6 +147,9 @@ journey("in an exercise, the table does not give the answer away", { hash: "#les
   await expect(page.locator(".merge .is-open")).toHaveCount(2);
   await page.getByRole("button", { name: /^Keep/ }).first().click();
   await expect(page.locator(".merge")).not.toContainText(/Union|Three-way|Ancestor|added|lost|dropped/);
+  await perform(page, "Put merged value");
+  await expect(answer(page)).toContainText("Put succeeded");
+  await expect(page.locator(".dropped")).toHaveCount(0);
 });
 
 journey("a value of the maximum size can be read and copied", { permissions: ["clipboard-read", "clipboard-write"] }, async ({ page }) => {
@@ -159,4 +165,18 @@ journey("a value of the maximum size can be read and copied", { permissions: ["c
     assert.equal(await page.evaluate(() => navigator.clipboard.readText()), value);
     await button(dialog, "Close").click();
   }
+});
+
+journey("a plain put says which siblings it replaces, and then what it dropped", { hash: "#free" }, async ({ page }) => {
+  await ask(page, "Put", { value: user() });
+  await rested(page);
+  await button(page, "Create a conflict").click();
+  await page.getByLabel("One client puts").fill(user({ cart: ["lamp", "rug", "nuts"] }));
+  await page.getByLabel("The other puts").fill(user({ cart: ["lamp", "rug", "honey"] }));
+  await perform(page, "Put both");
+  await expect(page.locator(".write .is-main")).toHaveText(["Merge siblings"]);
+  await expect(page.getByPlaceholder("Put replaces B and C")).toHaveValue("");
+  for (const item of ["nuts", "honey"]) await expect(answer(page).getByText(item)).toBeInViewport({ ratio: 1 });
+  await ask(page, "Put", { value: user({ cart: ["lamp", "rug", "nuts"] }) });
+  await expect(answer(page).locator(".dropped")).toHaveText("honey is lost, although c2 added it.");
 });

@@ -18,8 +18,9 @@ use dynamo_words::result_card;
 
 use crate::kit::prelude::*;
 use crate::kit::text::{length, list, text, woven};
+use crate::panels::dropped::Dropped;
 use crate::panels::timeout_hint::TimeoutHint;
-use crate::parts::{chip, node, version, why};
+use crate::parts::{chip, node, typed, version, why};
 use crate::state::store::use_dispatch;
 
 /// The most lost writes that are listed.
@@ -27,6 +28,10 @@ const MOST_LOST: usize = 2;
 
 /// With more siblings than this, a result shows only their names.
 const MOST_VALUES: usize = 3;
+
+/// The characters that the result of a get and that of a put have for values.
+const MOST_READ: usize = 120;
+const MOST_WRITTEN: usize = 56;
 
 /// The most causes that a result names. "Why?" has all of them.
 const MOST_CAUSES: usize = 3;
@@ -175,8 +180,14 @@ fn answer(
         _ => &[],
     };
     let got = siblings.iter().in_order(|it| shown.version(key, it.request));
-    let draw = if siblings.len() > MOST_VALUES { version } else { chip };
-    let got: Html = got.map(|it| html! { <>{ draw(shown, key, it.request) }{ " " }</> }).collect();
+    let values: Vec<&str> = siblings.iter().filter_map(|sibling| sibling.text()).collect();
+    let draw = |put| match siblings.len() {
+        count if count > MOST_VALUES => version(shown, key, put),
+        // Its excerpt has to differ from that of the write that it missed.
+        _ if flag.is_some() => chip(shown, key, put),
+        count => typed(shown, key, put, &values, MOST_READ / count),
+    };
+    let got: Html = got.map(|sibling| html! { <>{ draw(sibling.request) }{ " " }</> }).collect();
     let other_key =
         html! { if shown.focus.as_ref() != Some(key) { { text(key.as_str()) }{ ": " } } };
     let why = control(Control::Why(*event, request.to_string()));
@@ -198,11 +209,12 @@ fn answer(
     let other_client = (request.client != selected).then(|| format!("{}: ", request.client));
     html! {
         <>
+            if is_stored { <Dropped shown={shown.clone()} put={request} /> }
             <p class={classes!("ending", class)}>
                 { for other_client }{ other_key }{ said }if !is_stored { { " " }{ why.clone() }{ edit } }
             </p>
-            if is_stored { <p>{ chip(shown, key, request) }{ " " }{ why }{ places(shown, control, account) }</p> }
-            else if !siblings.is_empty() { <p class="returned">{ got }</p> }
+            if is_stored { <p>{ typed(shown, key, request, &[], MOST_WRITTEN) }{ " " }{ why }{ places(shown, control, account) }</p> }
+            else if !siblings.is_empty() { <p class={classes!("returned", (siblings.len() > 1).then_some("has-siblings"))}>{ got }</p> }
             { concurrent(shown, asked) }
             if let Some(reason) = reason(shown, account, failure.as_ref()) { <p class="stored-on">{ reason }</p> }
             if matches!(ended, Ended::Failed(_) | Ended::Unknown(_)) {

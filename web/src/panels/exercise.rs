@@ -57,6 +57,9 @@ fn Exercise(ExerciseProps { lesson, step, shown }: &ExerciseProps) -> Html {
         _ => None,
     };
     let main = if put.is_some() { say::play::PUT } else { say::play::GET };
+    let can_merge = controls.iter().any(|(_, control)| {
+        matches!(control, Control::Merge(client) if merge::offer(shown, &dispatch, *client, Callback::noop()).is_some())
+    });
     let on_client = |it: ClientId| (say::play::CLIENT.to_string(), it.to_string());
     let control = |(label, control): (String, Control)| {
         let name = label.clone();
@@ -99,7 +102,7 @@ fn Exercise(ExerciseProps { lesson, step, shown }: &ExerciseProps) -> Html {
             Control::Button(action) => {
                 let obstacle = action.as_ref().err().cloned();
                 html! {
-                    <button type="button" class={classes!("button", (label == main).then_some("is-main"))}
+                    <button type="button" class={classes!("button", (label == main && !can_merge).then_some("is-main"))}
                         aria-disabled={obstacle.as_ref().map(|_| "true")} title={obstacle}
                         onclick={dispatch.callback::<MouseEvent>(action.unwrap_or_else(Action::Say))}>{ &label }</button>
                 }

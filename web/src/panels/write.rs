@@ -3,6 +3,7 @@
 mod options;
 mod request;
 mod target;
+mod value;
 
 use dynamo_core::{ClientId, Key, RequestId};
 use dynamo_scene::replicas::latest_request;
@@ -15,17 +16,20 @@ use dynamo_session::trace::index::FIRST_WORKLOAD_KEY;
 use dynamo_session::trace::problems;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::Command;
+use dynamo_sim::trace::Ended;
 use dynamo_words as say;
 use options::{Options, node_labels};
 use request::{Request, RequestProps};
 use target::Known;
+use value::use_value;
 
 use crate::kit::fields::on_submit;
-use crate::kit::hooks::{find, focus_first};
+use crate::kit::hooks::focus_first;
 use crate::kit::pane::pane;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::panels::answer::Answer;
+use crate::panels::dropped::Dropped;
 use crate::panels::merge;
 use crate::state::store::use_dispatch;
 
@@ -124,36 +128,11 @@ pub fn Write(props: &WriteProps) -> Html {
         let client = client.setter();
         move |last| last.iter().for_each(|it| client.set(it.client))
     });
-    // Once the user has typed a value, none is proposed.
-    let typed = use_state_eq(|| None::<String>);
     let key = Key::new(form.key.as_str()).ok();
-    let proposed = |key: &Key| {
-        proposal::retry(&shown.view, key, *client)
-            .unwrap_or_else(|| proposal::value(&shown.view, key, *client))
-    };
-    let value = (*typed).clone().or_else(|| key.as_ref().map(proposed)).unwrap_or_default();
-    // A typed value follows later versions once it has been put, and until it is edited again.
-    let is_edited = use_mut_ref(|| false);
-    let newest = key.as_ref().and_then(|key| shown.view.minted.get(key)?.last().copied());
-    use_effect_with(newest, {
-        let (typed, view, is_edited) = (typed.clone(), shown.view.clone(), is_edited.clone());
-        move |_| {
-            let old = key.as_ref().zip(typed.as_ref()).filter(|_| !*is_edited.borrow());
-            if let Some(new) = old.and_then(|(key, old)| proposal::successor(&view, key, old)) {
-                typed.set(Some(new));
-            }
-        }
-    });
-    let on_value = use_callback(typed.setter(), {
-        let is_edited = is_edited.clone();
-        move |text, typed| {
-            // A reload restores the field without the focus.
-            is_edited.replace(find("#put-value:focus").is_some());
-            typed.set(Some(text));
-        }
-    });
+    let value = use_value(shown, key.clone(), *client);
+    let replaced = key.filter(|_| !form.forgets).and_then(|key| replaced(shown, &key, *client));
     // An error is about what was typed before.
-    use_effect_with(((*form).clone(), (*typed).clone()), {
+    use_effect_with(((*form).clone(), value.typed.clone()), {
         let errors = errors.setter();
         move |_| errors.set(OperationErrors::default())
     });
@@ -163,16 +142,18 @@ pub fn Write(props: &WriteProps) -> Html {
         run.is_same_run(&shown.run) && *of == *client && asked.key == form.key
     });
     let n = shown.view.quorum().n();
-    let ask =
-        use_callback((*client, OperationForm { value: value.clone(), ..(*form).clone() }, n), {
+    let ask = use_callback(
+        (*client, OperationForm { value: value.text.clone(), ..(*form).clone() }, n),
+        {
             let (errors, unread, dispatch) = (errors.setter(), unread.setter(), dispatch.clone());
             let more = props.row.as_ref().map(|it| it.is_open.setter());
+            let on_request = value.on_request.clone();
             move |verb: Verb, (client, form, n)| {
                 let request = RequestId { client: *client, operation: 0 };
                 match form.command(verb, request, *n) {
                     Ok(command) => {
                         errors.set(OperationErrors::default());
-                        *is_edited.borrow_mut() &= verb != Verb::Put;
+                        on_request.emit(verb);
                         let Command::Operation(request) = command else { return };
                         let (action, session) = (Action::Request(request), dispatch.session());
                         if verb == Verb::Delete && lacks_context(&session, action.clone()) {
@@ -188,7 +169,8 @@ pub fn Write(props: &WriteProps) -> Html {
                     }
                 }
             }
-        });
+        },
+    );
     // The options open to show an error, and stay open while it is corrected.
     let was_wrong = use_mut_ref(|| false);
     *was_wrong.borrow_mut() |= errors.needed.is_some();
@@ -196,12 +178,14 @@ pub fn Write(props: &WriteProps) -> Html {
     let has_result =
         shown.mode == Mode::Key || shown.run.index().chronicle.requested(shown.events).is_some();
     let select_client = use_callback(client.setter(), |id, client| client.set(id));
-    let on_edit =
-        use_callback((select_client.clone(), on_value.clone()), |(id, text), (client, value)| {
+    let on_edit = use_callback(
+        (select_client.clone(), value.on_input.clone()),
+        |(id, text), (client, value)| {
             client.emit(id);
             value.emit(text);
             focus_first("#put-value");
-        });
+        },
+    );
     let offer = is_unread.then(|| read_first(*client, &form, ask.reform(|_| Verb::Get)));
     let submit = {
         let ask = ask.clone();
@@ -212,12 +196,11 @@ pub fn Write(props: &WriteProps) -> Html {
             nodes={node_labels(&shown.view)} form={form.clone()} errors={errors.clone()} />
     };
     let known = use_memo(shown.run.clone(), Known::of);
-    // The list that the page proposes gets longer with each put, which must not move the buttons.
-    let grows = typed.is_some() || !proposal::is_shopping_list(&value);
     let (id, pieces) = (*client, Piece::ALL);
-    let all = RequestProps { pieces, known, client, form, value, grows, on_value, errors, ask };
-    let request = |pieces| html! { <Request {pieces} ..all.clone() /> };
     let merge = merge::offer(shown, &dispatch, id, select_client).filter(|_| !is_unread);
+    let is_main = merge.is_none();
+    let all = RequestProps { pieces, known, client, form, value, replaced, is_main, errors, ask };
+    let request = |pieces| html! { <Request {pieces} ..all.clone() /> };
     let faults = props.faults.clone().unwrap_or_default();
     let result = offer.unwrap_or_else(|| {
         html! {
@@ -231,13 +214,20 @@ pub fn Write(props: &WriteProps) -> Html {
         }
         Some(row) => {
             let ([first, rest], more, is_open) = (row.pieces(), row.is_open.clone(), *row.is_open);
+            // The result is under More, but a loss must be seen without it.
+            let stored = last.filter(|last| matches!(last.ended, Some((_, Ended::Stored, _))));
+            let put = stored.map(|last| last.started.request);
+            let put = put.filter(|put| !is_open && shown.run.index().is_scripted(*put));
             let actions = html! {
+                <>
+                if let Some(put) = put { <Dropped shown={shown.clone()} {put} /> }
                 <div class="action-row">
                     <form class="form" onsubmit={submit}>{ request(first) }</form>
                     { faults }{ merge.unwrap_or_default() }
                     <button type="button" class="button" aria-expanded={is_open.to_string()} aria-controls="more-panel"
                         onclick={move |_| more.set(!is_open)}>{ "More" }</button>
                 </div>
+                </>
             };
             let panel = html! {
                 <div id="more-panel" class="pane"><div class="pane-body more-panel">
@@ -250,6 +240,16 @@ pub fn Write(props: &WriteProps) -> Html {
         }
     };
     html! { <section class={classes!("write", props.row.as_ref().map(|_| "is-row"))} aria-label={say::play::WRITE_AND_READ}>{ body }</section> }
+}
+
+/// The siblings that a client's next put would replace, in a few characters.
+fn replaced(shown: &Shown, key: &Key, client: ClientId) -> Option<String> {
+    let name = |put| Some(shown.names().version(shown.version(key, put)?));
+    match proposal::siblings(&shown.view, key, client)[..] {
+        [] | [_] => None,
+        [one, other] => Some(format!("{} and {}", name(one)?, name(other)?)),
+        ref all => Some(format!("all {}", all.len())),
+    }
 }
 
 /// Whether a delete would be refused. It follows its client's request in flight, so only the

@@ -6,7 +6,9 @@ use dynamo_session::shown::written;
 use dynamo_sim::View;
 use dynamo_words as say;
 
+use super::abridged::Abridged;
 use crate::kit::dialog::Dialog;
+use crate::kit::icons::Icon;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::value;
@@ -14,6 +16,8 @@ use crate::platform::clipboard;
 
 /// The number of characters that are shown in place.
 const SHORT: usize = 48;
+/// The same for each of several siblings.
+const SHORT_SIBLING: usize = 24;
 
 /// How a version looks everywhere on the page.
 #[derive(Clone, Debug, PartialEq)]
@@ -38,15 +42,23 @@ impl Chip {
         html! { <span {class} {title}><b>{ &self.name }</b>{ content }</span> }
     }
 
-    /// The chip with the value of a put. A long document is shown as the fields that it changed.
+    /// The chip with the value of a put.
     pub fn with_put(&self, view: &View, put: RequestId, others: &[Value]) -> Html {
-        match (written(view, put), excerpt::Fields::of(view, put)) {
-            (Some(text), Some(fields)) if text.chars().count() > SHORT => {
-                let short = fields.fitted(&excerpt::within_characters(SHORT));
-                self.with(html! { <>{ " " }<LongValue {text} {short} /></> })
-            }
-            (text, _) => self.with_value(text.as_deref(), others),
-        }
+        self.with_value(written(view, put).as_deref(), others)
+    }
+
+    /// The chip with an [`Abridged`] value.
+    pub fn with_typed(&self, text: &str, siblings: &[&str], most: usize) -> Html {
+        let Abridged { same, rest, is_cut } = Abridged::of(text, siblings, most);
+        // The style sheet may cut a sibling further.
+        let is_sibling = siblings.len() > 1;
+        let is_long = is_cut || is_sibling && text.chars().count() > SHORT_SIBLING;
+        self.with(html! {
+            <>
+                { " " }<span class="value">if !same.is_empty() { <span class="value-same">{ same }</span> }<span>{ rest }</span></span>
+                if is_long { { " " }<ShowAll text={text.to_string()} is_icon={is_sibling} /> }
+            </>
+        })
     }
 
     /// The chip with a value, or with the word for a tombstone. A long one keeps what `others` lack.
@@ -60,7 +72,7 @@ pub fn stored_value(of: Option<&str>, others: &[Value]) -> Html {
     match of.filter(|text| text.chars().count() > SHORT || text.contains('\n')) {
         Some(text) => {
             let short = excerpt::of(text, others, &excerpt::within_characters(SHORT));
-            html! { <LongValue text={text.to_string()} {short} /> }
+            html! { <><span class="value">{ short }</span>{ " " }<ShowAll text={text.to_string()} is_icon=false /></> }
         }
         None => {
             html! { <span class={classes!("value", of.is_none().then_some("is-tombstone"))}>{ value(of) }</span> }
@@ -69,13 +81,13 @@ pub fn stored_value(of: Option<&str>, others: &[Value]) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-struct LongValueProps {
+struct ShowAllProps {
     text: AttrValue,
-    short: AttrValue,
+    is_icon: bool,
 }
 
 #[component]
-fn LongValue(LongValueProps { text, short }: &LongValueProps) -> Html {
+fn ShowAll(ShowAllProps { text, is_icon }: &ShowAllProps) -> Html {
     // While the dialog is open: what it says about copying.
     let status = use_state_eq(|| None::<&'static str>);
     let set = {
@@ -91,10 +103,14 @@ fn LongValue(LongValueProps { text, short }: &LongValueProps) -> Html {
             });
         })
     };
+    let (name, onclick) = (say::merge::SHOW_ALL, set.reform(|_: MouseEvent| Some("")));
     html! {
         <>
-            <span class="value">{ short }</span>{ " " }
-            { tag::button("link", say::merge::SHOW_ALL, set.reform(|_: MouseEvent| Some(""))) }
+            if *is_icon {
+                <button type="button" class="link value-all" aria-label={name} title={name} {onclick}>{ Icon::Enlarge.html() }</button>
+            } else {
+                { tag::button("link", name, onclick) }
+            }
             if let Some(status) = *status {
                 <Dialog id="full-value" title={say::merge::FULL_VALUE} on_close={set.reform(|()| None)}>
                     <div class="form">

@@ -43,6 +43,22 @@ pub(crate) fn held(view: &View, key: &Key, client: ClientId) -> Vec<RequestId> {
     minted.filter(|put| held.is_some_and(|it| it.contains(put))).copied().collect()
 }
 
+/// The siblings that a client has read and not yet replaced, oldest first.
+pub fn siblings(view: &View, key: &Key, client: ClientId) -> Vec<RequestId> {
+    let held = view.clients.get(&client).and_then(|state| state.held.get(key));
+    let Some(held) = held.filter(|held| held.len() > 1) else {
+        return Vec::new();
+    };
+    let minted = view.minted.get(key).into_iter().flat_map(|puts| puts.iter());
+    minted.filter(|put| held.contains(put)).copied().collect()
+}
+
+/// Whether proposing a value would choose one of a client's siblings for the user.
+pub fn picks_sibling(view: &View, key: &Key, client: ClientId, value: &str) -> bool {
+    siblings(view, key, client).iter().any(|put| written(view, *put) == Some(value))
+        && retry(view, key, client).as_deref() != Some(value)
+}
+
 /// The union of the values that these puts wrote, if they are short lists of words.
 fn union(view: &View, puts: &[RequestId]) -> Option<String> {
     let is_plain = |c: char| c.is_alphanumeric() || c == ' ' || c == ',';

@@ -59,6 +59,8 @@ pub struct Verdict {
     pub losses: Vec<Loss>,
     /// Whether it is the sum of the changes.
     pub is_total: bool,
+    /// What it loses if the number is a counter. Adding up the changes is the remedy.
+    pub miscount: Option<String>,
     /// The result, if it is another value that no sibling has.
     pub own: Option<String>,
 }
@@ -113,6 +115,7 @@ impl Comparison {
     pub fn verdict(&self, row: &Row, result: &Cell) -> Verdict {
         let total = number(result).and_then(|it| Some(are_equal(it, &self.total(row)?)));
         let mut verdict = Verdict { is_total: total == Some(true), ..Verdict::default() };
+        verdict.miscount = self.miscount(row, result).filter(|_| total == Some(false));
         let is_result = |column: usize| row.agree(&row.cells[column], result);
         if result.is_some() && !verdict.is_total && !self.options(row).into_iter().any(is_result) {
             let value = quote(row, result).filter(|_| row.is_editable());
@@ -122,10 +125,11 @@ impl Comparison {
         for change in self.changes(row).iter().filter(|it| !is_result(it.column)) {
             let loss = loss(row, change);
             let is_said = verdict.losses.iter().any(|it| it.sentence == loss.sentence);
-            let is_added = verdict.is_total && change.step(row).is_some();
+            // Taking the other number would only lose this one.
+            let is_counted = total.is_some() && change.step(row).is_some();
             // Words that were removed stay removed if the key is deleted.
             let is_gone = change.edit == Edit::Removed && result.is_none();
-            verdict.losses.extend((!is_said && !is_added && !is_gone).then_some(loss));
+            verdict.losses.extend((!is_said && !is_counted && !is_gone).then_some(loss));
         }
         verdict
     }
@@ -136,7 +140,7 @@ fn quote(row: &Row, cell: &Cell) -> Option<String> {
     Some(format!("“{}”", shortened(&text)))
 }
 
-fn loss(row: &Row, change: &Change) -> Loss {
+pub(super) fn loss(row: &Row, change: &Change) -> Loss {
     let (who, subject) = (change.author, row.subject());
     let new = quote(row, &row.cells[change.column]);
     let sentence = match (change.edit, new) {

@@ -1,10 +1,11 @@
 //! Numbers that several siblings have changed, and the exact sum of those changes.
 
 use dynamo_core::Value;
+use dynamo_core::collections::sorted;
 use dynamo_scene::json::is_number;
 
 use super::comparison::Comparison;
-use super::row::{Cell, Row};
+use super::row::{Cell, Row, shortened};
 
 /// The number in a cell.
 pub(super) fn number(cell: &Cell) -> Option<&str> {
@@ -44,6 +45,29 @@ impl Comparison {
             }
         }
         sum(&terms)
+    }
+
+    /// What a result other than the total loses. Only the user knows whether it is a counter.
+    pub(super) fn miscount(&self, row: &Row, result: &Cell) -> Option<String> {
+        let (total, result) = (self.total(row)?, number(result)?);
+        let (mut kept, mut lost) = (Vec::new(), Vec::new());
+        for change in self.changes(row) {
+            let Some(step) = change.step(row) else { continue };
+            match are_equal(number(&row.cells[change.column])?, result) {
+                true => kept.push(step),
+                false => lost.push(format!("{}’s {step}", change.author)),
+            }
+        }
+        let effect = match (&kept[..], &sorted(lost)[..]) {
+            ([_], [one]) => format!("{one} is lost"),
+            ([_], several @ [_, ..]) => format!("{} are lost", several.join(" and ")),
+            ([step, _], []) if step.starts_with('+') => "an increment is lost".into(),
+            ([_, _], []) => "a decrement is lost".into(),
+            ([_, _, ..], _) => "all changes but one are lost".into(),
+            _ => format!("{} is wrong", shortened(result)),
+        };
+        let (subject, total) = (row.subject(), shortened(&total));
+        Some(format!("If {subject} is a counter, {effect}: it should be {total}."))
     }
 }
 

@@ -60,6 +60,11 @@ impl Row {
         self.kind == Kind::Presence && self.label.is_empty()
     }
 
+    /// Whether its cells are whole values.
+    pub fn is_whole(&self) -> bool {
+        self.is_editable() && self.label.is_empty()
+    }
+
     /// Its heading.
     pub fn label(&self) -> &str {
         match self.label.as_str() {

@@ -46,7 +46,12 @@ pub(super) fn warnings(it: &Comparison, draft: &Draft) -> Vec<String> {
     let verdicts = rows.filter_map(|(row, result)| Some(it.verdict(row, &result?)));
     let own = |it: &Verdict| it.own.as_ref().map(|it| format!("own: {it}"));
     verdicts
-        .flat_map(|it| own(&it).into_iter().chain(it.losses.into_iter().map(|it| it.sentence)))
+        .flat_map(|it| {
+            own(&it)
+                .into_iter()
+                .chain(it.miscount)
+                .chain(it.losses.into_iter().map(|it| it.sentence))
+        })
         .collect()
 }
 
@@ -110,7 +115,11 @@ fn each_rule_does_what_it_says() {
             "open: a",
         ),
         // A number that both sides changed alike may still be two changes.
-        ("{'n':1,'s':'a'} | {'n':2,'s':'b'} | {'n':2,'s':'b'}", "{'n':2,'s':'b'}", "open: n"),
+        (
+            "{'n':1,'s':'a'} | {'n':2,'s':'b'} | {'n':2,'s':'b'}",
+            "{'n':2,'s':'b'} | If n is a counter, an increment is lost: it should be 3.",
+            "open: n",
+        ),
     ] {
         assert!(outcome(values, &Draft::default()).starts_with("open"), "{values}");
         assert_eq!([by(Union), by(ThreeWay)].map(|it| outcome(values, &it)), [union, three_way]);
@@ -155,10 +164,24 @@ fn the_matching_is_a_choice_that_fills_nothing() {
 #[test]
 fn a_result_says_what_it_loses_or_that_it_is_the_users_own() {
     for (values, draft, expected) in [
-        ("1000 | 800 | 700", by(Keep(0)), "800 | c2’s change of the value to “700” is lost."),
+        (
+            "1000 | 800 | 700",
+            by(Keep(0)),
+            "800 | If the value is a counter, c2’s −300 is lost: it should be 500.",
+        ),
+        (
+            "41 | 42 | 42",
+            by(Keep(1)),
+            "42 | If the value is a counter, an increment is lost: it should be 43.",
+        ),
+        ("1 | 2 | 1", by(Keep(1)), "1 | c1’s change of the value to “2” is lost."),
         ("1000 | 800 | 700", typed("500"), "500"),
         ("1000 | 800 | 700", typed("5.00e2"), "5.00e2"),
-        ("1000 | 800 | 700", typed("650"), "650 | own: “650”"),
+        (
+            "1000 | 800 | 700",
+            typed("650"),
+            "650 | own: “650” | If the value is a counter, 650 is wrong: it should be 500.",
+        ),
         ("5 | 6 | 7 | 'n/a'", typed("8"), "8 | c3’s change of the value to “'n/a'” is lost."),
         ("tea | | tea, jam", by(Keep(0)), "deleted | jam is lost, although c2 added it."),
         ("| red | blue", by(Keep(0)), "red | c2’s “blue” for the value is dropped."),
@@ -242,6 +265,8 @@ fn an_exercise_shows_nothing_that_depends_on_the_ancestor() {
                 Comparison::of(&ancestry(&format!("{ancestor}| {siblings}")), &by(Union), true);
             assert_eq!(table.rules(), [Keep(0), Keep(1)]);
             assert!(table.text(&by(Union)).is_err() && table.text(&by(ThreeWay)).is_err());
+            assert!(table.replacements(&by(ThreeWay)).is_empty());
+            assert!(warnings(&table, &by(Keep(0))).iter().all(|text| !text.contains("counter")));
             let rows = table.rows().iter().map(|it| (it, table.total(it), table.changes(it)));
             format!("{:?} {:?}", rows.collect_vec(), table.lists())
         });
@@ -289,7 +314,56 @@ fn a_draft_can_be_stored_and_old_row_numbers_count_only_where_the_rows_are_the_s
     // Rows 2 and 3 were the two versions of b, and are now its email and its role.
     let old = Draft::parse("0\nfalse\nfalse\n0 1\n2 \"x\"\n3 0\nfield \"team\"").expect("a draft");
     let draft = migrated(&old, &ancestry(&values));
-    assert_eq!(outcome(&values, &draft), "open: team: b.role | c1’s change of a to “2” is lost.");
+    assert_eq!(
+        outcome(&values, &draft),
+        "open: team: b.role | If a is a counter, c1’s +1 is lost: it should be 4."
+    );
     assert_eq!(fork(&values, &draft).strays(&draft), ["x"]);
     assert_eq!(migrated(&draft, &ancestry(&values)), draft);
+}
+
+#[test]
+fn three_way_says_when_both_sides_replaced_an_item() {
+    let said = |values, rule| fork(values, &by(rule)).replacements(&by(rule));
+    let streets = "4 Elm Road, Eastwick | 9 Oak Lane, Eastwick | 2 Mill Way, Eastwick";
+    let [found] = &said(streets, ThreeWay)[..] else { panic!("one sentence") };
+    assert_eq!(
+        found.sentence,
+        "Both sides replaced “4 Elm Road”. The result keeps what each wrote instead."
+    );
+    assert_eq!(outcome(streets, &by(ThreeWay)).split(", ").count(), 3);
+    assert_eq!(outcome(streets, &found.draft), "open: the start");
+    assert!(fork(streets, &found.draft).replacements(&found.draft).is_empty());
+    let tags = "{'t':['a','b']} | {'t':['a','c']} | {'t':['a','d']}";
+    assert_eq!(said(tags, ThreeWay)[0].remedy, "Match by position");
+    assert!(said(streets, Union).is_empty());
+    for values in ["a, b | a, b, c | a, b, d", "a, b | a, c | a, c, d", "a, b | a, c | a, b, d"] {
+        assert!(said(values, ThreeWay).is_empty(), "{values}");
+    }
+}
+
+#[test]
+fn a_put_names_what_it_dropped_from_the_siblings() {
+    let cart = "oats, figs | oats, figs, nuts | oats, figs, honey";
+    for (values, put, expected) in [
+        (cart, "oats, figs, nuts", "honey is lost, although c2 added it."),
+        (cart, "oats, figs, honey, nuts, tea", ""),
+        (cart, "oats, nuts, honey", "figs is dropped."),
+        ("a, b | a | a, b, c", "a, b, c", "b comes back, although c1 removed it."),
+        ("41 | 42 | 42", "43", ""),
+        ("41 | 42 | 42", "42", "If the value is a counter, an increment is lost: it should be 43."),
+        ("| red | blue", "dark red", "c2’s “blue” for the value is dropped."),
+        (
+            "{'a':1,'b':1} | {'a':2,'b':1} | {'a':1,'b':2}",
+            "{'a':2,'b':1}",
+            "c2’s change of b to “2” is lost.",
+        ),
+        // These are complete under another matching than the first.
+        (LEDGER, "[{'is':'in','sum':99},{'is':'out','sum':20},{'is':'out','sum':30}]", ""),
+        ("4 Elm Road, Ely | 5 Elm Road, Ely | 4 Elm Lane, Ely", "5 Elm Lane, Ely", ""),
+    ] {
+        let said = dropped::by_value(&ancestry(values), &put.replace('\'', "\""));
+        assert_eq!(said.join(" "), expected, "{values}: {put}");
+        assert!(!dropped::by_value(&ancestry(values), "").is_empty(), "{values}");
+    }
 }

@@ -1,6 +1,6 @@
 //! Which rows the merge table shows, and what it says about their results.
 
-use dynamo_session::merge::{Choice, Kind, Rule, Verdict};
+use dynamo_session::merge::{Choice, Kind, Replacement, Rule, Verdict};
 use itertools::Itertools;
 use yew::prelude::*;
 
@@ -51,13 +51,18 @@ pub fn body(rows: &Rows<'_>, is_unfolded: bool, is_exercise: bool) -> Body {
             }
             shown.push(rows.row(row, result.as_ref(), &verdict));
         }
-        let Verdict { losses, own: value, .. } = verdict;
+        let Verdict { losses, own: value, miscount, .. } = verdict;
         own.extend(value);
+        warnings.extend(miscount.map(|sentence| warning(sentence, rows.add_up(row))));
         for loss in losses {
             let next = draft.with(row.id, Choice::Sibling(loss.column));
             let remedy = tag::button("link", loss.remedy, choose.reform(move |_| next.clone()));
-            warnings.push([(loss.sentence + " ").into(), remedy].into_iter().collect());
+            warnings.push(warning(loss.sentence, remedy));
         }
+    }
+    for Replacement { sentence, remedy, draft } in comparison.replacements(draft) {
+        let remedy = tag::button("link", remedy, choose.reform(move |_| draft.clone()));
+        warnings.push(warning(sentence, remedy));
     }
     let why = match comparison.rule(draft).filter(|_| is_explained) {
         Some(Rule::ThreeWay) if rows.chips.len() == 2 => "both sides changed ",
@@ -77,6 +82,10 @@ pub fn body(rows: &Rows<'_>, is_unfolded: bool, is_exercise: bool) -> Body {
     };
     let fold = (!folded.is_empty()).then(|| format!("No difference: {}", named(&folded)));
     Body { shown: shown.into_iter().collect(), fold, warnings, status }
+}
+
+fn warning(sentence: String, remedy: Html) -> Html {
+    [(sentence + " ").into(), remedy].into_iter().collect()
 }
 
 fn named(names: &[String]) -> String {

@@ -20,13 +20,15 @@ use crate::kit::hooks::{focus_first, use_size};
 use crate::kit::prelude::*;
 use crate::kit::tag::button;
 use crate::kit::text::text;
-use crate::parts::{Chip, Term};
+use crate::parts::{Abridged, Chip, Term};
 use crate::state::store::use_dispatch;
 
 /// The narrowest column, in pixels. Stacked rows are twice as high, so a low window accepts less.
 const COLUMN: f64 = 150.0;
 const LOW_COLUMN: f64 = 120.0;
 const LOW_WINDOW: f64 = 416.0;
+/// A sibling with more characters is folded.
+const LONGEST_UNFOLDED: usize = 140;
 
 /// The props of [`MergeTable`].
 #[derive(PartialEq, Properties)]
@@ -136,8 +138,11 @@ pub fn MergeTable(MergeTableProps { shown, merging }: &MergeTableProps) -> Html 
                 None => "The merged value appears once no row is open.".into(),
             };
             let value = html! { <span class="merge-value" data-say={error.is_none().then_some("text")} data-say-as="Merged version">{ new }{ " " }{ value }</span> };
+            // A row that is not about a part has the whole values already.
+            let is_whole = matches!(comparison.rows(), [only] if only.is_whole());
+            let siblings = if is_whole { Html::default() } else { siblings(&rows) };
             let clocks = outlook.map(|it| clocks(&rows, it));
-            [head, body, fold.unwrap_or_default(), value, clocks.unwrap_or_default()]
+            [head, body, fold.unwrap_or_default(), value, siblings, clocks.unwrap_or_default()]
                 .into_iter()
                 .collect()
         }
@@ -213,15 +218,28 @@ fn clocks(rows: &Rows<'_>, outlook: &Outlook) -> Html {
     [row, legend.unwrap_or_default()].into_iter().collect()
 }
 
+/// Each sibling as it was typed. A long one is folded.
+fn siblings(rows: &Rows<'_>) -> Html {
+    let value = |column| rows.comparison.ancestry.sibling(column).value.as_deref();
+    let all = (0..rows.chips.len()).filter_map(value).collect_vec();
+    let sibling = |(column, chip): (usize, &Chip)| {
+        let whole = value(column).unwrap_or(say::common::DELETED);
+        let short = Abridged::of(whole, &all, LONGEST_UNFOLDED);
+        let text = match short.is_cut {
+            true => {
+                html! { <details><summary>{ wrapped(&(short.same + &short.rest)) }</summary>{ wrapped(whole) }</details> }
+            }
+            false => wrapped(whole),
+        };
+        html! { <div class="merge-sibling">{ chip.with(Html::default()) }{ text }</div> }
+    };
+    rows.chips.iter().enumerate().map(sibling).collect()
+}
+
 /// The result as one text, above the siblings in full. It is empty while a row is open.
 fn as_text(rows: &Rows<'_>, merged: Option<Cell>) -> Html {
     let (draft, choose) = (rows.draft.clone(), rows.choose.clone());
     let oninput = on_type(move |text| choose.emit(draft.starting(Start::Typed(text))));
-    let siblings = rows.chips.iter().enumerate().map(|(column, chip)| {
-        let value = rows.comparison.ancestry.sibling(column).value.as_deref();
-        let value = wrapped(value.unwrap_or(say::common::DELETED));
-        span("merge-value", [chip.with(Html::default()), value].into_iter().collect())
-    });
     let placeholder = match &merged {
         Some(Some(_)) => None,
         Some(None) => Some(say::merge::DELETES),
@@ -230,7 +248,7 @@ fn as_text(rows: &Rows<'_>, merged: Option<Cell>) -> Html {
     html! {
         <>
             <textarea id="merge-text" class="input mono" rows="6" spellcheck="false" aria-label={say::siblings::THE_MERGED_VALUE} {placeholder} value={merged.flatten().unwrap_or_default()} {oninput} />
-            { for siblings }
+            { siblings(rows) }
         </>
     }
 }

@@ -97,26 +97,18 @@ impl Rows<'_> {
         let cells = (0..self.chips.len()).map(cell).collect();
         let class = match (result, &verdict.losses[..]) {
             (None, _) => "merge-row is-open",
-            (_, []) => "merge-row",
+            (_, []) if verdict.miscount.is_none() => "merge-row",
             _ => "merge-row is-warned",
         };
         let was = self.ancestor.map(|it| content(row, &row.cells[it]));
         let note = match verdict.losses.first() {
             Some(loss) => &loss.tag,
             None if verdict.is_total => "all changes added",
+            None if verdict.miscount.is_some() => "not the sum",
             None => "",
         };
-        let add_up = total.filter(|_| !verdict.is_total).map(|total| {
-            let next = self.draft.with(id, Choice::Typed(total));
-            let onclick = self.choose.reform(move |click: MouseEvent| {
-                // The button is about to go. After a tap, the field would open the keyboard.
-                if click.detail() == 0 {
-                    focus_first(&format!("[data-row='{id}'] textarea"));
-                }
-                next.clone()
-            });
-            tag::button("link", "Add up the changes", onclick)
-        });
+        // A warning has this button itself.
+        let add_up = (!verdict.is_total && verdict.miscount.is_none()).then(|| self.add_up(row));
         let result =
             [self.result(row, result), span("merge-tag", note.into()), add_up.unwrap_or_default()];
         let content =
@@ -124,6 +116,20 @@ impl Rows<'_> {
         html! {
             <div key={id} data-row={id.to_string()} role="group" class={(row.indent > 0).then_some("is-nested")} aria-label={row.label().to_string()}>{ content }</div>
         }
+    }
+
+    /// The button that takes the sum of a row's changes, if they have one.
+    pub fn add_up(&self, row: &Row) -> Html {
+        let Some(total) = self.comparison.total(row) else { return Html::default() };
+        let (id, next) = (row.id, self.draft.with(row.id, Choice::Typed(total)));
+        let onclick = self.choose.reform(move |click: MouseEvent| {
+            // The button is about to go. After a tap, the field would open the keyboard.
+            if click.detail() == 0 {
+                focus_first(&format!("[data-row='{id}'] textarea"));
+            }
+            next.clone()
+        });
+        tag::button("link", "Add up the changes", onclick)
     }
 
     fn result(&self, row: &Row, result: Option<&Cell>) -> Html {

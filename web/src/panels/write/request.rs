@@ -7,6 +7,7 @@ use dynamo_session::commands::forms::{OperationErrors, Verb};
 use dynamo_words as say;
 
 use super::target::{Known, LINE, Target};
+use super::value::ValueField;
 use super::{FormState, Piece};
 use crate::kit::fields::{Field, on_type};
 use crate::kit::hooks::find;
@@ -19,10 +20,11 @@ pub struct RequestProps {
     pub known: Rc<Known>,
     pub client: UseStateHandle<ClientId>,
     pub form: FormState,
-    pub value: String,
-    /// Whether the field grows with its value.
-    pub grows: bool,
-    pub on_value: Callback<String>,
+    pub value: ValueField,
+    /// The siblings that a put would replace.
+    pub replaced: Option<String>,
+    /// Whether Put is the main button.
+    pub is_main: bool,
     pub errors: UseStateHandle<OperationErrors>,
     pub ask: Callback<Verb>,
 }
@@ -33,9 +35,10 @@ const SHORT_KEY: usize = 8;
 /// The fields and the buttons. Nothing here depends on the moment, so it rests while time passes.
 #[component]
 pub fn Request(props: &RequestProps) -> Html {
-    let RequestProps { pieces, known, client, form, value, grows, on_value, errors, ask } = props;
+    let RequestProps { pieces, known, client, form, value, replaced, is_main, errors, ask } = props;
     let has = |piece| pieces.contains(&piece);
-    let on_value = on_value.clone();
+    let ValueField { text: value, length, is_open, on_open, on_input, .. } = value.clone();
+    let warning = replaced.as_ref().map(|siblings| format!("Put replaces {siblings}"));
     let button = |name: &'static str, verb: Verb| {
         let onclick = ask.reform(move |_: MouseEvent| verb);
         tag::button("button", name, onclick)
@@ -49,21 +52,26 @@ pub fn Request(props: &RequestProps) -> Html {
     };
     // The field may show only a line or two, which should be the first.
     let onblur = |_| find("#put-value").iter().for_each(|field| field.set_scroll_top(0));
-    let lines = if *grows { value.chars().count().div_ceil(LINE) } else { 1 };
+    let lines = length.map_or(1, |length| length.div_ceil(LINE));
     let has_long_key = form.key.chars().count() > SHORT_KEY;
     let is_long = has_long_key || lines > 1 || value.contains('\n');
     html! {
         <>
-            <div class={classes!("request-fields", is_long.then_some("is-long"), has_long_key.then_some("has-long-key"), grows.then_some("grows"))}>
+            <div class={classes!("request-fields", is_long.then_some("is-long"), has_long_key.then_some("has-long-key"), length.map(|_| "grows"), is_open.then_some("is-open"))}>
                 <Target pieces={*pieces} known={known.clone()} client={client.clone()} form={form.clone()} error={errors.key.clone()} />
                 if has(Piece::Value) { { Field { id: "put-value", label: say::play::VALUE, error: errors.value.as_deref(), ..Field::default() }.around(html! {
+                    <>
                     <textarea id="put-value" class="input" rows={lines.clamp(1, 5).to_string()} enterkeyhint="send" {onkeydown} {onblur} autocomplete="off" spellcheck="false"
                         autocapitalize="none" aria-describedby="put-value-more" value={value.clone()}
-                        oninput={on_type(move |text| on_value.emit(text))} />
+                        placeholder={warning.clone()} onclick={on_open.reform(|_| ())} oninput={on_type(move |text| on_input.emit(text))} />
+                    if let Some(siblings) = replaced.as_ref().filter(|_| !value.is_empty()) {
+                        <span class="replaces">{ format!("replaces {siblings}") }</span>
+                    }
+                    </>
                 }) } }
             </div>
             <div class="actions">
-                if has(Piece::Put) { <button type="submit" class="button is-main">{ say::play::PUT }</button> }
+                if has(Piece::Put) { <button type="submit" class={classes!("button", is_main.then_some("is-main"))} title={warning}>{ say::play::PUT }</button> }
                 if has(Piece::Get) { { button(say::play::GET, Verb::Get) } }
                 if has(Piece::Delete) { { button(say::play::DELETE, Verb::Delete) } }
             </div>
