@@ -5,12 +5,13 @@
 //! disks, the clients' histories and the messages.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use dynamo_scene::overview::Mode;
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::shared::SharedRun;
-use dynamo_sim::{Moment, Place, Script, Tree};
+use dynamo_sim::{Moment, Place, Tree};
 use yew::Html;
 
 use crate::integration::driver::{Case, runs};
@@ -21,6 +22,7 @@ mod captions;
 mod card;
 mod cases;
 mod facts;
+mod first_clicks;
 mod grounds;
 mod proofs;
 mod quorums;
@@ -104,19 +106,20 @@ fn shown(run: &SharedRun, tree: &Rc<Tree>, moment: Moment) -> Shown {
     }
 }
 
-/// Judges the end of every step, every caption's first picture, and the end of the run.
-fn judge_run(name: &str, script: Script, verdicts: &mut Verdicts) {
-    let (text, tree) = (script.to_string(), Rc::new(Tree::new(script.clone())));
-    let run = SharedRun::play(script);
+/// Judges the end of every step in a period, every caption's first picture, and the period's end.
+fn judge_run(name: &str, run: &SharedRun, period: RangeInclusive<Moment>, verdicts: &mut Verdicts) {
+    let script = run.get().script().clone();
+    let (text, tree) = (script.to_string(), Rc::new(Tree::new(script)));
     let steps = &run.index().steps;
     let mut ends: BTreeSet<Moment> = steps.all().iter().map(|step| step.end).collect();
-    ends.insert(Moment::end_of(run.horizon()));
+    ends.insert(*period.end());
     let mut moments = ends.clone();
     moments.extend(steps.cues().iter().map(|cue| cue.moment));
+    moments.retain(|moment| period.contains(moment));
     let _case = Case(text.clone());
     for moment in moments {
         verdicts.place = format!("{name}, at {moment} of\n{text}");
-        let (shown, played) = (shown(&run, &tree, moment), run.get());
+        let (shown, played) = (shown(run, &tree, moment), run.get());
         let facts = Facts::new(played.trace(), &shown.view, shown.events);
         stage::judge_one_key(&shown, &facts, verdicts);
         captions::judge_reasons(&shown, &facts, verdicts);
@@ -128,14 +131,16 @@ fn judge_run(name: &str, script: Script, verdicts: &mut Verdicts) {
             versions::judge(&shown, &facts, verdicts);
         }
     }
-    card::judge_explanations(&shown(&run, &tree, Moment::end_of(run.horizon())), verdicts);
+    card::judge_explanations(&shown(run, &tree, *period.end()), verdicts);
 }
 
 #[test]
 fn every_statement_is_true_of_the_run() {
     let mut verdicts = Verdicts::default();
     for (name, script) in runs::all(SEEDS) {
-        judge_run(&name, script, &mut verdicts);
+        let run = SharedRun::play(script);
+        let period = Moment::default()..=Moment::end_of(run.horizon());
+        judge_run(&name, &run, period, &mut verdicts);
     }
     verdicts.assert_none_is_false();
     // A statement that is reworded is no longer recognized, and must not pass for that reason.

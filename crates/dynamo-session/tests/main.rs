@@ -26,5 +26,6 @@ mod session;
 mod steps;
 mod stops;
 mod story;
+mod textbook;
 mod tour;
 mod work;

@@ -146,6 +146,14 @@ impl Audited {
     }
 }
 
+/// Judges the claims about the requests of one run, of which every failure must have a cause.
+pub fn judge(run: &Run, verdicts: &mut Verdicts) {
+    let mut audited = Audited { verdicts: std::mem::take(verdicts), ..Audited::default() };
+    audited.run(run);
+    *verdicts = audited.verdicts;
+    verdicts.judge("has a cause", &audited.unexplained.join("; "), audited.unexplained.is_empty());
+}
+
 /// The name of a value's variant, and that of its `why`.
 fn kind(value: &dyn std::fmt::Debug) -> String {
     let text = format!("{value:?}");

@@ -15,7 +15,7 @@ use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_sim::{EventId, TraceEvent, View};
 
 use super::shapes::{Bounds, Picture, has};
-use crate::integration::driver::{Case, Dice, after, command, view, with_setup};
+use crate::integration::driver::{Case, Dice, after, command, first_clicks, view, with_setup};
 
 const SEEDS: u64 = 14;
 const ACTIONS: usize = 8;
@@ -290,6 +290,33 @@ fn nothing_covers_anything_at_the_end_of_a_step() {
     println!("Of the pictures of other clusters, {clean} of {} have no fault.", clean + faulty);
     assert!(failures.is_empty(), "{}", failures.join("\n"));
     assert!(clean >= 9 * faulty, "{faulty} faulty and {clean} clean pictures");
+}
+
+#[test]
+#[ignore = "slow"]
+fn the_first_clicks_end_in_a_true_and_clear_picture() {
+    let (mut failures, mut sequences) = (Vec::new(), 0);
+    first_clicks::visit(first_clicks::depth(), &mut |visit| {
+        if !visit.is_final() {
+            return;
+        }
+        sequences += 1;
+        let sight = Sight { pick: None, ..Sight::of(visit.session, visit.session.playhead()) };
+        // A laptop and a phone.
+        for size in [super::SIZES[0], super::SIZES[3]] {
+            let picture = super::check_at(visit.session, &sight.view, size);
+            let mut faults = faults(&sight, &picture);
+            check_tiles(&sight.view, &picture, &mut faults);
+            if !faults.is_empty() {
+                let case = format!("{}, {} px wide: {faults:?}", visit.name(), size.width);
+                save(visit.session, &sight, &picture, &visit.name(), &case);
+                failures.push(case);
+            }
+        }
+    });
+    println!("{sequences} sequences");
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+    assert!(sequences > 450);
 }
 
 fn save(session: &Session, sight: &Sight, picture: &Picture, name: &str, verdict: &str) {
