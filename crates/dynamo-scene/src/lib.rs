@@ -67,6 +67,7 @@ pub mod stage;
 #[doc(hidden)]
 pub mod steps;
 pub mod svg;
+mod wait;
 pub mod words;
 
 pub use inspect::{cost, exchange, history};

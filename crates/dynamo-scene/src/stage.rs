@@ -43,7 +43,7 @@ use crate::layout::plan::Plan;
 use crate::overview::Overview;
 use crate::pick::Pick;
 use crate::shape::Item;
-use crate::steps::Wait;
+use crate::wait::Wait;
 use board::Board;
 use overview::spokes::Spokes;
 use parts::chip::Texts;

@@ -30,11 +30,12 @@ use dynamo_sim::{EventId, Moment, Run, Trace, TraceEvent, View};
 
 use crate::letters::Letters;
 use crate::phrases::Names;
+pub use crate::wait::Wait;
 pub(crate) use handoff::is_handoff;
 pub use messages::purpose;
 pub(crate) use narrator::Narrator;
 pub use narrator::{noted, versions};
-pub use passages::{Passage, Plot, Recovery, Wait};
+pub use passages::{Passage, Plot, Recovery};
 pub use repair::Repair;
 pub use sentences::state;
 pub use subject::{Kind, Subject, Tampering};

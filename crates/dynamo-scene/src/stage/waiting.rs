@@ -14,7 +14,7 @@ use super::ring::partition::barrier;
 use super::selection::dial;
 use crate::layout::area::Area;
 use crate::shape::{Item, Point};
-use crate::steps::Wait;
+use crate::wait::Wait;
 
 /// The height of a label, and its width without text.
 const HEIGHT: f64 = 24.0;

@@ -9,11 +9,12 @@ mod timeouts;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::{Duration, Key, NodeId, RequestId, Timer};
+use dynamo_core::{Duration, NodeId, RequestId};
 use dynamo_sim::trace::Record;
 use dynamo_sim::{EventId, Moment, Time, Trace, TraceEvent, View};
 
 use super::timeline::{At, Timeline};
+use crate::wait::Wait;
 
 /// How many records are searched for the start of a timer.
 const MOST_READ: usize = 8_000;
@@ -58,30 +59,6 @@ pub enum Recovery {
     Restart(Vec<NodeId>),
     /// The network has healed.
     Heal,
-}
-
-/// A timer on which the next event depends.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Wait {
-    /// The node that waits.
-    pub node: NodeId,
-    /// The nodes that have not responded, or the owner of the hint.
-    pub peers: Vec<NodeId>,
-    /// The key of the request or the hint.
-    pub key: Key,
-    /// The node's timer.
-    pub timer: Timer,
-    /// From when it is drawn.
-    pub start: Time,
-    /// When it fires.
-    pub due: Time,
-}
-
-impl Wait {
-    /// Whether a hint waits, and not a request.
-    pub fn is_for_hint(&self) -> bool {
-        matches!(self.timer, Timer::HintScan | Timer::Probe(_))
-    }
 }
 
 #[derive(Clone, Debug, Default)]

@@ -26,7 +26,7 @@ use crate::overview::Overview;
 use crate::phrases::{Names, listed, message_title};
 use crate::pick::Pick;
 use crate::replicas::{self, Status};
-use crate::steps::Wait;
+use crate::wait::Wait;
 
 /// In how many steps something fades.
 const FADES: u64 = 20;
