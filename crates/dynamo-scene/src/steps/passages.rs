@@ -41,7 +41,7 @@ pub enum Plot {
     /// After a timeout, it sends the request to fallbacks.
     Fallback { wait: Wait, request: RequestId, fallbacks: Vec<NodeId> },
     /// After a timeout, it reports a failure.
-    GivesUp { wait: Wait },
+    GivesUp { wait: Wait, request: RequestId },
     /// A hint waits for a scan or a probe, perhaps after the recovery that allows its handoff.
     HintWaits { wait: Wait, recovery: Option<Recovery> },
     /// Two gets return the versions of the same puts.
@@ -109,7 +109,7 @@ impl Passage {
             Plot::Fallback { wait, request, fallbacks } => {
                 timeouts::fallback(view, wait, *request, fallbacks)
             }
-            Plot::GivesUp { wait } => Some(timeouts::giving_up(view, wait)),
+            Plot::GivesUp { wait, request } => timeouts::giving_up(view, wait, *request),
             Plot::HintWaits { wait, recovery } => {
                 Some(hints::waiting(view, wait, recovery.as_ref()))
             }

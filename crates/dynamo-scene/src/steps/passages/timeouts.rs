@@ -4,7 +4,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::{Endpoint, Fact, NodeId, RequestId, Timer};
+use dynamo_core::{Endpoint, Fact, NodeId, RequestId, Strictness, Timer};
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::{EventId, Moment, Time, Trace, TraceEvent, View, hold};
 
@@ -135,7 +135,7 @@ fn consequence(at: &At<'_>, fired: EventId, wait: Wait, request: RequestId) -> O
         match fact {
             Fact::StandsIn { fallback, .. } if *fallback != wait.node => fallbacks.push(*fallback),
             Fact::QuorumMissed { .. } | Fact::OutOfReach { .. } => {
-                return Some(Plot::GivesUp { wait });
+                return Some(Plot::GivesUp { wait, request });
             }
             Fact::HandsOn { .. } | Fact::Coordinates { .. } => return None,
             _ => {}
@@ -165,13 +165,13 @@ pub(super) fn fallback(
         Access::Put { .. } => format!("sends {} to", version(view, &wait.key, request)),
     };
     let role = if to.len() == 1 { "fallback " } else { "" };
-    Some(format!("{} {action} {role}{}.", timed_out(view, wait), nodes(Names::of(view), to)))
+    let [peers, to] = [&wait.peers[..], to].map(|all| nodes(Names::of(view), all));
+    Some(format!("{peers} timed out, so {} {action} {role}{to}.", view.name(wait.node)))
 }
 
-pub(super) fn giving_up(view: &View, wait: &Wait) -> String {
-    format!("{} has no quorum.", timed_out(view, wait))
-}
-
-fn timed_out(view: &View, wait: &Wait) -> String {
-    format!("{} timed out, so {}", nodes(Names::of(view), &wait.peers), view.name(wait.node))
+pub(super) fn giving_up(view: &View, wait: &Wait, request: RequestId) -> Option<String> {
+    Some(match view.requests.get(&request)?.started.strictness {
+        Strictness::Strict => "Timeout. A strict quorum counts no fallbacks.".into(),
+        _ => format!("Timeout: {} has no quorum.", view.name(wait.node)),
+    })
 }

@@ -227,9 +227,10 @@ impl Beat {
         let missing = (self.reading - self.motion()).max(0.0);
         let moving: f64 =
             self.spans.iter().filter(|span| span.most > 0.0).map(|span| span.millis).sum();
-        let added = missing.min(self.slowest_motion() - moving).max(0.0);
+        let slowest = self.slowest_motion();
+        let added = missing.min(slowest - moving).max(0.0);
         for span in self.spans.iter_mut().filter(|span| span.most > 0.0) {
-            span.millis *= 1.0 + added / moving;
+            span.millis += added * span.most / slowest;
         }
         let start = self.spans[0].start;
         self.spans

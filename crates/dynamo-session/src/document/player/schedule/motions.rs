@@ -119,7 +119,9 @@ impl Motions {
             let plot = steps.passage(record.moment).map(|passage| &passage.plot);
             let is_conflict = showing.later_stages > 0
                 || matches!(plot, Some(Plot::BothWrite { .. } | Plot::BothKept { .. }));
-            let feature = feature(&last, message, is_conflict);
+            let feature = feature(&last, message, is_conflict).or_else(|| {
+                leads_to_repair(steps, record.moment, message).then_some(Feature::Repair)
+            });
             self.all.push(Motion { start: record.moment.time, end, feature });
         }
     }
@@ -176,6 +178,15 @@ fn is_followed(steps: &Steps, sent: Moment, message: &Message) -> bool {
         Message::Mend(_) => true,
         _ => !message.is_background(),
     }
+}
+
+/// The replies show why a get repairs. If the coordinator itself is stale, they carry the repair.
+fn leads_to_repair(steps: &Steps, sent: Moment, message: &Message) -> bool {
+    let (Message::ReadReply(_), Subject::Request(get)) = (message, message.subject()) else {
+        return false;
+    };
+    let mut later = steps.all()[steps.over(sent)..].iter();
+    later.any(|step| step.kind == Kind::ReadRepair && step.requests.contains(&get))
 }
 
 fn feature(last: &View, message: &Message, is_conflict: bool) -> Option<Feature> {
