@@ -9,10 +9,10 @@ use alloc::vec::Vec;
 use dynamo_check::audit::{Anomaly, Flag};
 use dynamo_check::diagnosis::Diagnosis;
 use dynamo_core::{Key, NodeId, RequestId};
-use dynamo_sim::account::{Account, Claim};
+use dynamo_sim::account::{Account, Claim, Obstacle};
 use dynamo_sim::explain::Question;
 use dynamo_sim::machine::MachineFault;
-use dynamo_sim::trace::{Access, Ended};
+use dynamo_sim::trace::{Access, Ended, Loss};
 use dynamo_sim::{Command, EventId, Moment, Run, Time, TraceEvent, View};
 
 use super::handoff;
@@ -356,10 +356,11 @@ impl Fault {
 fn lead(run: &Run, view: &View, request: RequestId) -> Option<String> {
     let account = Account::of(run.trace(), view, request)?;
     let words = account.words(view);
-    match account.unhinted(run.trace(), view) {
-        Some(unhinted) => words.unhinted(&unhinted),
-        None => words.lead(&account.faults(run.trace(), view)),
-    }
+    let mut faults = account.faults(run.trace(), view);
+    let Some(unhinted) = account.unhinted(run.trace(), view) else { return words.lead(&faults) };
+    faults.retain(|fault| unhinted.faults.iter().all(|named| named.claim != fault.claim));
+    let others = words.lead(&faults).map(|others| others + " ").unwrap_or_default();
+    Some(others + &words.unhinted(&unhinted)?)
 }
 
 /// Why a successful request used fallbacks or waited for more than W nodes, and then how it reached
@@ -372,6 +373,10 @@ fn detours(run: &Run, view: &View, request: RequestId) -> Vec<String> {
     let (trace, words) = (run.trace(), account.words(view));
     let detours = account.detours(trace, view, attempt).into_iter();
     let detours = detours.flat_map(|detour| [detour.reason].into_iter().chain(detour.setbacks));
+    // The first sentence has named the nodes that were down.
+    let detours = detours.filter(|reason| {
+        !matches!(reason.claim, Claim::Undelivered { why: Obstacle::Lost(Loss::ReceiverDown), .. })
+    });
     let claims = detours.chain(account.journey(trace, view)).map(|statement| statement.claim);
     let mut all: Vec<Claim> = rings.into_iter().chain(claims).collect();
     // A full disk is the reason for both a fallback and a forward.
