@@ -116,7 +116,7 @@ fn a_conflict_has_three_parts_and_its_values_pass_each_other() {
     let expected = [
         "c1 and c2 both read A.",
         "Both write. Neither context has the other’s write.",
-        "The replicas keep both B and C: neither replaces the other.",
+        "The replicas will keep B and C: neither replaces the other.",
         "c1 reads basket.",
         "c1 gets B and C: siblings, written concurrently.",
     ];
@@ -138,7 +138,7 @@ fn a_conflict_has_three_parts_and_its_values_pass_each_other() {
 fn last_write_wins_is_not_said_to_keep_both() {
     let script = "dynamo 1\nsetup versions=lww\nat 1ms c1 put k a\nat 1ms c2 put k b\nuntil 1s\n";
     let texts = Recording::of(&opened(script), Action::Toggle).texts();
-    assert!(texts.iter().all(|text| !text.contains("keep both")), "{texts:?}");
+    assert!(texts.iter().all(|text| !text.contains("will keep")), "{texts:?}");
 }
 
 #[test]

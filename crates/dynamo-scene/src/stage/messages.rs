@@ -223,10 +223,12 @@ fn paint_flight(
     }
 }
 
-/// Whether a write belongs to a put that began together with another. Their ways cross, and only
-/// letters are small enough to pass each other.
+/// Whether a message between nodes belongs to a request that began together with another. Their
+/// ways cross, and only letters are small enough to pass each other.
 fn has_rival(scene: &Scene<'_>, flight: &Flight) -> bool {
-    let (Subject::Request(id), Some(_)) = (&flight.name.subject, flight.message.as_write()) else {
+    let (Subject::Request(id), Endpoint::Node(_), Endpoint::Node(_)) =
+        (&flight.name.subject, flight.name.from, flight.name.to)
+    else {
         return false;
     };
     let Some(own) = scene.view.requests.get(id) else { return false };

@@ -125,5 +125,5 @@ pub(super) fn reading(view: &View, gets: [RequestId; 2], found: &[RequestId]) ->
 pub(super) fn keeping(view: &View, puts: [RequestId; 2]) -> Option<String> {
     let key = &view.requests.get(&puts[0])?.started.key;
     let both = versions(view, key, &mut puts.into_iter());
-    Some(format!("The replicas keep both {both}: neither replaces the other."))
+    Some(format!("The replicas will keep {both}: neither replaces the other."))
 }
