@@ -92,6 +92,15 @@ fn a_forwarder_and_a_strict_coordinator_wait_too() {
 }
 
 #[test]
+fn a_forwarder_that_coordinates_no_longer_waits_for_its_forward() {
+    let before = unwatched(&["crash n1", "crash n2", "crash n3"]);
+    let put = before.reduce(command("c1 put basket tea via n4")).at_result();
+    let waits = put.document.run.index().steps.waits(before.playhead());
+    let [forward, next, ..] = waits else { panic!("{waits:?}") };
+    assert!(!next.peers.contains(&forward.peers[0]), "{waits:?}");
+}
+
+#[test]
 fn a_healthy_request_has_no_timer() {
     for line in ["c1 put basket tea via n5", "c2 get basket"] {
         for frame in Recording::of(&unwatched(&[]), command(line)).frames.iter().step_by(10) {

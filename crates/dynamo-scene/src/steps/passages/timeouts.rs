@@ -84,7 +84,14 @@ fn silence(trace: &Trace, from: EventId, to: EventId, node: NodeId, request: Req
     for (id, record) in trace.iter_from(from.0 as usize).take_while(|(id, _)| *id < to) {
         let sent = match record.event {
             TraceEvent::MessageArrived { sent } | TraceEvent::MessageLost { sent, .. } => sent,
-            // It no longer waits for a node that it has replaced.
+            // It no longer waits for a forward that has timed out.
+            TraceEvent::TimerFired { node: by, timer }
+                if by == node && timer == Timer::Handover(request) =>
+            {
+                silence.peers.clear();
+                continue;
+            }
+            // Nor for a node that it has replaced.
             TraceEvent::Noted {
                 node: by,
                 fact: Fact::StandsIn { request: of, .. } | Fact::HandsOn { request: of, .. },
