@@ -298,7 +298,8 @@ fn places(shown: &Shown, control: Controls<'_>, put: &Account) -> Html {
     let Some(attempt) = put.success() else { return html! {} };
     let (view, id, key) = (&shown.view, put.started.request, &put.started.key);
     let in_time = attempt.responders().iter().map(|contact| contact.replica.node).collect();
-    let first = attempt.outsider();
+    // An earlier coordinator may have stored it before.
+    let first = attempt.outsider().filter(|_| put.attempts.len() == 1);
     let later = attempt.latecomers().filter(|node| Some(*node) != first).collect();
     let [first, nodes, later] = [Vec::from_iter(first), in_time, later].map(|nodes| {
         sorted(nodes).into_iter().map(|node| control(Control::Node(node))).collect::<Vec<_>>()

@@ -16,7 +16,7 @@ use dynamo_sim::trace::{Access, Ended, Loss};
 use dynamo_sim::{Command, EventId, Moment, Run, Time, TraceEvent, View};
 
 use super::handoff;
-use super::narrator::{Narrator, nodes, version, versions};
+use super::narrator::{Narrator, counted_fallbacks, nodes, version, versions};
 use super::subject::Kind;
 use super::timeline::Step;
 use crate::phrases::Names;
@@ -238,7 +238,7 @@ impl Case<'_> {
         let (version, w) = (version(view, key, put), counted.needed);
         let is_delete = matches!(state.started.access, Access::Put { value: None, .. });
         let account = Account::of(self.run.trace(), view, put)?;
-        let used = account.quorum(account.success()?).into_iter();
+        let used = counted_fallbacks(&account).into_iter();
         let (fallbacks, primaries): (Vec<_>, Vec<_>) =
             used.filter_map(|it| Some((it.node, it.hint()?))).unzip();
         let (title, text) = match fallbacks.len() {
@@ -373,11 +373,18 @@ fn detours(run: &Run, view: &View, request: RequestId) -> Vec<String> {
     let (trace, words) = (run.trace(), account.words(view));
     let detours = account.detours(trace, view, attempt).into_iter();
     let detours = detours.flat_map(|detour| [detour.reason].into_iter().chain(detour.setbacks));
-    // The first sentence has named the nodes that were down.
-    let detours = detours.filter(|reason| {
-        !matches!(reason.claim, Claim::Undelivered { why: Obstacle::Lost(Loss::ReceiverDown), .. })
+    let journey = account.journey(trace, view);
+    let was_tried = |node: NodeId| {
+        journey.iter().any(|turn| matches!(turn.claim, Claim::Forwarded { to, .. } if to == node))
+    };
+    let detours = detours.filter(|reason| match reason.claim {
+        // The first sentence has named the nodes that were down.
+        Claim::Undelivered { why: Obstacle::Lost(Loss::ReceiverDown), .. } => false,
+        // "Did not ask" would deny the forward.
+        Claim::Skipped { node, .. } => !was_tried(node),
+        _ => true,
     });
-    let claims = detours.chain(account.journey(trace, view)).map(|statement| statement.claim);
+    let claims = detours.chain(journey.iter().cloned()).map(|statement| statement.claim);
     let mut all: Vec<Claim> = rings.into_iter().chain(claims).collect();
     // A full disk is the reason for both a fallback and a forward.
     all.dedup();

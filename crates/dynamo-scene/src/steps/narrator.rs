@@ -4,7 +4,8 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_check::audit::Audit;
-use dynamo_core::{Endpoint, EngineKind, Fact, Key, NodeId, RequestId, Versions};
+use dynamo_core::{Endpoint, EngineKind, Fact, Key, NodeId, Replica, RequestId, Versions};
+use dynamo_sim::account::Account;
 use dynamo_sim::trace::Record;
 use dynamo_sim::view::NodeView;
 use dynamo_sim::{EventId, Trace, TraceEvent, View};
@@ -74,6 +75,17 @@ pub fn noted(record: &Record) -> Option<(Endpoint, &Fact)> {
         TraceEvent::ClientNoted { client, fact } => Some(((*client).into(), fact)),
         _ => None,
     }
+}
+
+/// The fallbacks that counted for a successful request. A primary of one ring that fills a slot on
+/// another stores no hint, and is not called a fallback.
+pub(super) fn counted_fallbacks(account: &Account) -> Vec<Replica> {
+    let Some(attempt) = account.success() else { return Vec::new() };
+    let has_hint = |slot: &Replica| {
+        let contact = attempt.contact(slot.node);
+        slot.hint().is_some() && contact.is_some_and(|contact| contact.replica.hint().is_some())
+    };
+    account.quorum(attempt).into_iter().filter(has_hint).collect()
 }
 
 /// Nodes for a sentence: `n1 and n2`, `5 nodes`.

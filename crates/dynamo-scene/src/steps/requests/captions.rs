@@ -16,7 +16,9 @@ use dynamo_sim::{EventId, Trace, TraceEvent, View};
 use dynamo_words as say;
 
 use crate::phrases::{Names, ended_after_named, is_unconfirmed, isolated, key_words, listed};
-use crate::steps::narrator::{MOST_READ, Narrator, few, nodes, version, versions};
+use crate::steps::narrator::{
+    MOST_READ, Narrator, counted_fallbacks, few, nodes, version, versions,
+};
 use crate::steps::{Step, Subject, handoff};
 
 /// A caption has room for a second cause within this many bytes.
@@ -185,8 +187,7 @@ fn explained(it: &Narrator<'_>, request: RequestId, ended: &Ended) -> Option<Str
                 let loser = version(view, key, discard.write);
                 return Some(format!("{verb} succeeded, but last write wins discarded {loser}."));
             }
-            let quorum = account.success().map(|attempt| account.quorum(attempt));
-            let fallbacks = quorum.iter().flatten().filter(|replica| replica.hint().is_some());
+            let fallbacks = counted_fallbacks(account).into_iter();
             let fallbacks: Vec<NodeId> = fallbacks.map(|replica| replica.node).collect();
             let named = nodes(it.names, &fallbacks);
             let replaced =
@@ -220,7 +221,10 @@ pub fn lost_hint(it: &Narrator<'_>) -> Option<String> {
 fn failure(trace: &Trace, view: &View, account: &Account, ended: &Ended) -> Option<String> {
     let (failure, words) = (account.failure(trace, view)?, account.words(view));
     let (client, verb) = (account.started.request.client, words.verb());
-    let both = words.summary(&failure, 2).filter(|text| text.len() <= LONGEST_CAUSES);
+    // Of two faults, either alone would be a false explanation.
+    let mut causes = failure.causes.iter().filter(|cause| cause.claim.is_cause());
+    let are_faults = causes.all(|cause| matches!(cause.claim, Claim::Faulty { .. }));
+    let both = words.summary(&failure, 2).filter(|text| are_faults || text.len() <= LONGEST_CAUSES);
     let cause = both.or_else(|| words.summary(&failure, 1))?;
     let is_obvious =
         failure.decisive.iter().all(|it| it.claim.is_obvious() || !it.claim.is_cause());
@@ -235,6 +239,7 @@ fn failure(trace: &Trace, view: &View, account: &Account, ended: &Ended) -> Opti
         (Ended::Failed(Refusal::TooFewReachable { needed, .. }), _)
             if account.started.strictness == Strictness::Strict
                 && is_obvious
+                && cause.len() <= LONGEST_CAUSES
                 && failure.decisive.iter().all(|it| !matches!(it.claim, Claim::Rings { .. })) =>
         {
             let primaries = if *needed == 1 { "primary" } else { "primaries" };
