@@ -50,7 +50,7 @@ journey("a stale read names the write that it missed, and Why starts with the pa
 
 journey("a concurrent put tells not having read from not being able to", async ({ page }) => {
   await open(page, PARTITIONED, 2.5);
-  assert.match(await said(page), /Put .* C tea .* Concurrent with A: c2 had not read the key\. Concurrent with B: c2 could not read across the partition\./);
+  assert.match(await said(page), /Put .* C tea .* Concurrent with A: c2 had not read the key\. Concurrent with B: c2 had not read the write across the partition\./);
   // Selecting a client brings its own result back.
   for (const client of ["c2", "c1"]) await select(page, client);
   assert.match(await said(page), /^Put succeeded .* B jam /);

@@ -16,7 +16,7 @@ texts! {
 
     concurrent_with(versions, reason) = "Concurrent with {versions}: {reason}.";
     blind_write(client) = "{client} wrote blind, without a context";
-    partitioned(client) = "{client} could not read across the partition";
+    partitioned(client) = "{client} had not read the write across the partition";
     OVERLAPPING = "both were written at the same time";
     earlier(client, time) = "Result of {client}'s request at {time}";
     never_read(client) = "{client} had not read the key";
