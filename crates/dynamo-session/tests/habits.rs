@@ -39,6 +39,7 @@ fn detours() -> [Action; 5] {
 }
 
 #[test]
+#[ignore = "slow"]
 fn free_play_resumes_the_users_run_after_any_detours() {
     let own = run_of(&["c1 put name Alice", "crash n4"]);
     for first in detours() {

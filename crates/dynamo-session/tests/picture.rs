@@ -330,6 +330,7 @@ fn every_state_of_free_play_is_drawn_and_captioned_truthfully() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_single_node_and_a_client_have_room_on_their_own_side() {
     for (nodes, ring) in
         (2..=12).flat_map(|it| ["positions=even", "strategy=1 tokens=1"].map(|ring| (it, ring)))

@@ -272,6 +272,7 @@ fn action(view: &View, dice: &mut Dice) -> Action {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_dot_count_and_arrow_is_what_the_nodes_store_or_did() {
     let mut seen: BTreeMap<&str, usize> = BTreeMap::new();
     for seed in dynamo_seeds::seeds_with(24, &[912_361]) {

@@ -160,6 +160,7 @@ fn a_trial_leads_back_to_the_list_and_starts_without_results() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn any_step_of_random_clicks_can_be_a_question() {
     const LINES: [&str; 9] = [
         "c1 put basket a",

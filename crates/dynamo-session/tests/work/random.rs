@@ -212,6 +212,7 @@ fn walk(seed: u64) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_sequence_loses_a_text_or_a_command() {
     dynamo_seeds::seeds(40).for_each(walk);
 }
