@@ -256,7 +256,8 @@ fn a_replay_is_offered_only_if_it_changes_the_result() {
 #[test]
 fn the_explanation_of_a_put_includes_its_hint() {
     let (session, reasons, _) = explained("\nat 5ms crash n3\nat 10ms c1 put basket milk via n1");
-    assert_eq!(reasons.last().unwrap().text[1], "Sloppy quorum: n4 stores A as a hint for n3.");
+    assert_eq!(reasons.last().unwrap().text[0], "n3 was down.");
+    assert_eq!(reasons.last().unwrap().text[2], "Sloppy quorum: n4 stores A as a hint for n3.");
     let view = Sight::of(&session, session.playhead()).view;
     assert_eq!(view.nodes.values().flat_map(|it| it.hints()).count(), 1);
 }

@@ -12,7 +12,7 @@ use dynamo_session::trace::order::Way;
 use dynamo_session::trace::stops::Stop;
 use dynamo_sim::Moment;
 
-use crate::integration::driver::{after, asked};
+use crate::integration::driver::{after, asked, until};
 
 /// A line with the moment after each press of a clicker. An exercise shows its solution first.
 fn stops(address: &str) -> String {
@@ -28,7 +28,7 @@ fn stops(address: &str) -> String {
         if let Some(solved) = solved.filter(Session::is_step_over) {
             write!(line, " ({})", solved.playhead()).expect("a string");
         }
-        session = after(&session, Action::Page(Way::Forward));
+        session = until(&session, Action::Page(Way::Forward), Session::is_live);
         write!(line, " {}", session.playhead()).expect("a string");
         assert!(line.len() < 2_000, "no end: {line}");
     }

@@ -61,9 +61,13 @@ pub fn submitted(line: &str) -> Action {
 /// The state once playback rests after an action, with reduced motion. Live traffic never rests,
 /// so it is not waited for.
 pub fn after(session: &Session, action: Action) -> Session {
+    until(session, action, |session| session.is_live() && session.player.stop().is_none())
+}
+
+/// Plays an action in stills, until playback rests or a condition holds.
+pub fn until(session: &Session, action: Action, is_over: fn(&Session) -> bool) -> Session {
     let mut session = session.reduce(action);
-    let is_endless = |session: &Session| session.is_live() && session.player.stop().is_none();
-    while session.player.is_playing() && !is_endless(&session) {
+    while session.player.is_playing() && !is_over(&session) {
         session = session.reduce(Action::Still);
     }
     session
