@@ -43,8 +43,10 @@ journey("with the mouse: a write survives, a hint comes home, a conflict is merg
   // The write survives the dead n3: n4 keeps a hint, and after the restart brings it home.
   await play.click();
   await answer(page).getByText(/^Put succeeded in/).waitFor(LONG);
-  await answer(page).getByText("n4 stores it as a hint for n3.").waitFor(LONG);
   await pause.click();
+  await page.getByRole("button", { name: "Next step" }).click();
+  await rested(page);
+  await answer(page).getByText("n4 stores it as a hint for n3.").waitFor(LONG);
   await onRing(page, "n3: down").waitFor();
   await play.click();
   await page.waitForFunction(() => dynamo.trace().some(({ event }) => event.Noted?.fact.HintForgotten), null, { ...LONG, polling: 100 });
