@@ -6,6 +6,7 @@ use std::rc::Rc;
 use dynamo_core::{Key, NodeId};
 use dynamo_scene::replicas::{Status, latest_request, rows};
 use dynamo_session::commands::presets::Preset;
+use dynamo_session::selection::tab::Tab;
 use dynamo_session::session::{Action, Session};
 use dynamo_session::trace::cluster;
 use dynamo_sim::trace::Ended;
@@ -179,4 +180,16 @@ fn a_frame_copies_neither_the_document_nor_the_selection() {
     assert!(next.playhead() > before.playhead());
     assert!(Rc::ptr_eq(&before.document, &next.document));
     assert!(Rc::ptr_eq(&before.selection, &next.selection));
+}
+
+#[test]
+fn the_chosen_view_stays_throughout_a_conflict() {
+    let put = animated(&Session::default(), command("c1 put basket milk"));
+    let mut session =
+        put.reduce(Action::View(Tab::Replicas)).reduce(Action::Preset(Preset::Conflict));
+    assert!(session.player.is_playing());
+    while session.player.is_playing() {
+        session = session.reduce(FRAME);
+        assert_eq!(session.selection.view, Some(Tab::Replicas), "at {}", session.playhead());
+    }
 }

@@ -2,6 +2,7 @@
 
 use dynamo_scene::overview::Mode;
 use dynamo_scene::steps::notes::Note;
+use dynamo_scene::steps::{Kind, Step};
 
 use crate::selection::tab::Tab;
 use crate::trace::shared::SharedRun;
@@ -31,8 +32,14 @@ impl Look {
     /// What a step remembers. An automatic step otherwise looks like the one before it.
     pub fn of_step(run: &SharedRun, index: usize, base: Look) -> Option<Look> {
         let (played, steps) = (run.get(), run.index().steps.all());
+        let noted = |step: &Step| Look::noted(&Note::of(&played, steps, step), base);
         for step in steps[..=index].iter().rev() {
-            let look = Look::noted(&Note::of(&played, steps, step), base);
+            // One click can begin two requests, and notes its look on only one of them.
+            let began_together = |other: &&Step| {
+                [step.kind, other.kind] == [Kind::Request; 2] && other.start.time == step.start.time
+            };
+            let look =
+                noted(step).or_else(|| steps.iter().filter(began_together).take(2).find_map(noted));
             if look.is_some() || !step.commands.is_empty() {
                 return look;
             }
