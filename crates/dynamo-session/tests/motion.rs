@@ -96,8 +96,7 @@ fn a_forwarder_that_coordinates_no_longer_waits_for_its_forward() {
     let before = unwatched(&["crash n1", "crash n2", "crash n3"]);
     let put = before.reduce(command("c1 put basket tea via n4")).at_result();
     let waits = put.document.run.index().steps.waits(before.playhead());
-    let [forward, next, ..] = waits else { panic!("{waits:?}") };
-    assert!(!next.peers.contains(&forward.peers[0]), "{waits:?}");
+    assert_eq!(waits.last().expect("a timer").peers, [2, 3].map(dynamo_core::NodeId));
 }
 
 #[test]
