@@ -11,7 +11,7 @@
 //! | Contents | File |
 //! |---|---|
 //! | parsing Markdown into text blocks | `markdown.rs` |
-//! | parsing blocks into a lesson | `read.rs` |
+//! | parsing blocks into a lesson, and warnings about unused ones | `read.rs` |
 //! | events that end a step or complete an exercise | `event.rs` |
 //! | steps that end at a time, and exercises that the lesson continues from | `timed.rs` |
 //! | the requirements of a goal | `requirement.rs` |
@@ -54,6 +54,8 @@ pub use check::{MOST_WORDS, obstacles, problems, terms, unsolved};
 pub use event::{Event, Goal, Target};
 pub use live_view::LiveView;
 pub use markdown::{Block, Extension, Inline, plain};
+#[doc(hidden)]
+pub use read::warnings;
 pub use syllabus::{Chapter, Entry, Term, glossary, named, read_glossary, source, syllabus, term};
 
 /// Whether a text is meant as a lesson and not as a run: only a lesson has blocks of code.

@@ -1,15 +1,20 @@
-//! Blocks of text as a lesson. Every error names its line and what is expected there.
+//! Blocks of text as a lesson. Every error names its line and what is expected there. A block that
+//! has no effect gets a warning instead, because files with such blocks have already been shared.
+
+mod action;
+mod unused;
 
 use std::str::FromStr;
 
-use dynamo_sim::script::{Line, Trigger};
-use dynamo_sim::{Moment, Setup};
+use dynamo_sim::Setup;
 
-use crate::event::{Event, Goal, TIME, Target};
+use crate::check::obstacles;
 use crate::markdown::{Block, Extension, Inline, Placed, blocks, plain};
 use crate::requirement::Rules;
-use crate::syntax::{moment, problem, run, solution};
+use crate::syntax::{problem, run};
 use crate::{Act, Answer, Lesson, LiveView, MAX_BYTES, MAX_STEPS, Problem, Question, Step};
+pub use action::act;
+use unused::Warnings;
 
 /// The heading over the questions.
 const QUESTIONS: &str = "Questions";
@@ -20,10 +25,44 @@ impl FromStr for Lesson {
     type Err = Problem;
 
     fn from_str(text: &str) -> Result<Lesson, Problem> {
+        Reader::default().read(text)
+    }
+}
+
+/// The lines of a lesson file that have no effect, each with its remedy. A file that cannot be
+/// read has an error instead.
+#[doc(hidden)]
+pub fn warnings(text: &str) -> Vec<Problem> {
+    let mut reader = Reader::default();
+    reader.read(text).map(|_| reader.warnings.into_problems()).unwrap_or_default()
+}
+
+#[derive(Default)]
+struct Reader {
+    warnings: Warnings,
+    /// Whether an `until` ends its block even above a `goal`, as it did up to version 0.2.1.
+    stops_at_until: bool,
+    /// Whether such a goal has been read.
+    has_late_goal: bool,
+}
+
+impl Reader {
+    fn read(&mut self, text: &str) -> Result<Lesson, Problem> {
+        let lesson = self.lesson(text)?;
+        // The solution joins the script, which must not break a file that opens without it.
+        if self.has_late_goal && !obstacles(&lesson).is_empty() {
+            *self = Reader { stops_at_until: true, ..Reader::default() };
+            return self.lesson(text);
+        }
+        Ok(lesson)
+    }
+
+    fn lesson(&mut self, text: &str) -> Result<Lesson, Problem> {
         if text.len() > MAX_BYTES {
             return Err(problem(1, format!("the lesson exceeds the limit of {MAX_BYTES} bytes")));
         }
         let text = normalize(text.trim_start_matches('\u{feff}'));
+        self.warnings.check_comments(&text);
         let (metadata, text) = split_front_matter(&text);
         let skipped = "\n".repeat(metadata.lines().count());
         let mut blocks = blocks(&(skipped + text)).into_iter().peekable();
@@ -49,12 +88,16 @@ impl FromStr for Lesson {
                 Block::Code(language, _) if language == Step::REQUIREMENTS => {
                     return Err(problem(line, NO_GOAL));
                 }
-                block => about.push(block),
+                block => {
+                    self.warnings.check_text(line, &block);
+                    about.push(block);
+                }
             }
         }
         let missing = "expected a script before the first step: a code block marked `dynamo`";
         let mut script = script.ok_or_else(|| problem(1, missing))?;
         let (mut steps, mut questions) = (Vec::new(), Vec::new());
+        let mut questions_line = None;
         while let Some((line, heading)) = blocks.next() {
             let Block::Heading(_, title) = heading else { continue };
             let title = plain(&title);
@@ -63,9 +106,12 @@ impl FromStr for Lesson {
                 inner.push(block);
             }
             if title == QUESTIONS {
+                // Joining the sections would renumber the questions, and so their results.
+                self.warnings.replace(&mut questions_line, line, unused::SECTION);
+                inner.iter().for_each(|(line, block)| self.warnings.check_review(*line, block));
                 questions = read_questions(inner);
             } else {
-                steps.push(step(line, title, inner, &script.setup)?);
+                steps.push(self.step(line, title, inner, &script.setup, &steps)?);
             }
         }
         if !(1..=MAX_STEPS).contains(&steps.len()) {
@@ -75,6 +121,91 @@ impl FromStr for Lesson {
             script = goal.solved(&script);
         }
         Ok(Lesson { title, about, script, steps, questions })
+    }
+
+    fn step(
+        &mut self,
+        line: usize,
+        title: String,
+        blocks: Vec<Placed>,
+        setup: &Setup,
+        earlier: &[Step],
+    ) -> Result<Step, Problem> {
+        let mut step = Step {
+            line,
+            title,
+            text: Vec::new(),
+            prediction: Vec::new(),
+            act: Act::Read,
+            hints: Vec::new(),
+            after: Vec::new(),
+        };
+        // Tips can precede the goal, so the action is read first.
+        let first = blocks.iter().find_map(|(line, block)| match block {
+            Block::Code(language, code) if language == "dynamo" => {
+                Some(self.action(*line, code, setup))
+            }
+            _ => None,
+        });
+        let action = first.unwrap_or(Ok(Act::Read))?;
+        let (mut view_line, mut options_line, mut missing_line) = (None, None, None);
+        for (line, block) in blocks {
+            let is_hint = matches!(action, Act::Goal(_)) && block.extension().is_none();
+            let text = if step.act == Act::Read { &mut step.text } else { &mut step.after };
+            match block {
+                Block::Code(language, code) if language == "dynamo" => {
+                    if step.act != Act::Read {
+                        return Err(problem(
+                            line,
+                            "a step can have only one `dynamo` block: start a new step",
+                        ));
+                    }
+                    step.act = action.clone();
+                    let time = code.lines().find_map(action::end_time);
+                    step.after.extend(time.map(|it| Block::Code(Step::STOP.into(), it.into())));
+                }
+                Block::Code(language, code) if language == LiveView::BLOCK => {
+                    LiveView::read(&code).map_err(|(index, why)| problem(line + 1 + index, why))?;
+                    self.warnings.replace(&mut view_line, line, unused::VIEW);
+                    self.warnings.check_view(line, &code, earlier);
+                    text.push(Block::Code(language, code));
+                }
+                Block::Code(language, code) if language == Step::REQUIREMENTS => {
+                    if !matches!(step.act, Act::Goal(_)) {
+                        return Err(problem(line, NO_GOAL));
+                    }
+                    Rules::default().read(line, &code, setup)?;
+                    self.warnings.check_repeated(&mut missing_line, line, &code, "missing");
+                    text.push(Block::Code(language, code));
+                }
+                Block::List { items, .. } if items.iter().any(|(ticked, _)| ticked.is_some()) => {
+                    self.warnings.replace(&mut options_line, line, unused::PREDICTION);
+                    self.warnings.check_options(line, &items);
+                    step.prediction = items.into_iter().map(answer).collect();
+                }
+                block => {
+                    self.warnings.check_text(line, &block);
+                    match block {
+                        Block::Quote(_) if is_hint => add_tips(&block, &mut step.hints),
+                        _ => text.push(block),
+                    }
+                }
+            }
+        }
+        self.warnings.check_heading(&step);
+        Ok(step)
+    }
+
+    fn action(&mut self, fence: usize, code: &str, setup: &Setup) -> Result<Act, Problem> {
+        let mut action = act(fence, code, setup)?;
+        if matches!(action, Act::Until(_))
+            && !self.stops_at_until
+            && let Some(goal) = action::late_goal(code, setup)
+        {
+            (action, self.has_late_goal) = (goal, true);
+        }
+        self.warnings.check_action(fence, code, &action);
+        Ok(action)
     }
 }
 
@@ -119,62 +250,23 @@ fn is_step(block: &Block) -> bool {
     matches!(block, Block::Heading(2, _))
 }
 
-fn step(line: usize, title: String, blocks: Vec<Placed>, setup: &Setup) -> Result<Step, Problem> {
-    let mut step = Step {
-        line,
-        title,
-        text: Vec::new(),
-        prediction: Vec::new(),
-        act: Act::Read,
-        hints: Vec::new(),
-        after: Vec::new(),
-    };
-    let is_exercise = blocks.iter().any(|(line, block)| {
-        matches!(block, Block::Code(language, code)
-            if language == "dynamo" && matches!(act(*line, code, setup), Ok(Act::Goal(_))))
-    });
-    for (line, block) in blocks {
-        if let Block::Code(language, code) = &block
-            && language == LiveView::BLOCK
-        {
-            LiveView::read(code).map_err(|(index, why)| problem(line + 1 + index, why))?;
+/// Adds a tip for each line of a quotation, and for each item of a list in it.
+fn add_tips(block: &Block, tips: &mut Vec<Vec<Inline>>) {
+    match block {
+        Block::Paragraph(text) | Block::Heading(_, text) => {
+            tips.extend(text.split(|inline| *inline == Inline::Break).map(<[Inline]>::to_vec));
         }
-        let is_hint = is_exercise && block.extension().is_none();
-        match block {
-            Block::Code(language, code) if language == "dynamo" => {
-                if step.act != Act::Read {
-                    return Err(problem(
-                        line,
-                        "a step can have only one `dynamo` block: start a new step",
-                    ));
-                }
-                step.act = act(line, &code, setup)?;
-                let time = code.lines().find_map(|it| time_of(it.trim().strip_prefix("until ")?));
-                step.after.extend(time.map(|it| Block::Code(Step::STOP.into(), it.into())));
-            }
-            Block::Code(language, code) if language == Step::REQUIREMENTS => {
-                if !matches!(step.act, Act::Goal(_)) {
-                    return Err(problem(line, NO_GOAL));
-                }
-                Rules::default().read(line, &code, setup)?;
-                step.after.push(Block::Code(language, code));
-            }
-            Block::List { items, .. } if items.iter().any(|(ticked, _)| ticked.is_some()) => {
-                step.prediction = items.into_iter().map(answer).collect();
-            }
-            Block::Quote(quoted) if is_hint => {
-                for block in quoted {
-                    if let Block::Paragraph(text) = block {
-                        let lines = text.split(|inline| *inline == Inline::Break);
-                        step.hints.extend(lines.map(<[Inline]>::to_vec));
-                    }
+        Block::Code(_, code) => tips.push(vec![Inline::Code(code.trim().into())]),
+        Block::Quote(_) => block.children().into_iter().for_each(|child| add_tips(child, tips)),
+        Block::List { .. } => {
+            for child in block.children() {
+                match child {
+                    Block::Paragraph(text) => tips.push(text.clone()),
+                    _ => add_tips(child, tips),
                 }
             }
-            block if step.act == Act::Read => step.text.push(block),
-            block => step.after.push(block),
         }
     }
-    Ok(step)
 }
 
 /// The options of a graded question, if this block is a task list with a right one.
@@ -185,8 +277,8 @@ pub fn options(block: &Block) -> Option<Vec<Answer>> {
 }
 
 fn answer((ticked, blocks): (Option<bool>, Vec<Block>)) -> Answer {
-    let mut blocks = blocks.into_iter();
-    let text = match blocks.next() {
+    let mut blocks = blocks.into_iter().peekable();
+    let text = match blocks.next_if(|block| matches!(block, Block::Paragraph(_))) {
         Some(Block::Paragraph(text)) => text,
         _ => Vec::new(),
     };
@@ -241,53 +333,4 @@ fn read_questions(blocks: Vec<Placed>) -> Vec<Question> {
         None => questions.push(Question { text, answer: Vec::new() }),
     }
     questions
-}
-
-/// The rest of an `until` line, if it is a time and not an event.
-fn time_of(text: &str) -> Option<&str> {
-    Some(text.trim()).filter(|it| it.starts_with(|letter: char| letter.is_ascii_digit()))
-}
-
-/// The lines of a block: an event or a time, or a goal with its beginning and its solution.
-pub fn act(first: usize, code: &str, setup: &Setup) -> Result<Act, Problem> {
-    let (mut goal, mut comments) = (None::<Goal>, Vec::new());
-    for (index, text) in code.lines().enumerate() {
-        let line = first + 1 + index;
-        let (word, rest) = text.trim().split_once(' ').unwrap_or((text.trim(), ""));
-        let rest = rest.trim();
-        match (word, &mut goal) {
-            ("", _) => {}
-            (_, Some(_)) if word.starts_with('#') => comments.push(text.trim().into()),
-            ("until", None) if time_of(rest).is_some() => {
-                return moment(line, rest).map(|_| Act::Until(TIME));
-            }
-            ("until", Some(goal)) if time_of(rest).is_some() => {
-                let end = moment(line, rest)?;
-                let is_late = |it: &Line| matches!(it.trigger, Trigger::At(at) if at > end);
-                if end < goal.from || goal.solution.iter().any(is_late) {
-                    return Err(problem(line, "expected a time after `from` and the solution"));
-                }
-            }
-            ("until", None) => {
-                return Event::parse_in(rest, setup)
-                    .map(Act::Until)
-                    .map_err(|why| problem(line, why));
-            }
-            ("goal", None) => {
-                let target = Target::parse_in(rest, setup).map_err(|why| problem(line, why))?;
-                goal = Some(Goal { target, from: Moment::default(), solution: Vec::new() });
-            }
-            ("from", Some(goal)) => goal.from = moment(line, rest)?,
-            ("solution", Some(goal)) => {
-                let comments = std::mem::take(&mut comments);
-                goal.solution.push(Line { comments, ..solution(line, rest, setup)? });
-            }
-            _ => {
-                let expected = "expected `until EVENT`, `until TIME`, or `goal EVENT` with \
-                                `from TIME` and `solution at TIME COMMAND` below it";
-                return Err(problem(line, expected));
-            }
-        }
-    }
-    goal.map(Act::Goal).ok_or_else(|| problem(first, "expected `until EVENT` or `goal EVENT`"))
 }

@@ -65,12 +65,14 @@ pub struct Identity {
     pub is_work: bool,
     /// The list of steps that this lesson was made from, if its author is trying it.
     pub trial_of: Option<Handle>,
+    /// Whether the user has the source of this lesson, and not only the students' link.
+    pub has_source: bool,
 }
 
 impl Identity {
     /// A document that the user has only opened.
     pub(super) fn new(handle: Handle) -> Self {
-        Identity { handle, is_work: false, trial_of: None }
+        Identity { handle, is_work: false, trial_of: None, has_source: false }
     }
 }
 

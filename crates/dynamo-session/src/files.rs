@@ -82,5 +82,5 @@ pub fn opened(
         Some(text) => workspace.open_file(session, text, show),
         None => session.reduce(show),
     };
-    Ok(next.with_outdated_steps_named())
+    Ok(next.with_author_warned())
 }

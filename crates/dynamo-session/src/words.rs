@@ -10,6 +10,18 @@ use dynamo_sim::{BranchError, Place, Tree};
 use dynamo_words as say;
 pub use settings::*;
 
+/// The warnings about a lesson file, as sentences.
+pub fn unused_lines(markdown: &str) -> Vec<String> {
+    let sentence = |warning: dynamo_lessons::Problem| {
+        let mut text = format!("Line {}: {}.", warning.line, warning.text);
+        while text.contains('`') {
+            text = text.replacen('`', "“", 1).replacen('`', "”", 1);
+        }
+        text
+    };
+    dynamo_lessons::warnings(markdown).into_iter().map(sentence).collect()
+}
+
 /// Says why a change of the branches is refused.
 pub fn unfit(unfit: BranchError) -> String {
     say::act::unfit(unfit)

@@ -33,7 +33,7 @@ fn finish(mut session: Session) -> Session {
 
 #[track_caller]
 fn assert_tells_author(session: Session, steps: &str) {
-    let notice = session.with_outdated_steps_named().notice.expect("a notice");
+    let notice = session.with_author_warned().notice.expect("a notice");
     assert!(
         notice.text.starts_with(steps) && notice.text.contains("a new link"),
         "{}",

@@ -34,3 +34,12 @@ pub fn fold(name: &'static str, details: Html) -> Html {
 pub fn heading(text: impl Into<Html>) -> Html {
     html! { <h3>{ text.into() }</h3> }
 }
+
+/// What an author should look at before sharing.
+pub fn warnings(texts: &[String]) -> Html {
+    html! {
+        if !texts.is_empty() {
+            <ul class="plain work-warning is-list" aria-label="Warnings">{ for texts.iter().map(|text| html! { <li>{ text }</li> }) }</ul>
+        }
+    }
+}

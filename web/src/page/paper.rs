@@ -84,6 +84,7 @@ pub fn Preview(PreviewProps { text }: &PreviewProps) -> Html {
         let timer = Timeout::new(TYPING_PAUSE, move || set.set(text));
         move || drop(timer)
     });
+    let unused = use_memo((*settled).clone(), |text| dynamo_session::words::unused_lines(text));
     let body = match &*use_memo((*settled).clone(), |text| dynamo_session::files::opening(text)) {
         Ok(Action::Study(study, _)) => {
             html! { <Handout study={Study::clone(study)} is_open=false /> }
@@ -91,7 +92,7 @@ pub fn Preview(PreviewProps { text }: &PreviewProps) -> Html {
         Ok(_) => html! {},
         Err(wrong) => html! { <p class="error">{ wrong.to_string() }</p> },
     };
-    html! { <section class="paper-page preview" tabindex="0" aria-label={say::author::PREVIEW}>{ body }</section> }
+    html! { <section class="paper-page preview" tabindex="0" aria-label={say::author::PREVIEW}>{ tag::warnings(&unused) }{ body }</section> }
 }
 
 /// All lessons with their aims, questions and answers, and the line of HTML that embeds one.

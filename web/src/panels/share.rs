@@ -73,6 +73,7 @@ pub fn Share(props: &ShareProps) -> Html {
         (session, unsolved, link, embedding)
     });
     let (session, unsolved, link, embedding) = &*made;
+    let warnings = use_memo((), |()| props.session.unused_lines());
     let copied = use_state_eq(|| None::<(&'static str, bool)>);
     use_effect_with((), {
         let (link, copied) = (link.clone(), copied.clone());
@@ -108,6 +109,7 @@ pub fn Share(props: &ShareProps) -> Html {
     };
     html! {
         <Dialog id="share" title={say::header::SHARE} on_close={props.on_close.clone()}>
+        { tag::warnings(&warnings) }
         <div class="share">
             <section>
                 { tag::heading(say::share::LINK) }

@@ -29,6 +29,17 @@ impl Block {
         }
     }
 
+    /// The blocks directly inside it, without the marker of an extension.
+    pub(crate) fn children(&self) -> Vec<&Block> {
+        match self {
+            Block::List { items, .. } => items.iter().flat_map(|(_, blocks)| blocks).collect(),
+            Block::Quote(blocks) => {
+                blocks.iter().skip(usize::from(self.extension().is_some())).collect()
+            }
+            _ => Vec::new(),
+        }
+    }
+
     /// The table, disclosure or continued list that this block represents.
     pub fn extension(&self) -> Option<Extension<'_>> {
         let Block::Quote(blocks) = self else { return None };

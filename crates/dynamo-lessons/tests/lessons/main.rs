@@ -7,6 +7,7 @@ mod practice;
 mod quizzes;
 mod released;
 mod results;
+mod slips;
 
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -7,6 +7,7 @@ use crate::course::study::Study;
 use crate::document::activity::Activity;
 use crate::document::file::extensible;
 use crate::selection::tool::Tool;
+use crate::words;
 
 impl Session {
     /// The state in which a new document is open as a list of steps.
@@ -24,13 +25,30 @@ impl Session {
         if is_list { self.reduce(Action::Tool(Some(Tool::Steps))) } else { self }
     }
 
-    /// The state in which the author of a lesson that was just opened is told of its outdated steps.
-    pub fn with_outdated_steps_named(mut self) -> Session {
-        let text = self.document.custom_lesson().and_then(Study::source);
-        if let Some(notice) = text.and_then(outdated::of_markdown) {
-            self.say(notice, false);
+    /// The state in which the author of a lesson file that was just opened is told of its outdated
+    /// steps and unused lines.
+    pub fn with_author_warned(mut self) -> Session {
+        let Some(text) = self.document.custom_lesson().and_then(Study::source) else { return self };
+        let mut parts = Vec::from_iter(outdated::of_markdown(text));
+        self.document_mut().identity_mut().has_source = true;
+        let unused = self.unused_lines();
+        parts.extend(unused.first().cloned());
+        if unused.len() > 1 {
+            parts.push(format!("Share lists all {} warnings.", unused.len()));
+        }
+        if !parts.is_empty() {
+            self.say(parts.join(" "), !unused.is_empty());
         }
         self
+    }
+
+    /// The warnings about the open lesson file. Students get none.
+    pub fn unused_lines(&self) -> Vec<String> {
+        let identity = self.document.identity;
+        let text = self.document.study().and_then(|study| study.text.as_deref());
+        text.filter(|_| identity.is_work || identity.has_source)
+            .map(words::unused_lines)
+            .unwrap_or_default()
     }
 
     /// The state in which the whole document is open, if this one shows only what students get of it.
@@ -111,6 +129,6 @@ impl Session {
                 To change it, choose Lessons, Edit lesson.";
             next.say(text.into(), false);
         }
-        next
+        if next.unused_lines().is_empty() { next } else { next.with_author_warned() }
     }
 }

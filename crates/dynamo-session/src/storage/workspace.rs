@@ -212,7 +212,7 @@ impl Workspace {
             Ok(Content::Lesson(lesson)) => session
                 .reduce(Action::Study(Box::new(Study::custom(&entry.text, *lesson)), 0))
                 .into_work()
-                .with_outdated_steps_named(),
+                .with_author_warned(),
             Err(why) => return session.reduce(unreadable(&why)),
         };
         self.bind(next.handle(), version, Work::of(&next.document), entry.is_kept);
