@@ -8,6 +8,7 @@ pub mod loose_notes;
 pub mod outdated;
 pub mod outline;
 pub mod paging;
+pub mod predicted;
 pub mod results;
 pub mod slide;
 pub mod study;

@@ -2,6 +2,7 @@
 //! [`Document::apply`] is the only way to change its script, so the runs always match the tree.
 
 pub mod activity;
+mod branching;
 mod comparison;
 mod edit;
 pub mod file;

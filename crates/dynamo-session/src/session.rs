@@ -3,6 +3,7 @@
 
 mod action;
 mod activity;
+mod answers;
 mod authoring;
 mod branches;
 mod commands;
@@ -59,6 +60,7 @@ pub struct Session {
     /// The number of runs that have been opened.
     opened: u32,
     grades: Gradebook,
+    answered: Rc<Vec<answers::Answered>>,
     lecture: Option<Rc<lecture::Lecture>>,
 }
 
@@ -123,6 +125,7 @@ impl Session {
             next.say(dynamo_words::exercise::REWOUND.into(), false);
         }
         next.separate_lesson(self);
+        next.follow_answers(self);
         next.sync_comparison();
         next.follow_lesson();
         next.follow_loading(self);

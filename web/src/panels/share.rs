@@ -7,6 +7,7 @@ mod local;
 use std::rc::Rc;
 
 use dynamo_session::address::practice_link;
+use dynamo_session::course::predicted::Predicted;
 use dynamo_session::course::task::Practice;
 use dynamo_session::document::activity::Activity;
 use dynamo_session::selection::tool::Tool;
@@ -60,6 +61,20 @@ fn shared(session: &Rc<Session>) -> (Rc<Session>, Option<String>) {
     }
 }
 
+/// What the author may not want to give to students.
+fn warnings(session: &Session) -> Vec<String> {
+    let mut all = session.unused_lines();
+    let branch = session.document.tree.branch(session.document.place);
+    if let Some(branch) = branch.filter(|_| session.outline().has_questions()) {
+        all.push(format!(
+            "This is the branch “{}”, which has its own link and results. Edit steps leads back to the original.",
+            branch.name
+        ));
+    }
+    all.extend(session.unchecked_answers().iter().map(Predicted::request));
+    all
+}
+
 /// The dialog for sharing a run.
 #[component]
 pub fn Share(props: &ShareProps) -> Html {
@@ -73,7 +88,7 @@ pub fn Share(props: &ShareProps) -> Html {
         (session, unsolved, link, embedding)
     });
     let (session, unsolved, link, embedding) = &*made;
-    let warnings = use_memo((), |()| props.session.unused_lines());
+    let warnings = use_memo((), |()| warnings(&props.session));
     let copied = use_state_eq(|| None::<(&'static str, bool)>);
     use_effect_with((), {
         let (link, copied) = (link.clone(), copied.clone());

@@ -1,6 +1,7 @@
 //! The list of steps, in which an author captions, changes, moves and deletes them, and makes
 //! questions of them.
 
+mod cautions;
 mod change;
 mod fields;
 mod goal;
@@ -97,7 +98,9 @@ pub fn StepList(props: &StepListProps) -> Html {
         move || _ = fields.take_focus().map(|it| it.split(',').any(focus_first))
     });
 
-    let refused = refusals(run);
+    let (refused, unchecked) = (refusals(run), session.unchecked_answers());
+    let render = use_force_update();
+    let on_checked = Callback::from(move |()| render.force_update());
     let rows = labels::of(run, focus.as_ref()).into_iter().enumerate().map(|(index, label)| {
         let (item, is_open) = (&outline.items[index], open == Some(index));
         let defect = defects.iter().find(|it| it.0 == index).map(|it| it.1);
@@ -108,7 +111,8 @@ pub fn StepList(props: &StepListProps) -> Html {
             Role::Exercise => Some("Exercise".into()),
             Role::Watch => outline.exercise_of(index).map(|it| format!("Part of {}", it + 1)),
         };
-        let is_flawed = defect.or(outline.omission(index)).is_some();
+        let changed = unchecked.iter().find(|predicted| predicted.step == index);
+        let flaw = defect.or(outline.omission(index)).map(|_| "Unfinished").or(changed.map(|_| "Check answer"));
         let prompt = (item.question.role != Role::Watch).then_some(&item.question.prompt);
         let text = prompt.into_iter().chain([&item.caption]).find(|it| !it.is_empty());
         let automatic = automatic.get(index).map_or("", String::as_str);
@@ -126,13 +130,14 @@ pub fn StepList(props: &StepListProps) -> Html {
                     if !is_open {
                         <span class={classes!("step-text", text.is_none().then_some("is-automatic"))}>{ text.map_or(automatic, |it| it) }</span>
                         if let Some(badge) = badge {
-                            { " " }<span class={classes!("step-badge", is_flawed.then_some("is-flawed"))}>{ if is_flawed { "Unfinished" } else { &badge } }</span>
+                            { " " }<span class={classes!("step-badge", flaw.map(|_| "is-flawed"))}>{ flaw.unwrap_or(&badge) }</span>
                         }
                     }
                 </button>
                 if is_open && !own.is_empty() { { arrange(&fields, &session, index) } }
                 if let Some(it) = rejection { <p class="error">{ format!("“{}” is impossible here: {}.", it.act, it.why) }</p> }
                 if is_open {
+                    if let Some(changed) = changed { { cautions::answer(&fields, changed, on_checked.clone()) } }
                     <QuestionForm fields={fields.clone()} outline={outline.clone()} run={run.clone()} {index} {defect} automatic={automatic.to_string()} />
                     <Change fields={fields.clone()} {index} commands={session.step_commands(index)} look={item.look} />
                 }
@@ -160,6 +165,7 @@ pub fn StepList(props: &StepListProps) -> Html {
     html! {
         <div class="steps pane">
             <div class="pane-body steps-scroll">
+                { cautions::branch(&fields, &session) }
                 <label class="hidden" for="step-title">{ "Title" }</label>
                 { title }
                 { super::missing::notes(run, &dispatch) }

@@ -11,7 +11,7 @@ use dynamo_sim::{BranchError, Command, Moment, Place, Script, Time, Tree};
 use dynamo_words as say;
 
 use super::comparison::Comparison;
-use super::{Contents, Document, simulate};
+use super::{Contents, Document, branching, simulate};
 use crate::document::activity::Activity;
 use crate::selection::look::Look;
 use crate::trace::problems::{refusals, refused};
@@ -32,7 +32,7 @@ pub enum Edit {
     Annotate(Box<Script>),
     /// Moves the line with this index to an earlier moment.
     Advance(usize, Moment),
-    /// Delays the commands from a moment on.
+    /// Delays the commands from a moment on, in all branches; see `Document::confine`.
     Postpone(Moment, Duration),
     /// Replaces the tree, and shows this run of it.
     Replace(Tree, Place),
@@ -157,7 +157,7 @@ impl Document {
 
     fn add(&mut self, commands: &[(Moment, Command)]) -> Result<(), String> {
         for (at, command) in commands {
-            let act = if self.is_about_to_fork() { Tree::fork } else { Tree::act };
+            let act = if self.is_about_to_fork() { Tree::fork } else { branching::act };
             let Contents { tree, place, run, comparison, .. } = &mut self.0;
             *place = act(Rc::make_mut(tree), *place, *at, command.clone()).map_err(words::unfit)?;
             comparison.iter_mut().for_each(|other| other.follow(*place, *at, command));

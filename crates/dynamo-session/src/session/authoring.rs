@@ -106,6 +106,7 @@ impl Session {
             next.open(saved, Activity::Opened);
         }
         next.notice.take_if(|it| it.is_error);
+        next.follow_answers(self);
         next.selection_mut().tool = Some(Tool::Steps);
         Some(next.reduce(Action::GoTo(self.current_step().filter(|_| is_edit).unwrap_or(0))))
     }

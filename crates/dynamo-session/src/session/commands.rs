@@ -7,8 +7,8 @@ use dynamo_sim::{Command, Moment};
 use super::Session;
 use crate::commands::presets::{Preset, partition};
 use crate::commands::routing;
-use crate::document::Edit;
 use crate::document::player::Stages;
+use crate::document::{Document, Edit};
 use crate::selection::Mode;
 use crate::selection::look::Look;
 use crate::trace::stops::{self, Awaited, Stop};
@@ -183,6 +183,22 @@ impl Session {
         Ok(boundaries)
     }
 
+    /// Lets the later steps wait for commands that were inserted into `old`, in the shown run only.
+    pub(super) fn delay_later_steps(
+        &mut self,
+        boundaries: Vec<Moment>,
+        old: &Document,
+    ) -> Result<(), String> {
+        if boundaries.is_empty() {
+            return Ok(());
+        }
+        let now = self.playhead();
+        self.rewrite(|document| {
+            document.reflow(boundaries, now)?;
+            document.confine(old)
+        })
+    }
+
     /// Starts the next stage when it is due, or pauses at the result.
     pub(super) fn settle(&mut self) {
         let Some(stop) = self.player.stop().filter(|it| it.end <= self.playhead()) else { return };
@@ -207,6 +223,7 @@ impl Session {
             Some(command @ Command::Message(..)) => hold::released(&self.view(), command).is_some(),
             _ => true,
         };
+        let old = self.document.clone();
         let later = if is_step { self.make_room(Duration::ZERO)? } else { Vec::new() };
         let (is_inserted, has_commands) = (!later.is_empty(), !commands.is_empty());
         for mut command in commands {
@@ -232,7 +249,7 @@ impl Session {
             self.remember_look();
         }
         let now = self.playhead();
-        self.rewrite(|it| it.reflow(later, now))?;
+        self.delay_later_steps(later, &old)?;
         self.player.set_playing(plays);
         if runs_freely && queue.is_empty() {
             self.player.clear_stop();
@@ -256,8 +273,13 @@ impl Session {
         let before = self.clone();
         self.add(vec![(at, command.clone())])?;
         if let Some(line) = self.document.redundant_line(&before.document.run, at, &command) {
-            *self = before;
+            let mut branched = std::mem::replace(self, before);
             self.document_mut().apply(Edit::Advance(line, at))?;
+            // An author's steps move only in the list of steps.
+            if self.document.has_own_text() {
+                branched.document_mut().take_lines(&self.document)?;
+                self.document = branched.document;
+            }
             self.selection_mut().forget_events();
         }
         if let Some(line) = self.document.line_of(at, &command) {

@@ -48,6 +48,7 @@ impl Session {
 
     fn rearranged(mut self, result: Rearranged, look: Option<Look>) -> Session {
         let Rearranged { mut document, is_new, notices, step } = result;
+        let before = self.clone();
         if is_new {
             self.detach();
             self.note_own();
@@ -61,7 +62,9 @@ impl Session {
         step.into_iter().for_each(|it| self.go_to(it));
         self.follow_look(look);
         self.sync_comparison();
-        self.into_work()
+        let mut next = self.into_work();
+        next.follow_answers(&before);
+        next
     }
 
     /// The state after the user has deleted a note whose step is missing.

@@ -52,6 +52,7 @@ impl Session {
             guess: None,
             opened,
             grades: Gradebook::default(),
+            answered: Rc::default(),
             lecture: None,
         };
         session.pause_at(if session.is_unloaded(moment) { Moment::default() } else { moment });
@@ -127,6 +128,7 @@ impl Session {
         self.checkpoint();
         self.shelve();
         next.shelf = self.shelf.clone();
+        next.answered = self.answered.clone();
         if !next.is_own() {
             next.own = self.own;
         }

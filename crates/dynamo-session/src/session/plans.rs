@@ -67,12 +67,13 @@ impl Session {
     pub(super) fn add_keys(&mut self, count: u16) -> Result<(), String> {
         self.finish_step();
         self.checkpoint();
+        let old = self.document.clone();
         let later = self.make_room(Batch::span(count))?;
         let now = self.playhead();
         let Batch { commands, awaited, end } = Batch::of(&self.document.run, now, count)?;
         self.add(commands)?;
         self.remember_look();
-        self.rewrite(|it| it.reflow(later, now))?;
+        self.delay_later_steps(later, &old)?;
         if !self.is_live() {
             let mut run = self.document.run.clone();
             self.player.play_to(Stop::result(&mut run, end, awaited));
