@@ -12,6 +12,7 @@ mod gallery;
 mod handout;
 mod header;
 mod help;
+mod interruption;
 mod keyboard;
 mod notices;
 mod paper;

@@ -68,12 +68,14 @@ pub struct Identity {
     pub trial_of: Option<Handle>,
     /// Whether the user has the source of this lesson, and not only the students' link.
     pub has_source: bool,
+    /// Whether it is a copy for presenting, which no change makes the user's work.
+    pub is_presented: bool,
 }
 
 impl Identity {
     /// A document that the user has only opened.
     pub(super) fn new(handle: Handle) -> Self {
-        Identity { handle, is_work: false, trial_of: None, has_source: false }
+        Identity { handle, is_work: false, trial_of: None, has_source: false, is_presented: false }
     }
 }
 

@@ -9,6 +9,7 @@ mod branches;
 mod commands;
 mod edit;
 mod history;
+mod interruption;
 mod lecture;
 mod lesson;
 mod loading;
@@ -31,6 +32,7 @@ use crate::selection::{Mode, Selection};
 use crate::tour::prediction::Guess;
 use crate::trace::problems;
 pub use action::Action;
+pub use interruption::{Interruption, Origin};
 pub use merge::Merge;
 
 /// The state of the page. Successive states share the parts that an action leaves unchanged, so a
@@ -62,6 +64,8 @@ pub struct Session {
     grades: Gradebook,
     answered: Rc<Vec<answers::Answered>>,
     lecture: Option<Rc<lecture::Lecture>>,
+    /// The slide that the lecturer has left, and can return to.
+    interrupted: Option<Rc<Session>>,
 }
 
 /// A short message to the user.
@@ -100,9 +104,13 @@ impl Session {
             return self.with_waiting(action);
         }
         next.guess.take_if(|_| is_command);
+        if is_command || matches!(action, Action::Read(_)) {
+            next.take_up_step();
+        }
         let has_rewound = is_command && next.rewind_exercise();
         let opens = matches!(action, Action::Open(_) | Action::OpenLink(_));
-        let is_presented = self.is_lecture() && !matches!(action, Action::Present(_));
+        let is_presented =
+            self.is_lecture() && !matches!(action, Action::Present(_) | Action::LeaveSlide);
         let again = is_presented.then(|| action.clone());
         next.apply(action);
         let was_moving = self.player.is_playing() && self.player.stop().is_some();

@@ -21,6 +21,7 @@ pub fn feedback(session: &Session, dispatch: &Dispatch) -> Html {
     let is_exercise =
         study.lesson.steps.get(study.step).is_some_and(|it| matches!(it.act, Act::Goal(_)));
     if !is_exercise
+        || session.is_revealing()
         || document.place == Place::Trunk
         || player.stop().is_some()
         || session.is_step_over()

@@ -18,6 +18,8 @@ pub enum Credit {
     Reported,
     /// Nobody, although the student came from a graded activity. No points are shown.
     None,
+    /// Whoever it is, a hall is watching. No points are shown.
+    Hidden,
 }
 
 /// The query parameter of a page that was opened from a graded activity.

@@ -2,6 +2,7 @@
 
 use dynamo_lessons::Answer;
 use dynamo_session::course::slide::Slide;
+use dynamo_session::selection::Mode;
 use dynamo_session::session::Session;
 use web_sys::HtmlElement;
 
@@ -16,10 +17,14 @@ use crate::state::store::use_dispatch;
 pub fn presented(session: &Session) -> Option<Html> {
     let (slide, study) = (session.slide()?, session.document.study()?);
     let (title, is_wide) = (study.lesson.title.clone(), session.is_text_slide());
+    let is_solved = slide.is_answered && session.is_solvable_slide();
+    // In the other modes, the stage describes its state instead.
+    let has_caption = !slide.caption.is_empty() && session.mode() == Mode::Key;
     Some(html! {
-        <Projected {slide} {title} {is_wide} place={(study.step, study.question)}>
+        <Projected {slide} {title} {is_wide} {has_caption} place={(study.step, study.question)}>
             { study.problem().map(statement) }
             if session.is_withheld() { { tag::hint("This task is graded. Exit to do it.") } }
+            if is_solved { <p class="solution">{ dynamo_words::lesson::REACHED }</p> }
         </Projected>
     })
 }
@@ -39,13 +44,15 @@ struct ProjectedProps {
     title: String,
     /// Without a ring there is room to explain the wrong options, too.
     is_wide: bool,
+    /// Whether it says what the caption of the stage would repeat.
+    has_caption: bool,
     place: (usize, usize),
     children: Html,
 }
 
 #[component]
 fn Projected(props: &ProjectedProps) -> Html {
-    let ProjectedProps { slide, title, is_wide, place, children } = props;
+    let ProjectedProps { slide, title, is_wide, has_caption, place, children } = props;
     let (dispatch, node) = (use_dispatch(), use_node_ref());
     let size = use_size(&node);
     use_effect_with((slide.clone(), *place, size), {
@@ -63,7 +70,7 @@ fn Projected(props: &ProjectedProps) -> Html {
         }
     };
     html! {
-        <article class={classes!("slide", slide.is_answered.then_some("is-answered"))} ref={node} data-say="text" data-say-id={format!("{place:?}")}>
+        <article class={classes!("slide", slide.is_answered.then_some("is-answered"), has_caption.then_some("has-caption"))} ref={node} data-say="text" data-say-id={format!("{place:?}")}>
             <p class="slide-label">{ title }if !slide.label.is_empty() { { " · " }<span>{ &slide.label }</span> }</p>
             <h1>{ inlines(&dispatch, &slide.heading) }</h1>
             <Text blocks={slide.text.clone()} />
@@ -71,6 +78,7 @@ fn Projected(props: &ProjectedProps) -> Html {
             if !slide.options.is_empty() { <ol class="slide-options">{ for (1..).zip(&slide.options).map(option) }</ol> }
             { solution(slide) }
             <Text blocks={slide.after.clone()} />
+            <Text blocks={slide.caption.clone()} say="off" />
         </article>
     }
 }

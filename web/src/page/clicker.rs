@@ -11,18 +11,21 @@ use crate::kit::fields::is_within;
 use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
 use crate::platform::frame::{field, tell, use_messages};
-use crate::platform::location::{is_embedded, parameter};
-use crate::platform::presentation;
+use crate::platform::location::parameter;
+use crate::platform::presentation::{self, presenter};
 use crate::state::store::Dispatch;
+
+/// The controls on a slide, which keep Space for themselves.
+pub const EXERCISE_CONTROLS: &str = ".action-row, .lesson-feedback, .is-embed .merge";
 
 /// Whether the embed waits for the clicker instead of playing when its slide appears.
 pub fn is_on() -> bool {
     parameter("clicker").is_some()
 }
 
-/// An embed may be graded, unless it is on a slide.
-fn presenter() -> Presenter {
-    if is_embedded() && !is_on() { Presenter::Student } else { Presenter::Teacher }
+/// Whether the embed is a lesson in a deck, which has the layout of Present from the start.
+pub fn has_slides(session: &Session) -> bool {
+    session.document.is_lesson() && presenter() == Presenter::Speaker
 }
 
 /// Whether a step would take a student past an open exercise, and so to its solution.
@@ -36,25 +39,34 @@ pub fn skips_exercise(session: &Session, way: Way) -> bool {
 /// Presents the open lesson for as long as the page is in the view for presenting.
 #[hook]
 pub fn use_lecture(session: &Session, dispatch: &Dispatch) {
-    let is_wanted = presentation::use_presenting() && session.chapter().is_none();
-    let dispatch = dispatch.clone();
-    use_effect_with(
-        (is_wanted, session.is_lecture(), session.handle()),
-        move |&(is_wanted, is, _)| {
-            if is_wanted != is {
-                dispatch.dispatch(Action::Present(is_wanted.then(presenter)));
-            }
-        },
-    );
+    let (is_on, dispatch) = (presentation::use_presenting(), dispatch.clone());
+    let is_tour = session.chapter().is_some();
+    use_effect_with((is_on, session.is_lecture(), session.handle()), move |_| {
+        match (presentation::is_on(), dispatch.session().is_lecture()) {
+            (true, false) if !is_tour => dispatch.dispatch(Action::Present(Some(presenter()))),
+            (false, true) => dispatch.dispatch(Action::LeaveSlide),
+            _ => {}
+        }
+    });
+}
+
+fn show_slides(dispatch: &Dispatch) {
+    if has_slides(&dispatch.session()) && !presentation::is_on() {
+        dispatch.dispatch(Action::Present(Some(Presenter::Speaker)));
+        presentation::set_layout(true);
+    }
 }
 
 /// Takes a step, or tells the deck that there is none.
 fn step(dispatch: &Dispatch, way: Way) {
+    show_slides(dispatch);
     let session = dispatch.session();
     if session.has_step(way) && !skips_exercise(&session, way) {
         return dispatch.dispatch(Action::Page(way));
     }
-    if presentation::is_on() {
+    if has_slides(&session) {
+        presentation::leave_full_screen();
+    } else if presentation::is_on() {
         presentation::set(false);
     }
     tell(&[("subject", "dynamo.end".into()), ("back", (way == Way::Back).into())]);
@@ -63,6 +75,10 @@ fn step(dispatch: &Dispatch, way: Way) {
 /// Follows the deck's messages, and the clicker itself once a click has moved the focus here.
 #[hook]
 pub fn use_clicker(dispatch: &Dispatch) {
+    use_effect_with(dispatch.session().handle(), {
+        let dispatch = dispatch.clone();
+        move |_| show_slides(&dispatch)
+    });
     let (for_messages, dispatch) = (dispatch.clone(), dispatch.clone());
     use_messages(move |message| {
         if field(&message, "subject") == "dynamo.step" {
@@ -74,10 +90,13 @@ pub fn use_clicker(dispatch: &Dispatch) {
     use_window_event("keydown", move |event| {
         let Some(event) = event.dyn_ref::<KeyboardEvent>().filter(|_| is_on()) else { return };
         let is_typing = is_within(event, "input:not(.range), textarea, select");
+        let is_on_slide = presentation::is_on() && !is_within(event, EXERCISE_CONTROLS);
         let way = match (event.key().as_str(), is_typing) {
             _ if event.default_prevented() || event.alt_key() || event.meta_key() => return,
             ("PageDown", _) | ("ArrowRight", false) => Way::Forward,
             ("PageUp", _) | ("ArrowLeft", false) => Way::Back,
+            (" " | "ArrowDown", false) if is_on_slide => Way::Forward,
+            ("ArrowUp", false) if is_on_slide => Way::Back,
             _ => return,
         };
         event.prevent_default();

@@ -169,7 +169,8 @@ pub fn Embed(props: &EmbedProps) -> Html {
         }),
     };
     let regions = Regions::of(wanted, shown, room);
-    let can_act = regions.is_timed() && !is_merging && room != Room::Presenting;
+    let has_controls = room != Room::Presenting || session.is_solvable_slide();
+    let can_act = regions.is_timed() && !is_merging && has_controls;
     let places = (can_act.then_some("actions"), regions.find(|it| it == regions::Part::More));
     let place = use_callback(places, |(row, more), places| {
         html! { <>{ region(places.0, row) }{ region(places.1, more) }</> }
@@ -212,7 +213,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
                 if let Some(slide) = presented(session) {
                     { slide }
                 } else if let Some(study) = study.cloned() {
-                    <LessonStep results={session.results(&study)} is_over={session.is_step_over()} {is_playing} {credit} {study} is_aside={!session.document.is_lesson()} />
+                    <LessonStep results={session.results(&study)} is_over={session.is_step_over()} {is_playing} credit={if clicker::is_on() { Credit::Hidden } else { credit }} {study} is_aside={!session.document.is_lesson()} />
                 }
                 if let Some(chapter) = chapter { <Tour shown={shown.clone()} {chapter} {is_playing} /> }
             </>

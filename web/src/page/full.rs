@@ -12,6 +12,7 @@ use super::card::Card;
 use super::desk::{desk, totals};
 use super::dialogs::{self, Open, dialog};
 use super::header::Header;
+use super::interruption;
 use super::notices::Notices;
 use super::regions::{Desk, Part, Regions, Room, Wanted};
 use super::ring::{RingArea, merge_table};
@@ -93,6 +94,7 @@ pub fn Page(props: &PageProps) -> Html {
             <>
                 <Header skips={skips(&regions, wanted)} can_undo={session.can_undo()} can_redo={session.can_redo()} {is_free}
                     is_tour={session.chapter().is_some()} is_own={session.is_own()} {editing} {tool} on_open={on_open.clone()} />
+                { interruption::bar(session, &dispatch) }
                 if let Some(title) = title { <h1 class="present-title">{ title }</h1> }
             </>
         },

@@ -3,7 +3,7 @@
 
 use std::iter::successors;
 
-use dynamo_session::session::Action;
+use dynamo_session::session::{Action, Session};
 use dynamo_session::trace::order::Way;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
@@ -59,7 +59,7 @@ fn page(event: &KeyboardEvent, way: Way) -> Asked {
     }
 }
 
-fn asked(event: &KeyboardEvent) -> Option<Asked> {
+fn asked(event: &KeyboardEvent, session: &Session) -> Option<Asked> {
     let act = |action: Action| Some(Asked::Act(action));
     let is_modified = event.alt_key() || event.ctrl_key() || event.meta_key();
     let (key, is_plain) = (shortcuts::key(event), !is_modified && !event.shift_key());
@@ -67,7 +67,16 @@ fn asked(event: &KeyboardEvent) -> Option<Asked> {
     let turns = is_plain && !is_within(event, KEEPS_PAGE_KEYS) && find(SCROLLS_BY_PAGE).is_none();
     // Some clickers send arrows or Space.
     let presents = !is_modified && presentation::is_on() && !keeps_all_keys(event);
+    let resumes = session.is_slide_copy() && session.selection.why.is_none();
     match key.as_str() {
+        " " if presents
+            && clicker::has_slides(session)
+            && is_within(event, clicker::EXERCISE_CONTROLS) =>
+        {
+            return None;
+        }
+        "PageDown" if turns && resumes => return Some(Asked::Present(true)),
+        "Escape" if presents && clicker::has_slides(session) => return act(Action::Close),
         " " | "ArrowRight" | "ArrowDown" | "PageDown" if presents => {
             return act(Action::Page(Way::Forward));
         }
@@ -112,13 +121,20 @@ fn asked(event: &KeyboardEvent) -> Option<Asked> {
 #[hook]
 pub fn use_keys(dispatch: &Dispatch, open: UseStateSetter<Option<Open>>, form: Form) {
     let dispatch = dispatch.clone();
-    use_window_event("fullscreenchange", |_| presentation::follow_browser());
+    use_window_event("fullscreenchange", {
+        let dispatch = dispatch.clone();
+        move |_| {
+            if !clicker::has_slides(&dispatch.session()) {
+                presentation::follow_browser();
+            }
+        }
+    });
     use_window_event("keydown", move |event| {
         let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
         if event.default_prevented() {
             return;
         }
-        match asked(event) {
+        match asked(event, &dispatch.session()) {
             Some(Asked::Act(Action::Close)) if form == Form::Embed => embed::let_go(),
             // A frame has no room for a comparison or the help.
             Some(Asked::Act(Action::Fork) | Asked::Help) if form == Form::Embed => {}

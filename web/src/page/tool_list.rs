@@ -11,9 +11,10 @@ use crate::kit::hooks::{WIDE, use_media};
 use crate::kit::pane::pane;
 use crate::kit::prelude::*;
 use crate::kit::tag;
+use crate::platform::location;
 use crate::platform::theme::Theme;
-use crate::platform::{location, presentation};
 use crate::state::store::use_dispatch;
+use crate::timeline::bar::present;
 
 /// The props of [`ToolList`].
 #[derive(Clone, PartialEq, Properties)]
@@ -56,8 +57,8 @@ pub fn ToolList(props: &ToolListProps) -> Html {
         overflow.push(if is_embedded { tool(Tool::Lessons) } else { (FREE_PLAY, free_play) });
         overflow.extend([Tool::Runs, Tool::Laboratory].map(tool));
         overflow.push(dialog(say::top::SHARE, Open::Share));
-        let present = dispatch.callback::<MouseEvent>(Action::Tool(None));
-        overflow.push(("Present", present.reform(|it| (presentation::set(true), it).1)));
+        let dispatch = dispatch.clone();
+        overflow.push(("Present", Callback::from(move |_| present(&dispatch))));
     }
     let wear = {
         let theme = theme.clone();

@@ -1,11 +1,13 @@
 //! The view for presenting.
 
+use dynamo_session::course::lecture::Presenter;
 use gloo_utils::{document, document_element, window};
 use js_sys::{Function, Promise, Reflect};
 use wasm_bindgen::JsCast;
 
 use crate::kit::hooks::{focus_first, use_window_event};
 use crate::kit::prelude::*;
+use crate::platform::location::{is_embedded, parameter};
 
 const ATTRIBUTE: &str = "data-presenting";
 const EVENT: &str = "dynamo:presenting";
@@ -23,18 +25,39 @@ pub fn use_presenting() -> bool {
     is_on()
 }
 
+/// Who presents here. An embed may be graded, unless it is on a slide.
+pub fn presenter() -> Presenter {
+    match is_embedded() {
+        false => Presenter::Teacher,
+        true if parameter("clicker").is_some() => Presenter::Speaker,
+        true => Presenter::Student,
+    }
+}
+
+/// Changes only the layout. The focus stays where it is, such as in the deck around an embed.
+pub fn set_layout(on: bool) {
+    let _ = document_element().toggle_attribute_with_force(ATTRIBUTE, on);
+    let _ = Event::new(EVENT).map(|event| window().dispatch_event(&event));
+}
+
 /// Enters or leaves the view. Where full screen is not allowed, it fills the window or the frame.
 pub fn set(on: bool) {
     let root = document_element();
-    let _ = root.toggle_attribute_with_force(ATTRIBUTE, on);
-    let _ = Event::new(EVENT).map(|event| window().dispatch_event(&event));
+    set_layout(on);
     focus_first(if on { ".transport [title='Next step']" } else { ".present" });
     if on && document().fullscreen_enabled() {
         // web-sys drops the promise, whose rejection would be an error in the console.
         let request = Reflect::get(&root, &"requestFullscreen".into());
         let promise = request.and_then(|it| it.unchecked_into::<Function>().call0(&root));
         let _ = promise.map(|it| Promise::all_settled(&js_sys::Array::of1(&it)));
-    } else if document().fullscreen_element().is_some() {
+    } else {
+        leave_full_screen();
+    }
+}
+
+/// Returns to the window or the frame.
+pub fn leave_full_screen() {
+    if document().fullscreen_element().is_some() {
         document().exit_fullscreen();
     }
 }

@@ -202,9 +202,9 @@ fn Transport(props: &TransportProps) -> Html {
     }
 }
 
-/// Begins to present. An open tool is closed, because it has the place of the views.
+/// Begins to present.
 pub fn present(dispatch: &Dispatch) {
-    dispatch.dispatch(Action::Tool(None));
+    dispatch.dispatch(Action::Present(Some(presentation::presenter())));
     presentation::set(true);
 }
 

@@ -1,20 +1,26 @@
 //! The slides of a presented lesson: each question, then its run and its answer.
 
-use dynamo_lessons::Act;
-use dynamo_sim::Moment;
+use dynamo_lessons::{Act, Goal};
+use dynamo_scene::steps::lines;
+use dynamo_sim::script::Trigger;
+use dynamo_sim::{Moment, Script};
 
 use super::gradebook::Gradebook;
 use super::paging::Phase;
 use super::slide::Slide;
 use super::study::Study;
 use super::task::{Task, TaskKind};
-use crate::trace::order::Way;
+use crate::trace::order::{self, Way};
+use crate::trace::shared::SharedRun;
+use crate::trace::stops;
 
 /// Who may be pressing the clicker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Presenter {
-    /// Sees every answer.
+    /// On the full page. Sees every answer, and leaves a slide for a copy of it.
     Teacher,
+    /// In an embed on a slide of another deck. Sees every answer, and can solve an exercise there.
+    Speaker,
     /// Sees the answer of a graded task only once that has its result.
     Student,
 }
@@ -25,10 +31,12 @@ pub type Position = (usize, usize);
 /// What a press of the clicker does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Click {
-    /// Plays the slide's run or solution, which shows its answer.
+    /// Plays the slide's run, or the next step of its solution.
     Reveal,
     /// Skips to the end of that.
     Finish,
+    /// Returns to the end of an earlier step of the solution.
+    Rewind(Moment),
     /// Opens a slide.
     Open(Position, Phase),
 }
@@ -45,6 +53,10 @@ pub struct Deck<'a> {
     pub now: Moment,
     /// Whether it moves.
     pub is_playing: bool,
+    /// Where each step of the solution ends, once that is revealed.
+    pub solution: &'a [Moment],
+    /// Whether the presenter has solved the slide's exercise by hand.
+    pub is_solved: bool,
 }
 
 impl Deck<'_> {
@@ -56,10 +68,24 @@ impl Deck<'_> {
             return exists.then(|| Slide::of_question(study, study.question, is_answered));
         }
         let mut slide = Slide::of_step(study, study.step, is_answered);
+        if study.has_automatic_text(study.step) && is_answered {
+            slide.caption = Slide::automatic_text(study, study.step);
+        }
+        if self.is_solved {
+            slide.solution.clear();
+        } else if !is_answered && !self.solution.is_empty() {
+            let end = self.next_stop().filter(|_| self.is_playing).unwrap_or(self.now);
+            slide.solution = Slide::solution_until(study, end);
+        }
         if study.step == 0 {
             slide.text = [study.lesson.about.clone(), slide.text].concat();
         }
         Some(slide)
+    }
+
+    /// The end of the solution's step that plays now or next.
+    pub fn next_stop(&self) -> Option<Moment> {
+        self.solution.iter().copied().find(|stop| *stop > self.now)
     }
 
     /// Whether the slide has no run to show.
@@ -88,6 +114,9 @@ impl Deck<'_> {
             Way::Forward if self.can_reveal() => Click::Reveal,
             Way::Forward if study.is_at_review() => Click::Open((step, question + 1), Phase::Start),
             Way::Forward => Click::Open((step + 1, 0), Phase::entering(study, step + 1)),
+            Way::Back if let Some(stop) = self.solution.iter().rfind(|stop| **stop < self.now) => {
+                Click::Rewind(*stop)
+            }
             Way::Back if is_revealed && (step == 0 || !study.is_watched(step)) => {
                 Click::Open((step, question), Phase::Start)
             }
@@ -114,14 +143,40 @@ impl Deck<'_> {
             Some(step) if matches!(step.act, Act::Until(_)) => {
                 !study.is_revealed || self.now < study.ends(study.step)
             }
-            _ => !study.is_revealed || self.is_playing,
+            _ if self.is_solved => false,
+            _ => !study.is_revealed || self.is_playing || self.next_stop().is_some(),
         }
     }
 }
 
-/// The slide with which a presentation begins.
-pub fn first(study: &Study) -> Position {
-    (study.step.min(last(study).0), 0)
+/// The slide of a step. The score at the end of a lesson has none.
+pub fn position(study: &Study, step: usize) -> Position {
+    (step.min(last(study).0), 0)
+}
+
+/// Where the clicker stops in a run that has the solution of an exercise, up to its `end`.
+pub fn solution_stops(run: &SharedRun, goal: &Goal, end: Moment) -> Vec<Moment> {
+    let first = goal.solution.iter().find_map(order::timed).map_or(end, |(at, _)| at);
+    let steps = run.index().steps.all().iter().filter(|step| step.start >= first);
+    let mut all: Vec<_> =
+        steps.map(|step| stops::step(run, step)).filter(|stop| *stop < end).collect();
+    all.dedup();
+    all.push(end);
+    all
+}
+
+/// The script of a slide's copy: what has happened up to a moment, without any of the author's texts.
+pub fn script_until(shared: &SharedRun, now: Moment) -> Script {
+    let run = shared.get();
+    let begun = shared.index().steps.all().iter().filter(|step| step.start <= now);
+    let fired: Vec<usize> = begun.flat_map(|step| lines(run.trace(), step)).collect();
+    let script = run.script().without_comments();
+    let past = script.lines.iter().enumerate().filter(|(index, line)| match line.trigger {
+        Trigger::At(at) => at <= now,
+        Trigger::When(_) => fired.contains(index),
+    });
+    let lines = past.map(|(_, line)| line.clone()).collect();
+    Script { about: Vec::new(), lines, until: Some(script.horizon().max(now.time)), ..script }
 }
 
 fn last(study: &Study) -> Position {

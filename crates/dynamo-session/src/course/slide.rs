@@ -3,11 +3,12 @@
 use dynamo_lessons::results::describe;
 use dynamo_lessons::{Act, Answer, Block, Inline, Step};
 use dynamo_sim::script::{ContextChoice, OperationKind};
-use dynamo_sim::{Command, Setup};
+use dynamo_sim::{Command, Moment, Setup};
 
 use super::study::{Study, capitalized};
+use crate::trace::order;
 
-/// A step or a review question. Until it is answered, it contains nothing of its answer.
+/// A step or a review question. Until it is revealed, it contains nothing of its answer.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Slide {
     /// What it asks for, such as "Question 2". Empty if it is only watched or read.
@@ -22,6 +23,8 @@ pub struct Slide {
     pub solution: Vec<String>,
     /// The author's text about the result.
     pub after: Vec<Block>,
+    /// The run's own caption of the result, if the author has written none.
+    pub caption: Vec<Block>,
     /// Whether it has its answer.
     pub is_answered: bool,
 }
@@ -39,7 +42,7 @@ impl Slide {
             after: prose(&step.after),
             ..Slide::default()
         };
-        // The stage has that caption already.
+        // That text tells the result, so it comes with its picture.
         if !study.has_automatic_text(index) {
             slide.text = prose(&step.text);
         }
@@ -57,6 +60,18 @@ impl Slide {
             slide.after = problem.explanation_blocks();
         }
         slide.answered(is_answered)
+    }
+
+    /// The text that the run has given to a step without one.
+    pub(super) fn automatic_text(study: &Study, index: usize) -> Vec<Block> {
+        prose(&study.lesson.steps[index].text)
+    }
+
+    /// The parts of the open exercise's solution up to a moment.
+    pub(super) fn solution_until(study: &Study, end: Moment) -> Vec<String> {
+        let Act::Goal(goal) = &study.lesson.steps[study.step].act else { return Vec::new() };
+        let given = goal.solution.iter().filter_map(order::timed).filter(|(at, _)| *at <= end);
+        given.map(|(_, command)| sentence(&command, &study.lesson.script.setup)).collect()
     }
 
     /// A review question.

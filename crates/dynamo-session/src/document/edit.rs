@@ -115,7 +115,8 @@ impl Document {
         }
         // Commands in the tour or in a lesson are part of taking it.
         let is_guided = next.is_lesson() || next.activity.chapter().is_some() && !is_annotation;
-        next.0.identity.is_work |= !is_guided && next.tree != self.tree;
+        next.0.identity.is_work |=
+            !is_guided && !self.identity.is_presented && next.tree != self.tree;
         *self = next;
         Ok(())
     }

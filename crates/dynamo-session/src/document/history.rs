@@ -61,6 +61,11 @@ impl History {
         !if way == Way::Back { &self.undo } else { &self.redo }.is_empty()
     }
 
+    /// The document that Undo leads to.
+    pub fn previous(&self) -> Option<Handle> {
+        self.undo.last().map(|snapshot| snapshot.document.identity.handle)
+    }
+
     /// Records the state before a change.
     pub fn record(&mut self, mut snapshot: Snapshot) {
         // Otherwise undo would continue a compound action that was interrupted.

@@ -177,6 +177,12 @@ pub enum Action {
     Read(Reader),
     /// Begins to present the open lesson, or ends that.
     Present(Option<Presenter>),
+    /// Stops presenting. On the full page, a copy of the slide stays open.
+    LeaveSlide,
+    /// Returns to that slide.
+    ResumeLecture,
+    /// Returns to where that presentation was started.
+    EndInterruption,
     /// Merges stored results into those of the lesson with this ID.
     Restore(Rc<str>, Box<Results>),
     /// Forgets the results of all lessons.
@@ -290,6 +296,9 @@ impl Session {
             Action::Read(reader) => self.read(reader),
             Action::Present(Some(presenter)) => self.begin_lecture(presenter),
             Action::Present(None) => self.end_lecture(),
+            Action::LeaveSlide => self.leave_slide(),
+            Action::ResumeLecture => self.resume_lecture(),
+            Action::EndInterruption => self.end_interruption(),
             Action::Restore(id, stored) => self.restore_results(id, *stored),
             Action::ForgetResults => self.forget_results(),
         }

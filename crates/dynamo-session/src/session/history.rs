@@ -15,7 +15,10 @@ use crate::trace::order::Way;
 impl Session {
     /// Whether there is something to undo.
     pub fn can_undo(&self) -> bool {
-        self.history.has(Way::Back)
+        // One press too many would show the hall where the author last was, such as a solution.
+        let leads_to_source =
+            self.is_slide_copy() && self.history.previous() == self.lecture_source();
+        self.history.has(Way::Back) && !leads_to_source
     }
 
     /// Whether there is something to redo.
@@ -32,7 +35,7 @@ impl Session {
     }
 
     pub(super) fn undo(&mut self) {
-        let is_done = self.travel(Way::Back);
+        let is_done = self.can_undo() && self.travel(Way::Back);
         self.say(if is_done { say::act::UNDONE } else { say::act::NOTHING_TO_UNDO }.into(), false);
     }
 
@@ -70,6 +73,7 @@ impl Session {
             self.selection_mut().show_mode(snapshot.selection.mode);
         }
         self.document = Rc::new(document);
+        self.follow_interruption();
         self.player.restore(&snapshot.player);
         let selection = self.selection_mut();
         selection.focus = snapshot.selection.focus.clone();
@@ -124,6 +128,7 @@ impl Session {
     /// The state in which a stored run is open.
     pub fn with_stored(&self, saved: Saved, is_own: bool) -> Session {
         let mut next = self.clone();
+        next.end_lecture();
         let activity = if is_own { Activity::Own } else { Activity::of(&saved) };
         next.open(saved, activity);
         next.follow_look(None);

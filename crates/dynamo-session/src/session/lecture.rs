@@ -1,4 +1,4 @@
-//! Presents a lesson.
+//! Presents a lesson, or a copy of a run with a text of its author's.
 //!
 //! No result changes meanwhile, and the end restores the reader's own state, so that neither Undo
 //! nor a branch leads back to a solution that was shown.
@@ -6,27 +6,36 @@
 use std::rc::Rc;
 
 use dynamo_lessons::Act;
+use dynamo_sim::{Moment, Place};
 
-use super::Session;
+use super::{Action, Session};
 use crate::course::lecture::{self, Click, Deck, Position, Presenter};
-use crate::course::paging::Phase;
+use crate::course::outline::{Outline, Role};
+use crate::course::paging::{Phase, Turn};
 use crate::course::slide::Slide;
-use crate::course::study::Reader;
+use crate::course::study::{Reader, Study};
 use crate::document::Document;
+use crate::document::activity::Activity;
 use crate::selection::step_view::StepView;
+use crate::selection::tool::Tool;
 use crate::trace::order::Way;
 
-/// A lesson that is being presented.
+/// What is being presented.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Lecture {
-    presenter: Presenter,
-    before: Session,
+    pub presenter: Presenter,
+    /// The state to return to.
+    pub before: Session,
+    /// The list from which it was started: that of its steps, or Your work.
+    pub origin: Option<Tool>,
+    /// Where each step of the revealed solution ends.
+    solution: Vec<Moment>,
     /// The lesson, from which each slide starts.
     document: Rc<Document>,
 }
 
 impl Session {
-    /// Whether a lesson is being presented.
+    /// Whether a lesson or an authored run is being presented.
     pub fn is_lecture(&self) -> bool {
         self.lecture.is_some()
     }
@@ -51,30 +60,105 @@ impl Session {
         self.document.followed_lesson().is_some_and(|it| self.grades.is_exercise_open(it))
     }
 
+    /// Whether the slide is an exercise that can be solved on it, for its point.
+    pub fn is_solvable_slide(&self) -> bool {
+        let is_open = |study: &Study| study.is_at_exercise() && !study.is_revealed;
+        self.lecture.as_ref().is_some_and(|lecture| lecture.presenter == Presenter::Speaker)
+            && self.document.followed_lesson().is_some_and(is_open)
+    }
+
+    /// Whether the slide shows its answer or a part of its solution.
+    pub fn is_revealing(&self) -> bool {
+        self.document.study().is_some_and(|study| study.is_revealed)
+    }
+
     pub(super) fn deck(&self) -> Option<Deck<'_>> {
+        let lecture = self.lecture.as_ref()?;
+        let has_acted = self.document.place != Place::Trunk;
         Some(Deck {
-            presenter: self.lecture.as_ref()?.presenter,
-            study: self.document.study()?,
+            presenter: lecture.presenter,
+            study: self.document.followed_lesson()?,
             grades: &self.grades,
             now: self.playhead(),
             is_playing: self.player.is_playing(),
+            solution: if self.is_revealing() { &lecture.solution } else { &[] },
+            is_solved: has_acted && self.is_solvable_slide() && self.is_step_over(),
         })
     }
 
-    /// Begins to present the open lesson, or the one that the open run's questions make.
+    /// The state in which a document of Your work is presented from its start, given the action that
+    /// shows it. It is not opened for editing.
+    pub fn presenting(&self, show: Action) -> Session {
+        let actions = [show, Action::Rewind, Action::Present(Some(Presenter::Teacher))];
+        let mut next =
+            actions.into_iter().fold(self.clone(), |session, action| session.reduce(action));
+        if let Some(lecture) = next.lecture.as_mut().map(Rc::make_mut) {
+            lecture.before = Session { interrupted: None, ..self.reduce(Action::Tool(None)) };
+            lecture.origin = Some(Tool::Work);
+        }
+        next
+    }
+
+    /// Begins to present the open lesson, the one that the open run's questions make, or that run.
     pub(super) fn begin_lecture(&mut self, presenter: Presenter) {
         if self.is_lecture() {
             return;
+        } else if self.is_slide_copy() {
+            return self.resume_lecture();
         }
-        let before = self.clone();
-        let is_list = self.document.study().is_none() && self.chapter().is_none();
-        if let Some(Ok(trial)) = (is_list && self.outline().has_questions()).then(|| self.trial()) {
-            *self = trial;
+        // A tool has the place of the views.
+        let origin = self.selection_mut().tool.take().filter(|tool| *tool == Tool::Steps);
+        let before = Session { interrupted: None, ..self.clone() };
+        let is_teacher = presenter == Presenter::Teacher;
+        // Outside the editor, the end of a run is only where its author has stopped.
+        let has_selection = is_teacher && (origin.is_some() || self.has_step(Way::Forward));
+        let start = self.open_questions(self.current_step().filter(|_| has_selection));
+        if !self.document.is_lesson() {
+            if !is_teacher || !self.document.has_own_text() {
+                return;
+            }
+            self.copy_for_presenting();
         }
         let document = self.document.clone();
-        let Some(study) = document.followed_lesson() else { return };
-        self.lecture = Some(Rc::new(Lecture { presenter, before, document: document.clone() }));
-        self.show_slide(lecture::first(study));
+        let lecture = Lecture { presenter, before, origin, solution: Vec::new(), document };
+        (self.lecture, self.interrupted) = (Some(Rc::new(lecture)), None);
+        if let Some(study) = self.document.followed_lesson() {
+            self.open_slide(
+                lecture::position(study, start.step.unwrap_or(study.step)),
+                start.phase,
+            );
+        }
+    }
+
+    /// Opens the lesson that the run's questions make, and returns the slide of the selected step.
+    fn open_questions(&mut self, selected: Option<usize>) -> Turn {
+        let mut start = Turn { step: None, phase: Phase::Start };
+        let is_list = self.document.study().is_none() && self.chapter().is_none();
+        let Some(outline) = is_list.then(|| self.outline()).filter(Outline::has_questions) else {
+            return start;
+        };
+        match self.trial() {
+            Ok(trial) => *self = trial,
+            Err((_, why)) => {
+                self.say(format!("The questions cannot be presented yet. {why}"), false)
+            }
+        }
+        if let Some(step) = selected.filter(|step| *step > 0) {
+            let asks = outline.items[step].question.role != Role::Watch
+                || outline.exercise_of(step).is_some();
+            start.step = Some(outline.section_of(step));
+            start.phase = if asks { Phase::Start } else { Phase::End };
+        }
+        start
+    }
+
+    fn copy_for_presenting(&mut self) {
+        self.detach();
+        if self.is_own() {
+            self.document_mut().set_activity(Activity::Opened);
+        }
+        self.document_mut().identity_mut().is_presented = true;
+        self.history = Rc::default();
     }
 
     /// Returns to the reader's own state, or else to the start of the step that was presented last.
@@ -90,7 +174,11 @@ impl Session {
             lecture: Some(lecture.clone()),
             ..lecture.before.clone()
         };
-        let own = lecture.before.document.followed_lesson();
+        let own = lecture
+            .before
+            .document
+            .followed_lesson()
+            .filter(|_| lecture.origin != Some(Tool::Work));
         if let Some(step) = own.and_then(|it| lecture::continuation(it, step)) {
             self.turn_to(step);
             self.document_mut().change_study(&|it| it.is_skipped_to = true);
@@ -100,7 +188,16 @@ impl Session {
 
     /// Whether something else has taken the place of the lesson that `before` presents.
     pub(super) fn has_left_lecture(&self, before: &Session) -> bool {
-        !self.is_lecture() || !self.document.is_lesson() || self.handle() != before.handle()
+        !self.is_lecture()
+            || self.document.is_lesson() != before.document.is_lesson()
+            || self.handle() != before.handle()
+    }
+
+    /// A step that a presentation has led to becomes the reader's progress once they work on it.
+    pub(super) fn take_up_step(&mut self) {
+        if self.document.study().is_some_and(|study| study.is_skipped_to) {
+            self.document_mut().change_study(&|study| study.is_skipped_to = false);
+        }
     }
 
     pub(super) fn turn_slide(&mut self, way: Way) {
@@ -108,14 +205,20 @@ impl Session {
             None => {}
             Some(Click::Reveal) => self.reveal(),
             Some(Click::Finish) => self.finish_run(),
-            Some(Click::Open(position, phase)) => {
-                self.show_slide(position);
-                if phase != Phase::Start {
-                    self.reveal();
-                }
-                if phase == Phase::End {
-                    self.finish_run();
-                }
+            Some(Click::Rewind(moment)) => self.pause_at(moment),
+            Some(Click::Open(position, phase)) => self.open_slide(position, phase),
+        }
+    }
+
+    pub(super) fn open_slide(&mut self, position: Position, phase: Phase) {
+        self.show_slide(position);
+        if phase != Phase::Start {
+            self.reveal();
+        }
+        if phase == Phase::End {
+            match self.deck().and_then(|deck| deck.solution.last().copied()) {
+                Some(end) => self.pause_at(end),
+                None => self.finish_run(),
             }
         }
     }
@@ -124,6 +227,7 @@ impl Session {
         let Some(lecture) = self.lecture.clone() else { return };
         let Some(study) = lecture.document.study() else { return };
         self.document = lecture.document.clone();
+        self.set_solution(Vec::new());
         let Some(step) = self.deck().map(|it| it.permitted(step)) else { return };
         self.selection_mut().forget_events();
         if study.practice.is_none() {
@@ -133,10 +237,10 @@ impl Session {
         (self.history, self.notice) = Default::default();
         let selection = self.selection_mut();
         selection.view = StepView::of(&study.lesson, step).tab_on_slide();
-        (selection.enlarged, selection.tool) = (None, None);
+        (selection.enlarged, selection.tool, selection.merging) = (None, None, None);
     }
 
-    /// Plays the slide's run or solution, which shows its answer.
+    /// Plays the slide's run, or the next step of its solution.
     fn reveal(&mut self) {
         let document = self.document.clone();
         let Some(study) = document.study() else { return };
@@ -146,10 +250,34 @@ impl Session {
         self.document_mut().change_study(&|it| it.is_revealed = true);
         match study.lesson.steps.get(study.step).map(|it| &it.act) {
             Some(Act::Until(_)) if !self.is_step_over() => self.read(Reader::GoesOn),
-            Some(Act::Goal(_)) => self.read(Reader::GivesUp),
+            Some(Act::Goal(_)) if study.is_revealed => {
+                self.play_solution_to(self.deck().and_then(|deck| deck.next_stop()));
+            }
+            Some(Act::Goal(goal)) => {
+                self.selection_mut().merging = None;
+                self.read(Reader::GivesUp);
+                let end = self.player.stop().map_or(self.playhead(), |stop| stop.end);
+                let stops = lecture::solution_stops(&self.document.run, goal, end);
+                self.play_solution_to(stops.first().copied());
+                self.set_solution(stops);
+            }
             _ => {}
         }
         (self.history, self.notice) = Default::default();
+    }
+
+    fn set_solution(&mut self, stops: Vec<Moment>) {
+        if let Some(lecture) = &mut self.lecture {
+            Rc::make_mut(lecture).solution = stops;
+        }
+    }
+
+    fn play_solution_to(&mut self, stop: Option<Moment>) {
+        self.pause_at(self.playhead());
+        if let Some(stop) = stop.filter(|stop| *stop > self.playhead()) {
+            self.play_to(stop);
+            self.player.restart_caption(&self.document.run);
+        }
     }
 
     fn finish_run(&mut self) {

@@ -8,6 +8,7 @@ use dynamo_sim::{Moment, Place, Saved, Script, Tree};
 use super::Session;
 use crate::course::exercise::{self, Exercise};
 use crate::course::gradebook::Gradebook;
+use crate::course::lecture;
 use crate::course::paging::{self, Phase, Turn};
 use crate::course::results::Results;
 use crate::course::study::{Reader, Study};
@@ -43,7 +44,9 @@ impl Session {
 
     /// Plays on if waiting completes the student's attempt, so that it is never called wrong.
     pub(super) fn play_to_verdict(&mut self) {
-        let Some(exercise) = self.document.exercise() else { return };
+        let Some(exercise) = self.document.exercise().filter(|_| !self.is_revealing()) else {
+            return;
+        };
         if self.player.is_playing() || self.document.place == Place::Trunk || self.is_step_over() {
             return;
         }
@@ -143,6 +146,9 @@ impl Session {
                 self.grade(&|results| results.note_hints(step + 1, study.hints + 1));
             }
             Reader::GoesOn if study.practice.is_some() => self.play_problem(),
+            Reader::Turns(step) if self.is_lecture() => {
+                self.open_slide(lecture::position(&study, step), Phase::Start)
+            }
             Reader::Turns(step) => self.turn_to(step),
             Reader::StartsOver => {
                 let start = study.begins(step);
@@ -228,7 +234,8 @@ impl Session {
 
     /// Records the step, and a goal that has been reached.
     pub(super) fn follow_lesson(&mut self) {
-        if let Some(study) = self.document.study().filter(|_| !self.is_lecture()) {
+        let counts = !self.is_lecture() || self.deck().is_some_and(|deck| deck.is_solved);
+        if let Some(study) = self.document.study().filter(|_| counts) {
             self.grades.follow(study, &self.document.run, self.player.playhead());
         }
     }

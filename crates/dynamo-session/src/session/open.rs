@@ -54,6 +54,7 @@ impl Session {
             grades: Gradebook::default(),
             answered: Rc::default(),
             lecture: None,
+            interrupted: None,
         };
         session.pause_at(if session.is_unloaded(moment) { Moment::default() } else { moment });
         session
@@ -129,6 +130,8 @@ impl Session {
         self.shelve();
         next.shelf = self.shelf.clone();
         next.answered = self.answered.clone();
+        next.interrupted = self.interrupted.clone();
+        next.follow_interruption();
         if !next.is_own() {
             next.own = self.own;
         }

@@ -28,6 +28,7 @@ const EDITING: &str = "editing";
 /// The warning that comes with a button to save a file.
 pub const UNSTORED: &str =
     "This run is not saved, because this browser's storage is full or blocked.";
+const DELETED: &str = "Another tab has deleted this document.";
 const FORKED: &str =
     "Another tab has changed this document too. Both versions are in Examples, Your work.";
 
@@ -197,7 +198,7 @@ impl Workspace {
     /// The state in which the latest version of a document is open.
     pub fn open(&mut self, session: &Session, id: &str) -> Session {
         let Some(entry) = self.library.get(id) else {
-            return session.reduce(Action::Fail("Another tab has deleted this document.".into()));
+            return session.reduce(Action::Fail(DELETED.into()));
         };
         let version = Version { id: id.into(), revision: entry.revision };
         if let Some(known) =
@@ -217,6 +218,20 @@ impl Workspace {
         };
         self.bind(next.handle(), version, Work::of(&next.document), entry.is_kept);
         next
+    }
+
+    /// The state in which a document is presented. It gets no binding, and so cannot be written.
+    pub fn present(&self, session: &Session, id: &str) -> Session {
+        let Some(entry) = self.library.get(id) else {
+            return session.reduce(Action::Fail(DELETED.into()));
+        };
+        session.presenting(match entry.content() {
+            Ok(Content::Run(saved)) => Action::Open(saved),
+            Ok(Content::Lesson(lesson)) => {
+                Action::Study(Box::new(Study::custom(&entry.text, *lesson)), 0)
+            }
+            Err(why) => return session.reduce(unreadable(&why)),
+        })
     }
 
     /// Deletes a document, and returns the state in which it is no longer open.

@@ -22,6 +22,8 @@ const HIGHEST_RING: i32 = 520;
 const CAPTION: i32 = 44;
 /// What a text below the stage asks for, in pixels.
 const TEXT: i32 = 240;
+/// A lesson in a deck fits its slides to this height, so that the deck does not move.
+const SLIDE: i32 = 560;
 
 /// Follows `dynamo.set` and the slide events of reveal.js.
 #[hook]
@@ -87,6 +89,9 @@ pub fn use_height(node: &NodeRef, parts: (bool, Option<usize>)) {
 
 /// The bars as they are, the ring as high as it is wide, and room for a text below it.
 fn wanted_height(embed: &HtmlElement) -> i32 {
+    if clicker::is_on() && find(".slide, .lesson").is_some() {
+        return SLIDE;
+    }
     let Some(stage) = find("[data-region=stage]") else { return embed.scroll_height() };
     if let Some(text) = find("[data-region=stage] .lesson-body") {
         return embed.scroll_height() + text.scroll_height() - text.client_height();

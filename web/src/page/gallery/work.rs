@@ -9,6 +9,7 @@ use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::frame::object;
+use crate::platform::presentation;
 use crate::state::store::{Dispatch, use_dispatch};
 
 /// The props of [`YourWork`].
@@ -63,6 +64,14 @@ fn open(dispatch: &Dispatch, Listed { id, .. }: &Listed) {
     dispatch.change(&|workspace, session| workspace.open(session, id).with_questions_shown());
 }
 
+fn present(dispatch: &Dispatch, Listed { id, .. }: &Listed) {
+    dispatch.change(&|workspace, session| workspace.present(session, id));
+    // If it cannot be read, the list stays open.
+    if dispatch.session().selection.tool.is_none() {
+        presentation::set(true);
+    }
+}
+
 fn save(dispatch: &Dispatch, Listed { entry, .. }: &Listed) {
     dispatch.dispatch(files::save_entry(entry));
 }
@@ -105,6 +114,7 @@ fn row(listed: &Listed, dispatch: &Dispatch, on_draft: &Callback<()>) -> Html {
                         Kind::Draft => button("Open", |dispatch, it| dispatch.workspace().open_draft(&it.id), Some(on_draft.clone())),
                         _ => button("Open", open, None),
                     } }
+                    if entry.is_kept && entry.kind != Kind::Draft { { button("Present", present, None) } }
                     { button(say::tool::SAVE, save, None) }
                 }
                 // One button for both, so that the focus stays on it.

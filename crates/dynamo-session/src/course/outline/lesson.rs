@@ -27,6 +27,11 @@ impl Outline {
         (0..self.items.len()).filter_map(section).collect()
     }
 
+    /// The step of the lesson that includes a step of the run.
+    pub fn section_of(&self, step: usize) -> usize {
+        self.sections().partition_point(|(_, last)| *last < step)
+    }
+
     /// The lesson as Markdown.
     pub fn markdown(&self, shared: &SharedRun) -> String {
         let (run, steps) = (shared.get(), shared.index().steps.all());

@@ -1,0 +1,36 @@
+//! The bar of a presentation that waits while the lecturer tries something.
+
+use dynamo_session::session::{Action, Interruption, Origin, Session};
+use yew::prelude::*;
+
+use crate::kit::icons::Icon;
+use crate::kit::tag;
+use crate::platform::presentation;
+use crate::state::store::Dispatch;
+
+/// What is open, the way back to the slide, and the way out.
+pub fn bar(session: &Session, dispatch: &Dispatch) -> Html {
+    let Some(Interruption { slide, origin }) = session.interruption() else { return html! {} };
+    let end = match origin {
+        Origin::YourWork => "Back to your work",
+        Origin::Lesson => "Back to the lesson",
+        Origin::Editor => "Back to editing",
+    };
+    let onclick = {
+        let dispatch = dispatch.clone();
+        move |_| {
+            dispatch.dispatch(Action::ResumeLecture);
+            presentation::set(true);
+        }
+    };
+    let is_copy = session.is_slide_copy();
+    html! {
+        <aside class="interruption" aria-label="Presentation">
+            <p data-say="text"><b>{ "Presentation paused." }</b>if is_copy { { " Try anything: this is a copy." } }</p>
+            { tag::button("button is-small is-quiet", end, dispatch.callback::<MouseEvent>(Action::EndInterruption)) }
+            <button type="button" class="button is-small is-main" title={is_copy.then_some("P or PageDown")} {onclick}>
+                { Icon::Present.html() }{ format!("Resume slide {slide}") }
+            </button>
+        </aside>
+    }
+}
