@@ -4,11 +4,12 @@ use std::rc::Rc;
 
 use dynamo_lessons::{Act, Answer, Question};
 use dynamo_scene::layout::Size;
-use dynamo_session::course::handout::{Section, sections};
-use dynamo_session::course::study::Study;
+use dynamo_session::course::handout::{self, Picture, Section};
+use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::selection::Selection;
 use dynamo_session::selection::opening::first_key;
 use dynamo_session::selection::step_view::StepView;
+use dynamo_session::session::Action;
 use dynamo_session::shown::cover;
 use dynamo_session::shown::sight::Sight;
 use dynamo_session::trace::shared::SharedRun;
@@ -34,31 +35,39 @@ pub struct HandoutProps {
 pub fn Handout(HandoutProps { study, is_open }: &HandoutProps) -> Html {
     let (dispatch, lesson) = (use_dispatch(), &study.lesson);
     let run = use_memo(lesson.script.clone(), |script| SharedRun::new(Run::new(script.clone())));
-    let figure = |step: usize, caption: Option<Html>| match lesson.steps[step].act {
+    let figure = |step: usize, picture: Picture, caption: Option<Html>| match lesson.steps[step].act
+    {
         _ if *is_open => {
-            html! { <Figure session={Rc::new(cover::of_step(&dispatch.session(), step))} {caption} /> }
+            let session = match picture {
+                Picture::Start => dispatch.session().reduce(Action::Read(Reader::Turns(step))),
+                Picture::End => cover::of_step(&dispatch.session(), step),
+            };
+            html! { <Figure session={Rc::new(session)} {caption} /> }
         }
-        Act::Goal(_) => caption.unwrap_or_default(),
+        Act::Goal(_) if picture == Picture::End => caption.unwrap_or_default(),
         _ => {
             let mode = StepView::of(lesson, step).mode;
             let selection = Selection::of(mode, first_key(&lesson.script));
-            let sight = Sight::at(&run, study.ends(step), &selection);
+            let moment =
+                if picture == Picture::Start { study.begins(step) } else { study.ends(step) };
+            let sight = Sight::at(&run, moment, &selection);
             let caption = caption.or_else(|| sight.caption(None).map(Html::from));
             html! { <figure class="paper-picture">{ still::picture(&sight, Size::new(400.0, 400.0)) }<figcaption>{ caption }</figcaption></figure> }
         }
     };
-    let section = |tag: &'static str, Section { step, mut slide, has_figure }: Section| {
+    let section = |tag: &'static str, Section { step, mut slide, figure: picture }: Section| {
         // The list of steps writes an author's caption as the only text beside the result.
-        let is_captioned = has_figure && lesson.steps[step].stop().is_some();
+        let is_captioned = picture == Some(Picture::End) && lesson.steps[step].stop().is_some();
         let caption = if slide.after.is_empty() { &mut slide.text } else { &mut slide.after };
         let caption = (is_captioned && caption.len() == 1).then(|| std::mem::take(caption));
         html! {
             <section class="paper-step">
                 <@{tag}>if !slide.label.is_empty() { <small>{ &slide.label }{ " " }</small> }{ inlines(&dispatch, &slide.heading) }</@>
                 <Text blocks={slide.text.clone()} />
+                if picture == Some(Picture::Start) { { figure(step, Picture::Start, Some("The starting state.".into())) } }
                 { choices(&dispatch, &slide.options, slide.is_answered) }
                 { solution(&slide) }
-                if has_figure { { figure(step, caption.map(|blocks| html! { <Text {blocks} /> })) } }
+                if picture == Some(Picture::End) { { figure(step, Picture::End, caption.map(|blocks| html! { <Text {blocks} /> })) } }
                 <Text blocks={slide.after} />
             </section>
         }
@@ -70,13 +79,24 @@ pub fn Handout(HandoutProps { study, is_open }: &HandoutProps) -> Html {
         };
         html! { <ol>{ for lesson.questions.iter().map(question) }</ol> }
     };
-    let ([front, key], has_questions) = (sections(study), !lesson.questions.is_empty());
+    let handout::Handout { parts, key } = handout::Handout::of(study);
+    let (count, has_questions) = (parts.len(), !lesson.questions.is_empty());
+    let part = |(index, sections): (usize, Vec<Section>)| {
+        let has_review = has_questions && index + 1 == count;
+        html! {
+            if has_review || !sections.is_empty() {
+                <div class="paper-part">
+                    { for sections.into_iter().map(|step| section("h2", step)) }
+                    if has_review { <h2>{ say::lesson::QUESTIONS }</h2>{ questions(false) } }
+                </div>
+            }
+        }
+    };
     html! {
         <article>
             <h1>{ &lesson.title }</h1>
             <Text blocks={lesson.about.clone()} />
-            { for front.into_iter().map(|it| section("h2", it)) }
-            if has_questions { <h2>{ say::lesson::QUESTIONS }</h2>{ questions(false) } }
+            { for parts.into_iter().enumerate().map(part) }
             if has_questions || !key.is_empty() {
                 <section class="paper-answers">
                     <h2>{ say::paper::ANSWERS }</h2>

@@ -1,7 +1,6 @@
 //! Divides a printed lesson between the pages for students and the key.
 
 use dynamo_lessons::{Act, Block, Inline, Step};
-use dynamo_sim::script::{Line, Trigger};
 
 use super::slide::{Slide, kind};
 use super::study::Study;
@@ -16,54 +15,80 @@ pub struct Section {
     pub step: usize,
     /// Its text.
     pub slide: Slide,
-    /// Whether the figure of its result is here.
-    pub has_figure: bool,
+    /// Its picture, if that is here.
+    pub figure: Option<Picture>,
 }
 
-/// The sections before the key, and those of the key.
-///
-/// A picture of the cluster shows all that has happened to it, so there is no figure between the
-/// first question and the key.
-pub fn sections(study: &Study) -> [Vec<Section>; 2] {
-    let (steps, mut front, mut key) = (&study.lesson.steps, Vec::new(), Vec::new());
-    let asks = |it: &Step| kind(it).is_some();
-    let first = steps.iter().position(asks).unwrap_or(steps.len());
-    let is_run = steps.get(first).is_some_and(|it| matches!(it.act, Act::Until(_)));
-    for (index, step) in steps.iter().enumerate() {
-        let has_figure = step.act != Act::Read || StepView::of(&study.lesson, index).takes_stage;
-        let section = |slide, has_figure| Section { step: index, slide, has_figure };
-        let whole = Slide::of_step(study, index, true);
-        // A step can end together with the prediction that follows it.
-        let is_spoiler = index >= first || is_run && study.ends(index) >= study.ends(first);
-        if asks(step) {
-            front.push(section(Slide::of_step(study, index, false), false));
-            key.push(section(Slide { text: Vec::new(), ..whole }, has_figure));
-        } else if !is_spoiler || !has_figure {
-            front.push(section(whole, has_figure));
-        } else if step.stop().is_none() {
-            let (heading, mut text) = (whole.heading.clone(), whole);
-            text.after
-                .push(Block::Paragraph(vec![Inline::Emphasis(vec![Inline::Text(MOVED.into())])]));
-            front.push(section(text, false));
-            key.push(section(Slide { heading, ..Slide::default() }, true));
-        } else if has_command(study, index) && steps[index..].iter().any(asks) {
-            // It sets up a later question, so its caption is needed before the key.
-            front.push(section(Slide { text: step.text.clone(), ..whole }, false));
-        } else {
-            key.push(section(whole, true));
+/// What a step's picture shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Picture {
+    /// The state from which a question or an exercise is solved.
+    Start,
+    /// Its result.
+    End,
+}
+
+/// A lesson on paper.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Handout {
+    /// The parts for students, each of which starts a new page. Any picture or paragraph after a
+    /// question may answer it, so a question ends its part. The review questions join the last part,
+    /// which can be empty.
+    pub parts: Vec<Vec<Section>>,
+    /// The answers.
+    pub key: Vec<Section>,
+}
+
+impl Handout {
+    /// The handout of a lesson.
+    pub fn of(study: &Study) -> Handout {
+        let steps = &study.lesson.steps;
+        let (mut parts, mut part, mut key) = (Vec::new(), Vec::new(), Vec::new());
+        let last_question = steps.iter().rposition(asks);
+        for (index, step) in steps.iter().enumerate() {
+            let has_result =
+                step.act != Act::Read || StepView::of(&study.lesson, index).takes_stage;
+            let result = has_result.then_some(Picture::End);
+            let section = |slide, figure| Section { step: index, slide, figure };
+            let mut whole = Slide::of_step(study, index, true);
+            if asks(step) {
+                part.push(section(Slide::of_step(study, index, false), Some(Picture::Start)));
+                parts.push(std::mem::take(&mut part));
+                key.push(section(Slide { text: Vec::new(), ..whole }, result));
+            } else if has_picture_of_next_question(study, index) {
+                if study.has_automatic_text(index) {
+                    whole.text = Slide::automatic_text(study, index);
+                }
+                part.push(section(whole, None));
+            } else if !has_result || last_question.is_none_or(|last| index < last) {
+                part.push(section(whole, result));
+            } else if step.stop().is_none() {
+                key.push(section(
+                    Slide { heading: whole.heading.clone(), ..Slide::default() },
+                    result,
+                ));
+                whole.after.push(Block::Paragraph(vec![Inline::Emphasis(vec![Inline::Text(
+                    MOVED.into(),
+                )])]));
+                part.push(section(whole, None));
+            } else {
+                // It continues from the last answer, and no question needs it.
+                key.push(section(whole, result));
+            }
         }
+        parts.push(part);
+        Handout { parts, key }
     }
-    [front, key]
 }
 
-/// Whether the author has done something in a step, which is otherwise a result of earlier ones.
-fn has_command(study: &Study, step: usize) -> bool {
-    let (from, to) = (study.begins(step), study.ends(step));
-    // A fault at the start of a longer step has ended the step before it.
-    let is_first = |it: &Line| from == to || it.command.request().is_some();
-    let is_own = |it: &Line| match it.trigger {
-        Trigger::At(at) => at <= to && (at > from || at == from && is_first(it)),
-        Trigger::When(_) => false,
-    };
-    study.lesson.script.lines.iter().any(is_own)
+fn asks(step: &Step) -> bool {
+    kind(step).is_some()
+}
+
+/// Whether a step's result would be printed twice in a row.
+fn has_picture_of_next_question(study: &Study, index: usize) -> bool {
+    let view = |step| StepView { step: None, ..StepView::of(&study.lesson, step) };
+    study.lesson.steps.get(index + 1).is_some_and(asks)
+        && study.ends(index) == study.begins(index + 1)
+        && view(index) == view(index + 1)
 }

@@ -197,7 +197,7 @@ impl Study {
     }
 
     /// The moment at which a step begins.
-    pub(crate) fn begins(&self, step: usize) -> Moment {
+    pub fn begins(&self, step: usize) -> Moment {
         match self.lesson.steps.get(step).map(|step| &step.act) {
             Some(Act::Goal(_)) => self.places[step].0,
             _ => step.checked_sub(1).map_or(Moment::default(), |before| {

@@ -2,7 +2,7 @@
 
 use dynamo_lessons::practice::Set;
 use dynamo_lessons::{Act, Block, plain};
-use dynamo_session::course::handout::{Section, sections};
+use dynamo_session::course::handout::{Handout, Picture, Section};
 use dynamo_session::course::lecture::Presenter;
 use dynamo_session::course::outline::{Outline, Role};
 use dynamo_session::course::slide::{Slide, kind};
@@ -202,39 +202,56 @@ fn a_presented_solution_earns_nothing_and_a_students_own_attempt_survives() {
 }
 
 #[test]
-fn a_handout_has_each_caption_once_and_what_follows_a_question_in_its_key() {
-    let line = |it: &Section| words(&it.slide) + if it.has_figure { " (figure)" } else { "" };
-    let [front, key] = sections(&own()).map(|it| it.iter().map(line).collect::<Vec<_>>());
-    let expected = [
-        "Put | Three replicas. (figure)",
-        "Set W (figure)",
-        "Question 1 | Does it wait for n3? | No | Yes",
-        "Crash n3 | n3 crashes.",
-        "Exercise 1 | Your turn: Store a hint.",
+fn a_handout_has_each_caption_once_and_what_follows_the_last_question_in_its_key() {
+    let line = |section: &Section| {
+        words(&section.slide)
+            + match section.figure {
+                Some(Picture::Start) => " (start)",
+                Some(Picture::End) => " (figure)",
+                None => "",
+            }
+    };
+    let lines = |sections: &Vec<Section>| sections.iter().map(line).collect::<Vec<_>>();
+    let Handout { parts, key } = Handout::of(&own());
+    let expected: [&[&str]; 3] = [
+        &[
+            "Put | Three replicas. (figure)",
+            "Set W | Setting changed: W = 3.",
+            "Question 1 | Does it wait for n3? | No | Yes (start)",
+        ],
+        &["Crash n3 | n3 crashes.", "Exercise 1 | Your turn: Store a hint. (start)"],
+        &[],
     ];
-    assert_eq!(front, expected);
+    assert_eq!(parts.iter().map(lines).collect::<Vec<_>>(), expected);
     let expected = [
         "Question 1 | Does it wait for n3? | No | Yes ✓ (figure)",
         "Exercise 1 | Your turn: Store a hint. | c2 puts “jam” in basket through n1 with W = 2. | n4 keeps it. (figure)",
         "Restart n3 (figure)",
         "Handoff (figure)",
     ];
-    assert_eq!(key, expected);
+    assert_eq!(lines(&key), expected);
     let solved = cover::of_step(&reading(&own(), 0), 4);
     assert_eq!(Some(solved.playhead()), own().lesson.steps[4].stop());
 }
 
 #[test]
-fn every_key_solves_its_exercises_and_no_figure_before_it_shows_an_answer() {
+fn every_key_solves_its_exercises_and_every_question_has_its_picture_and_ends_its_page() {
     for study in lessons() {
-        let ([front, key], steps) = (sections(&study), &study.lesson.steps);
-        let first = steps.iter().position(|it| kind(it).is_some()).expect("a question");
-        assert_eq!(front.len(), steps.len());
-        assert!(front.iter().all(|it| !it.has_figure || it.step < first), "{}", study.id);
+        let (Handout { parts, key }, steps) = (Handout::of(&study), &study.lesson.steps);
+        assert_eq!(parts.concat().len(), steps.len());
+        for (index, part) in parts.iter().enumerate() {
+            for question in part.iter().filter(|section| kind(&steps[section.step]).is_some()) {
+                assert!(question.figure == Some(Picture::Start) && !has_answer(&question.slide));
+                assert!(part.last() == Some(question) && index + 1 < parts.len(), "{}", study.id);
+            }
+        }
         for (index, step) in steps.iter().enumerate() {
             let Act::Goal(goal) = &step.act else { continue };
             let section = key.iter().find(|it| it.step == index).expect("a solution");
-            assert!(section.has_figure && section.slide.solution.len() == goal.solution.len());
+            assert!(
+                section.figure == Some(Picture::End)
+                    && section.slide.solution.len() == goal.solution.len()
+            );
             assert!(cover::of_step(&reading(&study, 0), index).is_step_over(), "{}", study.id);
         }
     }
