@@ -63,7 +63,7 @@ pub(super) fn with_view(
         Rc::make_mut(&mut sight.view).flights.retain(|_, it| {
             !it.message.is_background() || focus.is_some() && it.message.key() == focus.as_ref()
         });
-        let mut items = sight.items(frame);
+        let mut items = if stage.is_some() { sight.items(frame) } else { sight.exported() };
         items.extend(
             line.filter(|_| stage.is_none()).into_iter().flat_map(|it| film::caption(&it, size)),
         );

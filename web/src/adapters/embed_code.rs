@@ -68,6 +68,10 @@ impl Embedding {
             if let Some(Block::Paragraph(text)) = study.lesson.about.first() {
                 lesson.defaults.description = plain(text);
             }
+            // An author is at a later step only to try it.
+            if study.text.is_some() && study.step > 0 {
+                lesson.defaults.start = Options::BEGINNING.into();
+            }
             return Ok(lesson);
         }
         let beginning = document.activity.staging().map_or(Time::ZERO, |it| it.start);

@@ -3,13 +3,14 @@
 
 use std::rc::Rc;
 
+use dynamo_scene::Pick;
 use dynamo_scene::layout::WIDTH;
 use dynamo_scene::svg;
 use dynamo_scene::svg::Picture;
 use dynamo_session::session::{Action, Session};
 use dynamo_session::shown::cover;
 use dynamo_session::shown::health::counts;
-use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::shown::sight::Sight;
 use dynamo_sim::shiviz::shiviz;
 use dynamo_words as say;
 use wasm_bindgen::prelude::*;
@@ -80,11 +81,13 @@ pub fn take_along(session: &Session, what: Export, view: Option<&Figure>, dispat
 /// The stage at this moment as a file of its own, with the message diagram below if that is open.
 /// It has the colours that the page wears.
 pub fn picture(session: &Session, diagram: Option<&Picture>) -> String {
-    file(&Sight::of(session, session.playhead()), diagram)
+    let mut sight = Sight::of(session, session.playhead());
+    sight.pick = sight.pick.take().or_else(|| sight.overlapped().map(Pick::Request));
+    file(&sight, diagram)
 }
 
 fn file(sight: &Sight, diagram: Option<&Picture>) -> String {
-    let items = sight.items(Frame::default());
+    let items = sight.exported();
     let run = sight.run.get();
     let title = run.script().title().unwrap_or_default();
     let drawn = svg::document_above(&items, diagram, title, "");
@@ -114,11 +117,7 @@ fn pair(session: &Session) -> Option<String> {
     let mut sides = String::new();
     for ((run, name), x) in runs.into_iter().zip(document.variant_names()?).zip([0.0, WIDTH]) {
         let [_, stale, failed] = counts(run, now.time);
-        let ring = svg::document(
-            &Sight::at(run, now, &session.selection).items(Frame::default()),
-            &name,
-            "",
-        );
+        let ring = svg::document(&Sight::at(run, now, &session.selection).exported(), &name, "");
         sides += &format!(
             "<g transform=\"translate({x} {HEAD})\">{ring}<text class=\"heading\" x=\"{}\" y=\"-16\" font-size=\"32\" \
              text-anchor=\"middle\">{name}: {failed} failed, {stale} stale</text></g>",

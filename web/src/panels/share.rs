@@ -10,6 +10,7 @@ use dynamo_session::address::practice_link;
 use dynamo_session::course::predicted::Predicted;
 use dynamo_session::course::task::Practice;
 use dynamo_session::document::activity::Activity;
+use dynamo_session::document::route::Route;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Session;
 use dynamo_words as say;
@@ -90,6 +91,21 @@ pub fn Share(props: &ShareProps) -> Html {
     let (session, unsolved, link, embedding) = &*made;
     let warnings = use_memo((), |()| warnings(&props.session));
     let copied = use_state_eq(|| None::<(&'static str, bool)>);
+    let starts_here = use_state_eq(|| false);
+    // An author is at a later step only to try it.
+    let tried = session.document.custom_lesson().filter(|study| study.step > 0 && link.is_ok());
+    let from_start = use_memo(tried.and_then(|study| study.text.clone()), |text| {
+        let fragment = Route::Markdown(text.clone()?, 0).fragment();
+        Some(fragment.map(|fragment| address::with_fragment(Form::Page, &fragment)))
+    });
+    let link = Option::as_ref(&from_start).filter(|_| !*starts_here).unwrap_or(link);
+    let on_start = {
+        let (starts_here, copied) = (starts_here.setter(), copied.setter());
+        Callback::from(move |on| {
+            starts_here.set(on);
+            copied.set(None);
+        })
+    };
     use_effect_with((), {
         let (link, copied) = (link.clone(), copied.clone());
         move |()| {
@@ -106,6 +122,11 @@ pub fn Share(props: &ShareProps) -> Html {
     let lesson = study.and_then(|study| Some((&study.lesson.title, study.source()?)));
     let is_lesson = lesson.is_some() && session.document.shared_lesson().is_some();
     let is_authored = session.document.custom_lesson().is_some() || session.document.has_own_text();
+    let about_link = match is_lesson {
+        true if is_authored && !*starts_here => FROM_THE_START,
+        true => say::author::LINK_ABOUT,
+        false => say::share::LINK_ABOUT,
+    };
     let for_others = match lesson.filter(|_| is_lesson && unsolved.is_none()) {
         Some((title, source)) => Package::Html.download(title, source, &dispatch),
         None => save.clone(),
@@ -117,7 +138,7 @@ pub fn Share(props: &ShareProps) -> Html {
     };
     let diagram = props.diagram;
     let export = |what: Export| {
-        let (dispatch, session) = (dispatch.clone(), session.clone());
+        let (dispatch, session) = (dispatch.clone(), props.session.clone());
         Callback::from(move |_: MouseEvent| {
             take_along(&session, what, diagram().as_ref(), &dispatch)
         })
@@ -129,8 +150,9 @@ pub fn Share(props: &ShareProps) -> Html {
             <section>
                 { tag::heading(say::share::LINK) }
                 { local::warning(for_others) }
-                { tag::hint(if is_lesson { say::author::LINK_ABOUT } else { say::share::LINK_ABOUT }) }
+                { tag::hint(about_link) }
                 { line(LINK, say::share::LINK_TO_THIS_RUN, link, &copied) }
+                if tried.is_some() { { switch("Open at the current step", *starts_here, on_start) } }
                 if let Some(long) = link.as_ref().ok().map(String::len).filter(|it| *it > SAFE) {
                     { tag::hint(say::share::long_link(long)) }
                 }
@@ -239,5 +261,7 @@ pub fn SharePractice(SharePracticeProps { practice, on_close }: &SharePracticePr
 /// Links up to this many characters open everywhere.
 const SAFE: usize = 2_000;
 const LINK: &str = "share-link";
+const FROM_THE_START: &str =
+    "The link opens the whole lesson at its first step. Nothing is uploaded.";
 const WHOLE_DOCUMENT: &str =
     "The whole document, with its questions and branches. Open it here to edit it again.";

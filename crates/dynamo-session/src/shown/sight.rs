@@ -199,6 +199,15 @@ impl Sight {
         self.layers(frame, &mut Trail::default(), LAYERS).into_iter().flatten().collect()
     }
 
+    /// The shapes of an exported picture, which has no controls.
+    pub fn exported(&self) -> Vec<Item> {
+        let mut items = self.items(Frame::default());
+        items.retain(|item| {
+            item.touch != Some(Touch::Heal) && !matches!(&*item.class, "heal" | "heal-word")
+        });
+        items
+    }
+
     /// What a press on the item with this id does.
     pub fn touch(&self, frame: Frame, id: &str) -> Option<Touch> {
         self.items(frame).into_iter().find(|item| item.id == id)?.touch
