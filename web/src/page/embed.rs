@@ -111,6 +111,11 @@ pub fn Embed(props: &EmbedProps) -> Html {
     // After a problem is submitted, its verdict comes first.
     use_stage_in_view(is_playing && study.is_none_or(|it| it.practice.is_none()));
     let credit = use_grading(session);
+    // From any step, the full page would show the solutions at no cost.
+    let has_points_at_stake = credit == Credit::Reported
+        && study.is_some_and(|study| {
+            !study.tasks.is_empty() && !session.results(study).is_complete(study)
+        });
     let (has_fields, is_open) = use_more(session, shown);
     let on_open = use_callback(open.setter(), |what: Open, open| open.set(Some(what)));
 
@@ -202,7 +207,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
                     if is_timed {
                         { switch }
                         if session.can_undo() { { quiet(say::top::UNDO, dispatch.callback(Action::Undo)) } }
-                        <OpenLink is_graded={credit != Credit::Private} />
+                        if !has_points_at_stake { <OpenLink is_graded={credit != Credit::Private} /> }
                     }
                     if let Some(description) = description { <p class="embed-description" tabindex="0">{ description }</p> }
                 </header>

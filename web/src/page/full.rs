@@ -13,7 +13,7 @@ use super::desk::{desk, totals};
 use super::dialogs::{self, Open, dialog};
 use super::header::Header;
 use super::interruption;
-use super::notices::Notices;
+use super::notices::{Notices, use_unstored_progress};
 use super::regions::{Desk, Part, Regions, Room, Wanted};
 use super::ring::{RingArea, merge_table};
 use super::shell::{Parts, shell};
@@ -45,6 +45,7 @@ pub fn Page(props: &PageProps) -> Html {
     let PageProps { session, shown, open } = props;
     let theme = theme::use_theme();
     use_stored_results(session);
+    use_unstored_progress(session);
     let is_held_over = files::use_dropped_files();
     // A new callback would render its receivers again in every frame.
     let dispatch = use_dispatch();

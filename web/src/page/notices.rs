@@ -1,6 +1,7 @@
 //! The last notice. Notices about failures stay until they are dismissed, others disappear.
 
-use dynamo_session::session::{Action, Notice};
+use dynamo_session::course::results::Results;
+use dynamo_session::session::{Action, Notice, Session};
 use dynamo_session::storage::workspace::UNSTORED;
 use dynamo_words as say;
 use gloo_timers::callback::Timeout;
@@ -8,6 +9,7 @@ use gloo_timers::callback::Timeout;
 use crate::adapters::files;
 use crate::kit::prelude::*;
 use crate::kit::tag;
+use crate::platform::storage;
 use crate::state::store::use_dispatch;
 
 /// How long a notice stays if it reports no failure, in milliseconds.
@@ -52,4 +54,20 @@ pub fn Notices(props: &NoticesProps) -> Html {
                 onclick={dispatch.callback::<MouseEvent>(Action::Quiet(number))}>{ if percent.is_some() { "Stop" } else { say::room::DISMISS } }</button>
         </aside>
     }
+}
+
+/// Says once for each lesson that its progress cannot be stored. It follows the hooks that store it.
+#[hook]
+pub fn use_unstored_progress(session: &Session) {
+    const TEXT: &str =
+        "Your progress is not saved, because this browser's storage is full or blocked.";
+    let (dispatch, warned) = (use_dispatch(), use_mut_ref(|| None));
+    let study = session.document.study().filter(|_| !session.is_trial() && !session.is_lecture());
+    use_effect_with(study.map(|study| (study.id.clone(), session.results(study))), move |now| {
+        let Some((id, results)) = now.as_ref().filter(|_| storage::take_refusal()) else { return };
+        let has_begun = **results != Results { step: 1, ..Results::default() };
+        if has_begun && warned.replace(Some(id.clone())).as_ref() != Some(id) {
+            dispatch.dispatch(Action::Fail(TEXT.into()));
+        }
+    });
 }

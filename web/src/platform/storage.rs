@@ -1,10 +1,16 @@
 //! The browser's storage. The whole site shares it, so names have a prefix. An embed does not use it.
 
+use std::cell::Cell;
+
 use web_sys::Storage;
 
 use crate::platform::location;
 
 const PREFIX: &str = "dynamo.";
+
+thread_local! {
+    static HAS_REFUSED: Cell<bool> = const { Cell::new(false) };
+}
 
 /// Local or session storage. If it is blocked, it is empty and refuses every write.
 pub struct Area(Option<Storage>);
@@ -51,7 +57,14 @@ pub fn read(name: &str) -> Option<String> {
 
 /// Stores a text under a name, if the browser allows it.
 pub fn keep(name: &str, text: &str) {
-    Area::browser().write(name, text);
+    if !Area::browser().write(name, text) {
+        HAS_REFUSED.set(true);
+    }
+}
+
+/// Whether the browser has refused to [`keep`] a text since this was last asked.
+pub fn take_refusal() -> bool {
+    HAS_REFUSED.take()
 }
 
 /// The text that is stored under a name for this tab.

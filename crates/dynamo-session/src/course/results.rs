@@ -95,10 +95,14 @@ impl Results {
         self.right.contains(&task) || self.wrong.contains(&task)
     }
 
-    /// Whether nothing is left to do: every task has its result, and a lesson is read to its end.
+    /// Whether nothing is left to do: every task has its result, or a lesson without any has been
+    /// read to its end. Full marks stay complete if a later version finds another task in the file.
     pub fn is_complete(&self, study: &Study) -> bool {
-        (self.is_done || study.practice.is_some())
-            && study.tasks.iter().all(|it| self.is_graded(it.number))
+        let is_graded = study.tasks.iter().all(|it| self.is_graded(it.number));
+        match self.is_done {
+            true => is_graded || self.best >= Some(1.0),
+            false => is_graded && !study.tasks.is_empty(),
+        }
     }
 
     /// The points that a task has earned, or can still earn.
