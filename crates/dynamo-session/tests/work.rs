@@ -4,6 +4,7 @@
 mod authored;
 mod browser;
 mod edits;
+mod lecture;
 mod random;
 
 use browser::{Fake, Tab};

@@ -81,7 +81,7 @@ fn words(slide: &Slide) -> String {
         slide.options.iter().map(|it| plain(&it.text) + if it.is_right { " ✓" } else { "" });
     let mut all = vec![slide.label.clone(), plain(&slide.heading)];
     all.extend(slide.text.iter().map(text).chain(options).chain(slide.solution.clone()));
-    all.extend(slide.after.iter().map(text));
+    all.extend(slide.after.iter().chain(&slide.caption).map(text));
     all.retain(|it| !it.is_empty());
     all.join(" | ")
 }
@@ -97,14 +97,15 @@ fn a_lesson_made_by_clicking_is_presented_from_its_link_and_from_its_list() {
     let expected = [
         "Put | Three replicas.",
         "Put | Three replicas.",
-        "Set W",
+        "Set W | Setting changed: W = 3.",
         "Question 1 | Does it wait for n3? | No | Yes",
         "Question 1 | Does it wait for n3? | No | Yes ✓",
-        "Crash n3",
+        "Crash n3 | n3 crashes.",
         "Exercise 1 | Your turn: Store a hint.",
+        "Exercise 1 | Your turn: Store a hint. | c2 puts “jam” in basket through n1 with W = 2.",
         "Exercise 1 | Your turn: Store a hint. | c2 puts “jam” in basket through n1 with W = 2. | n4 keeps it.",
-        "Restart n3",
-        "Handoff",
+        "Restart n3 | n3 starts.",
+        "Handoff | Handoff complete: n3 has C, and n4 deletes its hint.",
     ];
     let list = list();
     for start in [reading(&own(), 0), list.clone()] {
@@ -130,7 +131,9 @@ fn every_lesson_asks_before_it_answers_in_both_directions_and_changes_no_result(
         for pair in all.windows(2) {
             let (before, now) = (slide(&pair[0]), slide(&pair[1]));
             let at = format!("{name}: {}", words(&now));
-            assert!(now.is_answered || !has_answer(&now), "{at}");
+            let is_solving = pair[1].is_revealing() && now.label.starts_with("Exercise");
+            assert!(now.is_answered || is_solving || !has_answer(&now), "{at}");
+            assert!(!is_solving || before.heading == now.heading, "{at}");
             if now.is_answered && (!now.label.is_empty() || study.practice.is_some()) {
                 assert!(!before.is_answered && before.heading == now.heading, "{at}");
                 assert!(has_answer(&now) && pair[1].is_step_over(), "{at}");
@@ -185,7 +188,7 @@ fn a_student_is_shown_no_answer_of_an_open_task() {
 fn a_presented_solution_earns_nothing_and_a_students_own_attempt_survives() {
     let study = own();
     let attempt = after(&reading(&study, 4), command("c1 get basket"));
-    let shown = walk(&attempt, Presenter::Teacher).swap_remove(1);
+    let shown = walk(&attempt, Presenter::Teacher).swap_remove(2);
     assert!(shown.is_step_over());
     let left = shown.reduce(Action::Present(None));
     assert!(left.document == attempt.document);
@@ -197,7 +200,7 @@ fn a_presented_solution_earns_nothing_and_a_students_own_attempt_survives() {
     let solved = after(&left, command("c1 put basket own"));
     let all = walk(&solved, Presenter::Student);
     assert!(has_answer(&slide(&all[1])) && step(&all[all.len() - 1]) == 6);
-    let read_on = all[2].reduce(Action::Present(None)).reduce(Action::Read(Reader::Turns(7)));
+    let read_on = all[3].reduce(Action::Present(None)).reduce(Action::Read(Reader::Turns(7)));
     assert!(read_on.results(&study).is_complete(&study));
 }
 

@@ -124,6 +124,11 @@ impl Tab {
         self.change(|_| next)
     }
 
+    pub fn present(&mut self, id: &str) -> &mut Tab {
+        let next = self.workspace.present(&self.session, id);
+        self.change(|_| next)
+    }
+
     /// What "Save as a file" saves.
     pub fn save(&self) -> String {
         file::of_session(self.session.source().as_ref().unwrap_or(&self.session))

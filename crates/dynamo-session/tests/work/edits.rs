@@ -76,13 +76,13 @@ pub fn edit(
     let command = |line: &str| Action::Do(line.parse().expect("a command"));
     let put = command(&format!("c1 put basket {value}"));
     Some(match below(if items.is_empty() { 5 } else { 17 }) {
-        0..=2 => (session.reduce(put), adding(&value, "")),
+        0..=2 => (session.reduce(put), local(adding(&value, ""))),
         3 => (session.with_title(&text, "", false), adding(&text, &script.about.join(" "))),
         4 | 5 => (
             session.reduce(command(["crash n3", "restart n3", "c2 get basket"][below(3)])),
-            Effect::default(),
+            local(Effect::default()),
         ),
-        6 => (session.reduce(Action::GoTo(step)).reduce(put), adding(&value, "")),
+        6 => (session.reduce(Action::GoTo(step)).reduce(put), local(adding(&value, ""))),
         7 | 8 => (
             session.with_outline(&|it| it.items[step].caption.clone_from(&text), false),
             adding(&text, &items[step].caption),

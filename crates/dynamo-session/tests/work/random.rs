@@ -1,18 +1,21 @@
-//! Random edits, demonstrations and visits in two tabs. The model knows nothing of IDs and revisions:
-//! an edit replaces the version that its author saw, only Delete removes one, and all others must be in
-//! the storage. A version with a typed text is replaced only in a tab that has opened it for editing.
+//! Random edits, branches, lectures, demonstrations and visits in two tabs. The model knows nothing of
+//! IDs and revisions: an edit replaces the version that its author saw, only Delete removes one, and all
+//! others must be in the storage. A version with a typed text is replaced only in a tab that has opened
+//! it for editing.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use dynamo_lab::health::variant::Variant;
 use dynamo_lab::risks::Risk;
+use dynamo_session::course::lecture::Presenter;
 use dynamo_session::course::study::Reader;
 use dynamo_session::session::{Action, Session};
-use dynamo_session::storage::library::Status;
+use dynamo_session::storage::library::{Listed, Status};
 use dynamo_session::storage::workspace::Arrival;
 use dynamo_session::tour::famous::SLOPPY_AGAINST_STRICT;
+use dynamo_session::trace::order::Way;
 use dynamo_session::trace::replay::Replay;
-use dynamo_sim::Seed;
+use dynamo_sim::{Place, Seed};
 
 use super::browser::{Tab, show_me};
 use super::edits::{Version, assert_effect, edit, of_file, seen};
@@ -35,6 +38,20 @@ fn demonstration(session: &Session, below: &mut dyn FnMut(usize) -> usize) -> Op
         2 => Action::Read(Reader::GivesUp),
         _ => show_me(session, risks[below(risks.len())])?,
     })
+}
+
+/// Pages through what is presented, tries a fault on a slide, and leaves it. Nothing is stored.
+fn lecture(tab: &mut Tab, below: &mut dyn FnMut(usize) -> usize) {
+    for _ in 0..below(4) {
+        if tab.session.is_lecture() {
+            tab.act(Action::Page([Way::Forward, Way::Back][below(2)]));
+        }
+    }
+    if tab.session.is_lecture() {
+        let now = tab.command("crash n2").session.playhead();
+        let copy = &tab.act(Action::LeaveSlide).session;
+        assert!(copy.playhead() == now && !is_authored(&seen(copy)), "{:#?}", seen(copy));
+    }
 }
 
 #[derive(Default)]
@@ -80,7 +97,11 @@ impl Model {
     }
 }
 
-fn walk(seed: u64) {
+/// The number of things that a tab can do, and of those other than presenting and branching.
+const CHOICES: usize = 62;
+const BASIC_CHOICES: usize = 52;
+
+fn walk(seed: u64, choices: usize) {
     let mut draw = Seed(seed).draw("work", &0);
     let mut below = |most: usize| {
         draw = draw.next();
@@ -99,7 +120,7 @@ fn walk(seed: u64) {
     let (mut history, fills) = ([vec![], vec![]], seed % 4 == 3);
     for time in 0..60 {
         active ^= usize::from(below(6) == 0);
-        let (tab, choice) = (&mut tabs[active], below(52));
+        let (tab, choice) = (&mut tabs[active], below(choices));
         let (old, list) = (tab.session.clone(), tab.list());
         let listed = list.get(below(list.len().max(1)));
         history[active].push(old.handle());
@@ -148,6 +169,26 @@ fn walk(seed: u64) {
                 let new = &tab.open_file(&file).session;
                 assert_eq!(seen(new), seen(&old));
                 model.opened[active].insert(seen(new));
+            }
+            (52..=57, _) => {
+                match listed.filter(|listed| listed.entry.is_kept && choice < 54) {
+                    Some(listed) => tab.present(&listed.id),
+                    None if old.interruption().is_some() => tab.act(Action::ResumeLecture),
+                    None => tab.act(Action::Present(Some(Presenter::Teacher))),
+                };
+                lecture(tab, &mut below);
+                let texts = |list: &[Listed]| -> Vec<String> {
+                    list.iter().map(|listed| listed.entry.text.clone()).collect()
+                };
+                assert_eq!(texts(&tab.list()), texts(&list));
+            }
+            (58 | 59, _) => _ = tab.act(Action::EndInterruption),
+            (60 | 61, _) if is_authored(&seen(&old)) && !old.document.is_lesson() => {
+                let new = &tab.act(Action::Rewind).command("c2 get basket").session;
+                if new.document.place != Place::Trunk {
+                    assert_eq!(new.document.tree.trunk(), old.document.tree.trunk());
+                }
+                model.edit(active, &old, new, time);
             }
             (50, _) => {
                 let other =
@@ -214,10 +255,10 @@ fn walk(seed: u64) {
 #[test]
 #[ignore = "slow"]
 fn no_sequence_loses_a_text_or_a_command() {
-    dynamo_seeds::seeds(40).for_each(walk);
+    dynamo_seeds::seeds(40).for_each(|seed| walk(seed, CHOICES));
 }
 
 #[test]
 fn deleting_the_open_document_closes_it_although_free_play_was_deleted_before() {
-    walk(77_310_026);
+    walk(77_310_026, BASIC_CHOICES);
 }

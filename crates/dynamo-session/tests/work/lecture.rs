@@ -1,0 +1,228 @@
+//! Nothing that a lecturer tries changes the lesson, its link or a result.
+
+use dynamo_session::commands::presets::Preset;
+use dynamo_session::course::lecture::Presenter;
+use dynamo_session::course::results::Results;
+use dynamo_session::course::study::{Reader, Study};
+use dynamo_session::selection::tool::Tool;
+use dynamo_session::session::{Action, Session};
+use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::trace::order::Way;
+use dynamo_session::{address, files};
+use dynamo_sim::Place;
+
+use super::browser::Tab;
+use crate::integration::driver::{after, after_all, caption, labels, script};
+
+const PRESENT: Action = Action::Present(Some(Presenter::Teacher));
+const NEXT: Action = Action::Page(Way::Forward);
+const SOLUTION: [&str; 3] = ["heal", "c2 get ledger", "c2 put ledger \"rent, books, fuel\""];
+
+/// The editor with ten steps: the sixth is predicted, and the last four are an exercise.
+fn week() -> Tab {
+    let mut tab = Tab::first();
+    tab.open_file(include_str!("week-5.txt"));
+    tab
+}
+
+fn homework() -> (Session, Study) {
+    let session =
+        Session::default().reduce(files::opening(&week().session.markdown()).expect("a lesson"));
+    let study = session.document.study().expect("a lesson").clone();
+    (session, study)
+}
+
+fn kept(tab: &Tab) -> Vec<String> {
+    tab.list()
+        .into_iter()
+        .filter(|listed| listed.entry.is_kept)
+        .map(|listed| listed.entry.text)
+        .collect()
+}
+
+#[test]
+fn every_slide_can_be_left_for_a_copy_and_resumed() {
+    let mut tab = week().another();
+    let (stored, id) = (kept(&tab), tab.list()[0].id.clone());
+    tab.present(&id);
+    while tab.session.has_step(Way::Forward) {
+        // In motion, and then at rest.
+        for action in [NEXT, NEXT] {
+            let is_moving = tab.session.player.stop().is_none();
+            tab.change(|session| match is_moving {
+                true => session.reduce(action).reduce(Action::Tick(300.0)),
+                false => after(session, action),
+            });
+            let slide = tab.session.reduce(Action::Pause);
+            let (copy, now) = (tab.act(Action::LeaveSlide).session.clone(), slide.playhead());
+            assert_eq!(copy.playhead(), now);
+            assert_eq!(copy.document.run.events_at(now), slide.document.run.events_at(now));
+            assert!(dynamo_session::trace::order::last_command(&copy.document.run) <= now);
+            assert!(copy.document.study().is_none() && !script(&copy).contains('#'));
+            assert_eq!(tab.act(Action::Undo).session.handle(), copy.handle());
+            tab.command("crash n2").change(|session| session.reduce(PRESENT));
+            assert_eq!((tab.session.slide(), tab.session.playhead()), (slide.slide(), now));
+            assert_eq!(kept(&tab), stored);
+        }
+    }
+    assert!(tab.list().iter().any(|listed| listed.entry.text.contains("crash n2")));
+    let slide = tab.session.slide();
+    tab.act(Action::LeaveSlide)
+        .act(Action::Reset)
+        .follow(super::EXAMPLE)
+        .act(Action::ResumeLecture);
+    assert_eq!(tab.session.slide(), slide);
+    tab.act(Action::LeaveSlide).act(Action::EndInterruption);
+    assert_eq!((tab.session.selection.tool, tab.editing()), (Some(Tool::Work), None));
+}
+
+#[test]
+fn the_editor_presents_from_the_selected_step_without_its_answer_and_is_returned_to() {
+    let mut tab = week();
+    for (selected, slide, is_answered) in
+        [(2, 2, true), (5, 5, false), (7, 6, false), (9, 6, false)]
+    {
+        let editor = tab.act(Action::GoTo(selected)).session.clone();
+        let shown = &tab.act(PRESENT).session;
+        assert_eq!(shown.document.study().map(|study| study.step), Some(slide));
+        assert_eq!(shown.slide().map(|slide| slide.is_answered), Some(is_answered));
+        tab.act(Action::LeaveSlide).command("crash n2").act(Action::EndInterruption);
+        assert_eq!(
+            (tab.session.text(), tab.session.selection.tool),
+            (editor.text(), Some(Tool::Steps))
+        );
+        assert!(tab.editing().is_some() && tab.session.interruption().is_none());
+    }
+}
+
+#[test]
+fn a_fault_in_a_presented_run_is_not_stored() {
+    let mut tab = Tab::first();
+    let stored = kept(tab.command(super::PUT).title("Week"));
+    assert!(script(&tab.act(PRESENT).command("crash n2").session).contains("crash n2"));
+    assert_eq!(kept(tab.act(Action::LeaveSlide).act(Action::EndInterruption)), stored);
+    assert!(!script(&tab.session).contains("crash n2"));
+}
+
+#[test]
+fn a_solution_takes_a_press_for_each_step() {
+    let editor = week().session;
+    let mut slide = editor.reduce(PRESENT);
+    for (step, sentences) in [(6, 1), (7, 1), (8, 2), (9, 3)] {
+        slide = after(&slide, NEXT);
+        assert_eq!(caption(&slide), caption(&editor.reduce(Action::GoTo(step))));
+        assert_eq!(slide.slide().expect("a slide").solution.len(), sentences);
+    }
+    assert!(!slide.has_step(Way::Forward));
+}
+
+#[test]
+fn only_an_exercise_that_is_solved_by_hand_in_a_deck_earns_its_point() {
+    let (start, study) = homework();
+    let slide = |presenter| {
+        start.reduce(Action::Present(Some(presenter))).reduce(Action::Read(Reader::Turns(6)))
+    };
+    let solved = after_all(&slide(Presenter::Speaker), &SOLUTION);
+    assert!(solved.results(&study).right == [7] && !solved.has_step(Way::Forward));
+    let copy = after_all(&slide(Presenter::Teacher).reduce(Action::LeaveSlide), &SOLUTION);
+    for session in [
+        (0..4).fold(slide(Presenter::Speaker), |session, _| after(&session, NEXT)),
+        after_all(&slide(Presenter::Student), &SOLUTION).reduce(Action::LeaveSlide),
+        copy.reduce(Action::EndInterruption),
+    ] {
+        assert!(session.document.is_lesson());
+        assert_eq!(session.results(&study), start.results(&study));
+    }
+}
+
+#[test]
+fn work_after_presenting_is_progress_and_the_last_task_completes_the_lesson() {
+    let (start, study) = homework();
+    let first = start.reduce(Action::Present(Some(Presenter::Student)));
+    let left = (0..12).fold(first, |session, _| after(&session, NEXT)).reduce(Action::LeaveSlide);
+    assert_eq!(left.results(&study).step, 1);
+    for session in [left.reduce(Action::Read(Reader::AsksForHint)), after_all(&left, &["heal"])] {
+        assert!(session.results(&study).step == 7 && !session.results(&study).is_complete(&study));
+    }
+    assert!(after_all(&left, &SOLUTION).results(&study).is_complete(&study));
+
+    let finished = Results { is_done: true, best: Some(1.0), ..Results::default() };
+    assert!(finished.is_complete(&study));
+    let mut reading = study;
+    reading.tasks = Vec::new().into();
+    assert!(!Results::default().is_complete(&reading) && finished.is_complete(&reading));
+}
+
+#[test]
+fn a_branch_at_any_step_leaves_the_original_byte_for_byte() {
+    let original = week().session;
+    let presets = [Preset::CrashReplica, Preset::AddNode, Preset::Conflict].map(Action::Preset);
+    for step in [0, 1, 4, 7] {
+        for action in presets.iter().cloned().chain([Action::AddKeys(3)]) {
+            let branch = original.reduce(Action::GoTo(step)).reduce(action).at_result();
+            let branch = after_all(&branch, &["c1 get ledger"]);
+            assert_eq!(branch.document.tree.branches().len(), 1, "{}", branch.text());
+            assert_eq!(branch.document.tree.trunk(), original.document.tree.trunk());
+            assert_eq!(branch.reduce(Action::Switch(Place::Trunk)).markdown(), original.markdown());
+        }
+    }
+}
+
+#[test]
+fn doing_a_later_step_early_is_a_branch_too() {
+    let mut tab = Tab::first();
+    let original = tab
+        .command(super::PUT)
+        .command("c1 get basket")
+        .command("crash n2")
+        .title("Week")
+        .session
+        .clone();
+    tab.act(Action::GoTo(0)).command("crash n2");
+    assert_eq!(labels(&tab.session)[..3], ["put", "crash n2", "c1 get"]);
+    assert_eq!(tab.session.document.tree.trunk(), original.document.tree.trunk());
+}
+
+#[test]
+fn an_answer_has_to_be_checked_only_while_its_step_has_another_result() {
+    let original =
+        week().session.with_outline(&|outline| outline.items[5].caption = "So.".into(), false);
+    let crashed = after_all(&original.reduce(Action::GoTo(1)), &["crash n2"]);
+    let strict =
+        script(&original).replace("seed=1", "seed=1 mode=strict").parse().expect("a script");
+    for edited in [
+        crashed.clone(),
+        original.with_commands(1, &[]).expect("no partition"),
+        original.reduce(Action::Edit(Box::new(strict))),
+    ] {
+        let [changed] = &edited.unchecked_answers()[..] else { panic!("{}", script(&edited)) };
+        assert!(
+            edited.notice.as_ref().is_some_and(|notice| notice.text.contains("Check the answer"))
+        );
+        assert_eq!(edited.with_answer_checked(changed).unchecked_answers(), []);
+        assert_eq!(edited.reduce(Action::Undo).unchecked_answers(), []);
+    }
+    assert_eq!(crashed.reduce(Action::Switch(Place::Trunk)).unchecked_answers(), []);
+    let harmless = after_all(&original.reduce(Action::GoTo(0)), &["c1 get ledger"]);
+    assert_eq!(harmless.unchecked_answers(), []);
+}
+
+#[test]
+fn an_exported_partition_has_no_button() {
+    let session = week().session.reduce(Action::GoTo(1));
+    let sight = Sight::of(&session, session.playhead());
+    let heals = |items: Vec<dynamo_scene::Item>| format!("{items:?}").contains("Heal");
+    assert!(heals(sight.items(Frame::default())) && !heals(sight.exported()));
+}
+
+#[test]
+fn only_the_author_is_told_of_unused_lines() {
+    let mut author = Tab::first();
+    author.open_file(include_str!("../../../dynamo-lessons/tests/cases/slips/require-typo.md"));
+    assert!(author.notice().starts_with("Line 22: "));
+    assert_eq!(author.session.unused_lines(), [author.notice()]);
+    let mut student = Tab::first();
+    student.follow(&address::fragment(&author.session).expect("a link"));
+    assert!(student.session.document.is_lesson());
+    assert!(student.notice().is_empty() && student.session.unused_lines().is_empty());
+}
