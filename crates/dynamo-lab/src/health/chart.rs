@@ -32,6 +32,8 @@ const AXIS: f64 = 17.0;
 const BAND_ROWS: usize = 2;
 /// The least height of a bar, so that one failure among many requests is visible.
 const LEAST_BAR: f64 = 2.0;
+/// Below this width, both shares fit beside a title only in their short form.
+const NARROW: f64 = 400.0;
 /// How far from a stale or failed request a press still selects it.
 const REACH: f64 = 12.0;
 
@@ -216,12 +218,12 @@ impl HealthChart<'_> {
             add(items, class, Shape::Path { d });
         }
         let (stale, failed) = (run.total.stale_share(), run.total.failed_share());
-        let legend = [
-            (classes[2], say::failed_share(failed)),
-            (classes[1], say::stale_share(stale)),
-            (classes[0], say::OK.into()),
-        ];
         let title = if self.runs.len() > 1 { name } else { say::REQUESTS };
+        let [failed, stale] = match self.width < NARROW {
+            true => [format!("{failed} {}", say::FAILED), format!("{stale} {}", say::STALE)],
+            false => [say::failed_share(failed), say::stale_share(stale)],
+        };
+        let legend = [(classes[2], failed), (classes[1], stale), (classes[0], say::OK.into())];
         self.paint_frame(lane, (title, scale), &legend, items);
     }
 

@@ -160,10 +160,19 @@ pub(super) fn moves(view: &View, it: &Rebalance) -> String {
         }
         _ if it.moved() == 0 => "The ring has changed, and no stored key had to move.".into(),
         Change::Join(ref member) if member.weight > 1 => format!(
-            "With weight {}, {} owns {}% of the ring, and took {moved}.",
+            "With weight {}, {} owns {}% of the ring, and took {}.",
             member.weight,
             view.name(member.node),
-            share(new, member.node)
+            share(new, member.node),
+            // A transfer also refills other replicas that lack a key.
+            counted(
+                it.flows
+                    .iter()
+                    .filter(|((_, to), _)| *to == member.node)
+                    .map(|(_, count)| *count)
+                    .sum(),
+                unit(view)
+            )
         ),
         Change::Join(dynamo_core::Member { node, .. }) | Change::Replace { new: node, .. }
             if is_only(node) =>

@@ -300,9 +300,11 @@ impl<'a> Spokes<'a> {
         }
     }
 
-    /// Names the keys, if they are few.
+    /// Names the keys if they are few, and otherwise the one whose walk is shown.
     pub fn paint_names(&self, scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item>) {
-        for (spoke, angle) in self.all().filter(|_| self.has_names()) {
+        let followed = scene.focus.filter(|_| scene.walk.is_some());
+        let is_named = |spoke: &Spoke| self.has_names() || followed == Some(&spoke.key);
+        for (spoke, angle) in self.all().filter(|(spoke, _)| is_named(spoke)) {
             let (plan, name) = (scene.plan, isolated(&fitted(spoke.key.as_str(), 13.0, 96.0)));
             let text = name + deletion(spoke);
             let size = (text_width(&text, 13.0 * 0.95), 15.0);

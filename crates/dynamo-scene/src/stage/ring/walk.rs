@@ -147,7 +147,7 @@ pub(in crate::stage) fn paint_steps(scene: &Scene<'_>, items: &mut Vec<Item>) {
             items.push(disc.titled(say::ring_label::SKIPPED_TOKENS));
             items.push(Item::new(
                 format!("skip.{index}.sign"),
-                "walk skip",
+                "walk crossed",
                 Shape::Path { d: cross(at, 3.5) },
             ));
             continue;
