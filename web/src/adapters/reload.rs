@@ -32,9 +32,6 @@ const STEPS: &str = "steps";
 /// In storage, from a panic to the next load: whether it was a repeated one, then the hash of the address.
 const PANIC: &str = "panic";
 
-/// How the browser came to this page: 0 stands for links, typed addresses and bookmarks.
-const BY_ADDRESS: u16 = 0;
-
 thread_local! {
     /// Whether the program stopped just before this page was loaded.
     static IS_AFTER_STOP: Cell<bool> = const { Cell::new(false) };
@@ -55,16 +52,24 @@ pub fn is_resumed() -> bool {
     IS_RESUMED.get()
 }
 
+/// How the browser came to this page. The older `performance.navigation` takes the return of a
+/// discarded tab for a new visit.
+fn navigation_type() -> Option<String> {
+    let entry = gloo_utils::window().performance()?.get_entries_by_type("navigation").get(0);
+    js_sys::Reflect::get(&entry, &"type".into()).ok()?.as_string()
+}
+
 fn arrival(hash: &str) -> Arrival {
     let panic = storage::read_here(PANIC).unwrap_or_default();
     storage::keep_here(PANIC, "");
     IS_AFTER_STOP.set(!panic.is_empty());
-    let by = gloo_utils::window().performance().map_or(BY_ADDRESS, |it| it.navigation().type_());
     match panic.split_once(' ') {
         Some(("true", _)) => Arrival::SecondPanic,
         // The link on the card of a panic has no hash.
         Some((_, at)) if at == hash || hash.is_empty() => Arrival::Panic,
-        _ if by == BY_ADDRESS => Arrival::Visit,
+        _ if navigation_type().is_none_or(|kind| kind == "navigate" || kind == "prerender") => {
+            Arrival::Visit
+        }
         _ => Arrival::Reload,
     }
 }
@@ -95,7 +100,7 @@ fn stored_merge() -> Option<[Merge; 2]> {
     Some([Merge::Choose(Rc::new(Draft::parse(draft)?)), Merge::Open(read)])
 }
 
-/// Restores the typed fields, and stores run and fields when the page closes.
+/// Restores the typed fields, and stores run and fields when the page is hidden or closes.
 #[hook]
 pub fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
     // The fields of a tool or of the merge form exist once it is open, which renews the selection.
@@ -113,7 +118,7 @@ pub fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
         }
     });
     let dispatch = dispatch.clone();
-    use_window_event("pagehide", move |_| {
+    let store = Callback::from(move |()| {
         if HAS_STOPPED.get() {
             return;
         }
@@ -131,6 +136,16 @@ pub fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
         let later: String = waiting.borrow().iter().map(|line| format!("{line}\n")).collect();
         storage::keep_here(TYPED, &(typed().unwrap_or_default() + &later));
     });
+    // A browser discards a hidden tab without any further event.
+    use_window_event("visibilitychange", {
+        let store = store.clone();
+        move |_| {
+            if gloo_utils::document().hidden() {
+                store.emit(());
+            }
+        }
+    });
+    use_window_event("pagehide", move |_| store.emit(()));
 }
 
 fn document() -> Option<Document> {
