@@ -67,7 +67,7 @@ fn right_answer(session: &Session) -> Option<&'static str> {
 #[test]
 fn each_chapter_asks_once_and_every_answer_plays_the_same_step() {
     let right = Chapter::all().map(|it| right_answer(&asking(it)).expect("an answer"));
-    let expected = ["it succeeds", "the old one", "both", "it is repaired", "a few", "one node"];
+    let expected = ["it succeeds", "the old one", "both", "the coordinator", "a few", "one node"];
     assert_eq!(right.collect::<Vec<_>>(), expected);
 }
 
@@ -75,8 +75,10 @@ fn each_chapter_asks_once_and_every_answer_plays_the_same_step() {
 fn the_run_decides_after_a_detour() {
     for (chapter, lines, right) in [
         (Chapter::Handoff, &["slow n4 100", "slow n5 100"][..], Some("it fails")),
+        (Chapter::Handoff, &["crash n4"], Some("it succeeds")),
+        (Chapter::Handoff, &["crash n4", "crash n5"], Some("it fails")),
         (Chapter::Quorums, &["set r=3"], Some("the new one")),
-        (Chapter::Repair, &["slow n3 1000"], Some("nothing")),
+        (Chapter::Repair, &["slow n3 1000"], Some("nobody")),
     ] {
         assert_eq!(right_answer(&after_all(&asking(chapter), lines)), right, "{chapter:?}");
     }
@@ -164,4 +166,23 @@ fn the_ring_keeps_the_stage_for_read_repair_and_for_the_summary() {
     let last = stops(Chapter::Gossip).pop().expect("a stop");
     assert_eq!(last.mode(), Mode::Key);
     assert_eq!(after(&last, Action::Page(Way::Back)).mode(), Mode::Gossip);
+}
+
+#[test]
+fn no_question_comes_with_the_drawing_of_its_worst_case() {
+    assert!(!assert_true(&asking(Chapter::Quorums)).has_quorums);
+}
+
+#[test]
+fn the_get_after_a_merge_says_what_that_merge_did() {
+    let siblings = &stops(Chapter::Conflicts)[6];
+    for (value, heading) in [
+        ("milk, tea, jam", "The tea is back, although c2 removed it"),
+        ("milk, jam", "Your merge kept the tea out"),
+        ("milk", "The merge dropped the jam"),
+        ("{}", "The get returns the merged value"),
+    ] {
+        let merged = after_all(siblings, &[&format!("c1 put basket \"{value}\" via n1")]);
+        assert_eq!(assert_true(&after(&merged, Action::Next)).heading, heading);
+    }
 }

@@ -159,6 +159,11 @@ impl Chapter {
         all.filter(|it| self.row().lessons.contains(&it.name.as_str())).collect()
     }
 
+    /// The first of them, under whose topic the table of contents lists it.
+    pub fn first_lesson(self) -> &'static str {
+        self.row().lessons[0]
+    }
+
     /// The chapter with this name, in any case.
     pub fn named(name: &str) -> Option<Chapter> {
         Chapter::all().find(|it| it.name().eq_ignore_ascii_case(name))

@@ -17,7 +17,7 @@ pub enum Prediction {
     Get,
     /// Which of two puts is kept, the earlier one first.
     Survivor([RequestId; 2]),
-    /// Whether an empty replica gets the key back.
+    /// Who gives an empty replica the key back.
     Repair(NodeId),
     /// How many keys move.
     Moved,
@@ -57,9 +57,11 @@ impl Prediction {
     pub fn question(self) -> &'static str {
         match self {
             Prediction::Put => "c1 adds an item. What happens to its put?",
-            Prediction::Get => "Which basket does that replica return?",
+            Prediction::Get => {
+                "c2 reads there, and that node asks all three. Which basket does c2 get?"
+            }
             Prediction::Survivor(_) => "The network heals. Which write survives?",
-            Prediction::Repair(_) => "c1 reads the basket. What happens to the empty replica?",
+            Prediction::Repair(_) => "c1 reads the basket. Who refills the empty replica?",
             Prediction::Moved => "A node joins. How many of the keys have to move?",
             Prediction::Noticed => "A request needs that node. Who learns that it is down?",
         }
@@ -71,9 +73,9 @@ impl Prediction {
             Prediction::Put => &["it succeeds", "it fails"],
             Prediction::Get => &["the new one", "the old one"],
             Prediction::Survivor(_) => &["earlier", "later", "both"],
-            Prediction::Repair(_) => &["nothing", "it is repaired"],
+            Prediction::Repair(_) => &["nobody", "the client", "the coordinator"],
             Prediction::Moved => &["a few", "half", "most"],
-            Prediction::Noticed => &["all nodes", "one node"],
+            Prediction::Noticed => &["all nodes", "the replicas", "one node"],
         }
     }
 
@@ -110,16 +112,24 @@ impl Prediction {
                 let [earlier, later] = puts.map(|it| usize::from(kept.dot_of(it).is_some()));
                 (earlier + 2 * later).checked_sub(1)
             }
-            Prediction::Repair(node) => Some(after.nodes.get(&node)?.replica(key).is_some().into()),
+            Prediction::Repair(node) => {
+                Some(if after.nodes.get(&node)?.replica(key).is_some() { 2 } else { 0 })
+            }
             Prediction::Moved => {
                 let keys = before.minted.keys();
                 let moved = keys.filter(|it| before.primaries(it) != after.primaries(it)).count();
                 Some((3 * moved).checked_div(before.minted.len())?.min(2))
             }
             Prediction::Noticed => {
-                let up = || after.nodes.values().filter(|it| it.is_up());
-                let aware = up().filter(|it| !it.suspects.is_empty()).count();
-                [up().count(), 1].iter().position(|it| *it == aware)
+                let up = || after.nodes.iter().filter(|(_, node)| node.is_up());
+                let replicas = after.primaries(key);
+                let are_replicas =
+                    up().all(|(id, node)| replicas.contains(id) != node.suspects.is_empty());
+                match up().filter(|(_, node)| !node.suspects.is_empty()).count() {
+                    aware if aware == up().count() => Some(0),
+                    1 => Some(2),
+                    _ => are_replicas.then_some(1),
+                }
             }
         }
     }

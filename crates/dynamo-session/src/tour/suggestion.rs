@@ -356,7 +356,7 @@ fn outage(facts: &Facts) -> Option<Suggestion> {
     let down = facts.down();
     let is_fallback = |node: &&NodeId| !facts.primaries.contains(node);
     if let Some(node) = down.iter().find(is_fallback) {
-        return Some(restart(facts, *node));
+        return untried_put(facts).or_else(|| Some(restart(facts, *node)));
     }
     let node = *down.first()?;
     let is_new = facts.is_handoff_due() && facts.can_serve(C1) && facts.uses_fallback(C1);
@@ -396,6 +396,18 @@ fn outage(facts: &Facts) -> Option<Suggestion> {
         all,
     );
     Some(recover(facts, step, &|holder, _| is_running(facts.view, holder)))
+}
+
+/// The first chapter's put, for a reader who has crashed fallbacks too. It may well fail.
+fn untried_put(facts: &Facts) -> Option<Suggestion> {
+    let is_due = facts.is_handoff_due()
+        && facts.down().iter().any(|node| facts.primaries.contains(node))
+        && facts.view.nodes.keys().any(|node| is_running(facts.view, *node))
+        && facts.is_informed(C1);
+    let is_tried = facts.missed_hints().next().is_some()
+        || facts.has_written_since_crash()
+        || facts.failures(facts.last_crash()) > 0;
+    (is_due && !is_tried).then(|| put(facts, C1, "").asking(Some(Prediction::Put)))
 }
 
 fn names(facts: &Facts, nodes: &[NodeId]) -> String {

@@ -30,7 +30,7 @@ fn scaling(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
         ),
         (Subject::Join, true) => Insight::new(
             "Only one neighbour gave up keys",
-            "A new node takes over just the stretch before its position, which is called *consistent hashing*. With a hash modulo the number of nodes, most keys would move.",
+            "A new node takes over just the stretch before its position: *consistent hashing*. With a hash modulo the number of nodes, most of the data would move.",
         ),
         (Subject::Leave, true) => Insight::new(
             "One neighbour inherited everything",
@@ -69,11 +69,11 @@ fn gossip(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
         ),
         (_, [_, ..], []) => Insight::new(
             format!("{} {} down, and nobody knows", scene.names(&down), form(&down, "is", "are")),
-            "No monitor watches the nodes, and gossip carries only joins and departures.",
+            "No monitor watches the nodes. A crash shows only as a reply that does not come.",
         ),
         (_, [_, ..], [node]) if step.kind == Kind::Request => Insight::new(
             format!("Only {} has noticed", view.name(*node)),
-            "It coordinated the request, and waited in vain for a reply. *Failure detection* is local: each node decides from its own timeouts whom to avoid.",
+            "It coordinated the request, and waited in vain for a reply. *Failure detection* is local: each node decides from its own timeouts whom to avoid. Gossip carries only joins and departures.",
         ),
         (Subject::Restart, [], []) => Insight::new(
             format!("{} {} back in use", scene.names(&step.nodes), form(&step.nodes, "is", "are")),

@@ -46,7 +46,7 @@ pub(super) fn of(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
 pub(super) fn state(scene: &Scene<'_>) -> Option<Insight> {
     let (view, down) = (scene.view, scene.down());
     if down.is_empty() {
-        let text = "In this *network partition*, every node still runs, but no message gets across. To each side, the other seems to have crashed.";
+        let text = "In this *network partition*, every node still runs, but no message gets across. By the *CAP theorem*, a store must now choose: refuse some requests, or let the sides disagree.";
         return (!view.links.cuts.is_empty()).then(|| Insight::new("The network has split", text));
     }
     let (replicas, w) = (view.primaries(scene.key), usize::from(view.settings.quorum.w()));

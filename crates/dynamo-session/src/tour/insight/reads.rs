@@ -8,7 +8,7 @@ use dynamo_sim::hold;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::view::RequestView;
 
-use super::writes::{fallbacks, resurrected};
+use super::writes::{fallbacks, merge_result};
 use super::{Insight, Scene};
 
 pub(super) fn get(scene: &Scene<'_>, get: &RequestView) -> Option<Insight> {
@@ -37,7 +37,7 @@ pub(super) fn get(scene: &Scene<'_>, get: &RequestView) -> Option<Insight> {
     match (missed, &found[..]) {
         (Some(missed), _) => stale(scene, get, scene.view.requests.get(&missed)?),
         (None, []) => None,
-        (None, [put]) => resurrected(scene, *put)
+        (None, [put]) => merge_result(scene, *put)
             .or_else(|| Some(fresh(scene, get, scene.view.requests.get(put)?))),
         (None, _) => Some(concurrent(scene, &found)),
     }

@@ -141,7 +141,8 @@ fn held(scene: &Scene<'_>, put: &RequestView) -> Option<Insight> {
         scene.versions(&[id]),
         scene.view.name(slow),
     );
-    Some(Insight::new(heading, text).with_quorums())
+    // The drawing of the quorums would answer the prediction that follows.
+    Some(Insight::new(heading, text))
 }
 
 /// A put on one side of a partition.
@@ -232,16 +233,37 @@ fn merge(scene: &Scene<'_>, put: RequestId) -> Insight {
     Insight::new("The conflict is resolved", text)
 }
 
-/// An item that one sibling had removed, and that their merge has again.
-pub(super) fn resurrected(scene: &Scene<'_>, put: RequestId) -> Option<Insight> {
-    let (siblings, own) = (parents(scene, put), items(scene, put));
-    let (item, client) = siblings.iter().filter(|_| siblings.len() > 1).find_map(|sibling| {
-        removed(scene, *sibling).filter(|it| own.contains(it)).map(|item| (item, sibling.client))
-    })?;
-    Some(Insight::new(
-        format!("The {item} is back, although {client} removed it"),
-        "A union cannot tell an item that one client removed from one that the other added. Amazon accepted that, because a union never loses an addition.",
-    ))
+/// What a merge has made of the siblings' changes, unless the put is no merge.
+pub(super) fn merge_result(scene: &Scene<'_>, put: RequestId) -> Option<Insight> {
+    let siblings = Some(parents(scene, put)).filter(|all| all.len() > 1)?;
+    let own = items(scene, put);
+    let removals =
+        || siblings.iter().filter_map(|sibling| Some((removed(scene, *sibling)?, sibling.client)));
+    let is_lost = |item: &&str| !own.contains(item) && removals().all(|(gone, _)| gone != *item);
+    let lost = siblings.iter().flat_map(|sibling| items(scene, *sibling)).find(is_lost);
+    Some(match (lost, removals().max_by_key(|(item, _)| own.contains(item))) {
+        (Some(item), _) if !own.is_empty() => Insight::new(
+            format!("The merge dropped the {item}"),
+            "A merge replaces every sibling, so whatever it leaves out is gone. Amazon’s cart takes their union, which never loses an addition.",
+        ),
+        (_, Some((item, client))) if own.contains(&item) => Insight::new(
+            format!("The {item} is back, although {client} removed it"),
+            "A union cannot tell an item that one client removed from one that the other added. Amazon accepted that, because a union never loses an addition.",
+        ),
+        (_, Some((item, client))) if !own.is_empty() => Insight::new(
+            format!("Your merge kept the {item} out"),
+            format!(
+                "You knew that {client} had removed it. A real client sees only the siblings, so Amazon’s cart takes their union, which would have brought it back."
+            ),
+        ),
+        _ => Insight::new(
+            "The get returns the merged value",
+            format!(
+                "{} has replaced the siblings. Dynamo stores whatever the client decides.",
+                scene.versions(&[put])
+            ),
+        ),
+    })
 }
 
 /// A confirmed write that last write wins has removed from every disk, in favour of the latest put.
