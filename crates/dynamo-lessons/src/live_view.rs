@@ -7,7 +7,7 @@ use crate::{Block, Lesson};
 
 const OPTIONS: &str = "expected a view option: mode key, mode keys, mode gossip, chart hashing, chart latency, clocks A vs B, \
     compare SETTING=VALUE, trees before-repair, traffic FIELD=VALUE ..., health off, \
-    contexts, layout stage, layout side, solution STEP";
+    contexts, quorums, layout stage, layout side, solution STEP";
 const SETTINGS: &str = "expected a setting to compare with: versions=dotted, versions=clocks, \
     versions=lww, clock-pairs=NUMBER, mode=sloppy, mode=strict";
 
@@ -92,7 +92,7 @@ fn check(name: &str, value: &str) -> Result<(), String> {
         ("chart", "hashing" | "latency") | ("trees", "before-repair") | ("health", "off") => Ok(()),
         ("layout", "stage" | "side") | ("mode", "key" | "keys" | "gossip") => Ok(()),
         ("solution", _) if value.parse::<usize>().is_ok_and(|it| it > 0) => Ok(()),
-        ("messages" | "contexts", "") => Ok(()),
+        ("messages" | "contexts" | "quorums", "") => Ok(()),
         ("clocks", _) if value.contains(" vs ") => Ok(()),
         ("traffic", _) => parse(format!("at 0s workload {value}")),
         ("compare", _) => match value.split_once('=') {

@@ -61,10 +61,9 @@ fn quoted_latencies_match_the_run() {
 #[test]
 fn quoted_shares_match_the_ring() {
     for (name, actions, second, shares) in [
-        ("strong-and-weak-machines", "", 0, [(5, 30.2), (1, 2.7)].as_slice()),
+        ("a-busy-friday", "16s join n6 weight=2", 17, [(6, 29.0)].as_slice()),
         ("strong-and-weak-machines", "", 3, &[(2, 17.0), (4, 25.0)]),
         ("strong-and-weak-machines", "3s join n6 weight=3", 6, &[(6, 31.0)]),
-        ("three-ways-to-cut-a-ring", "", 0, &[(3, 45.0), (1, 10.0)]),
         ("three-ways-to-cut-a-ring", "", 7, &[(3, 41.0)]),
     ] {
         let run = run_with(&lesson(name).script, actions);
@@ -112,7 +111,7 @@ fn edited_scripts_give_the_results_that_the_lessons_state() {
     );
     assert_eq!(read("one-coordinator-two-clients", "=clocks", "=dotted", "c3.1"), "eggs | milk");
     assert_eq!(
-        read("when-the-last-write-wins", "=lww", "=dotted", "c1.3"),
+        read("when-the-last-write-wins", "=lww", "=clocks", "c1.3"),
         "milk, bread | milk, eggs"
     );
     assert_eq!(read("r-plus-w-and-still-stale", "r=2", "r=3", "c2.1"), "failed");

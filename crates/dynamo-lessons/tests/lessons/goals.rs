@@ -83,7 +83,7 @@ fn a_built_in_goal_needs_its_whole_solution_and_only_a_client_that_its_task_name
         "what-a-vector-clock-knows 5: By c1 instead of c3",
         // This put fails. It is there so that the controls do not start with the right client.
         "r-plus-w-and-still-stale 5: Without “c1 put”",
-        "a-client-that-coordinates 5: By c1 instead of c2",
+        "a-client-that-coordinates 5: By c2 instead of c1",
         "a-busy-friday 4: By c1 instead of c3",
     ];
     assert_eq!(exceptions, expected);
@@ -171,7 +171,7 @@ fn feedback_names_the_requirement_that_the_last_attempt_missed() {
 #[test]
 fn feedback_reports_a_forbidden_action_or_a_missing_event() {
     let lesson = lesson("a-node-leaves");
-    assert_eq!(feedback(&lesson, 5, "9s crash n4"), "n3 has not been removed from the ring.");
+    assert!(feedback(&lesson, 5, "9s crash n4").starts_with("n6 has not handed over its keys."));
     assert_eq!(feedback(&lesson, 5, "9s restart n3"), "n3 must stay down. Start over.");
 }
 

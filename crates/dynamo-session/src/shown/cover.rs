@@ -29,7 +29,7 @@ pub const COVERS: [(&str, usize); 10] = [
     ("the-ring-and-its-walk", 3),
     ("strong-and-weak-machines", 2),
     ("gossip", 4),
-    ("who-seems-down-and-to-whom", 1),
+    ("who-seems-down-and-to-whom", 4),
     ("a-node-joins", 5),
     ("a-node-leaves", 2),
     ("three-ways-to-cut-a-ring", 3),

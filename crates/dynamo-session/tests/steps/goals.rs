@@ -301,7 +301,16 @@ fn a_step_without_a_caption_has_that_of_the_run() {
 #[test]
 fn the_run_plays_on_to_a_verdict_and_the_controls_do_not_merge() {
     for (name, number, presses, is_solved) in [
-        ("when-the-keeper-dies-too", 5, "Node=n2; Wipe; Restart", true),
+        (
+            "when-the-keeper-dies-too",
+            5,
+            "Node=n1; Wipe; Restart; Repair; Node=n2; Wipe; Restart; Repair; Node=n3; Wipe; Restart; Repair",
+            true,
+        ),
+        ("the-item-that-comes-back", 5, "Get; Value=jam, eggs; Put", true),
+        ("a-node-joins", 6, "Power n6; Power n1; Put; Get", true),
+        ("a-node-leaves", 5, "Node=n6; Leave; Node=n3; Remove", true),
+        ("a-client-that-coordinates", 5, "Node=n5; Leave; Node=n1; Leave; Get", true),
         ("a-busy-friday", 5, "Anti-entropy interval=1s", true),
         ("a-busy-friday", 4, "Get; Put; Get", false),
         ("a-busy-friday", 4, "Get; Value=eggs, milk; Put; Get", true),
@@ -318,4 +327,36 @@ fn the_run_plays_on_to_a_verdict_and_the_controls_do_not_merge() {
             end.document.run.get().script()
         );
     }
+}
+
+#[test]
+fn a_plausible_wrong_attempt_at_a_built_in_exercise_is_told_its_reason() {
+    let mut unexplained = Vec::new();
+    for (name, number, presses, reason) in [
+        ("a-write-while-a-node-is-dead", 5, "Power n2; Put", "Fallbacks count toward W"),
+        (
+            "when-the-keeper-dies-too",
+            5,
+            "Node=n1; Wipe; Node=n2; Wipe; Node=n3; Wipe",
+            "the last copy",
+        ),
+        ("two-writers-two-values", 5, "Value=honey; Put; Get", "A put with a context replaces"),
+        ("the-item-that-comes-back", 5, "Value=eggs, jam; Put", "Only a put after a get"),
+        ("the-item-that-comes-back", 5, "Get; Value=milk, eggs, jam, bread; Put", "removed"),
+        ("values-that-rise-again", 6, "Node=n3; Restore; Get", "A running replica"),
+        ("a-node-joins", 6, "Power n6; Power n2; Put", "each have two running replicas"),
+        ("a-node-joins", 6, "Power n5; Power n1; Put; Get", "two of the old replicas"),
+        ("a-node-leaves", 5, "Node=n3; Remove; Node=n6; Remove", "abandoned the replicas"),
+        ("a-node-leaves", 5, "Node=n6; Leave", "while no member is down"),
+        ("a-client-that-coordinates", 5, "Node=n1; Leave; Get", "were still right"),
+        ("three-ways-to-cut-a-ring", 4, "Strategy=1 (T = 3); Change the strategy", "luck"),
+    ] {
+        let start = Session::default().reduce(dynamo_session::address::lesson(name, number - 1));
+        let end = attempt(&start, presses);
+        let feedback = text(&step(&end).feedback(&end.document.run.get(), end.playhead()));
+        if end.is_step_over() || !feedback.contains(reason) {
+            unexplained.push(format!("{name}, {presses}: {feedback}"));
+        }
+    }
+    assert!(unexplained.is_empty(), "{unexplained:#?}");
 }
