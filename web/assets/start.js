@@ -279,7 +279,8 @@
   if (options.has("theme")) root.dataset.theme = options.get("theme");
   try {
     // Whoever has been here goes on elsewhere.
-    isPlain &&= location.hash !== "" || localStorage.getItem("dynamo.lessons") === null;
+    const isInFirstChapter = ["", "open handoff\n"].includes(localStorage.getItem("dynamo.chapters") ?? "");
+    isPlain &&= location.hash !== "" || !localStorage.getItem("dynamo.lessons") && isInFirstChapter;
     if (!location.search) root.dataset.theme = localStorage.getItem("dynamo.theme") ?? "system";
   } catch {
     // Storage is blocked: nothing was chosen.

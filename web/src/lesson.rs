@@ -4,6 +4,7 @@ mod ending;
 pub mod feedback;
 pub mod glossary;
 pub mod grading;
+pub mod onward;
 mod options;
 pub mod practice;
 pub mod problem;

@@ -1,5 +1,6 @@
 //! Lessons: how an author outlines one, and what a student has done in it.
 
+pub mod drill;
 pub mod exercise;
 pub mod gradebook;
 pub mod handout;
@@ -9,7 +10,9 @@ pub mod outdated;
 pub mod outline;
 pub mod paging;
 pub mod predicted;
+pub mod progress;
 pub mod results;
 pub mod slide;
+pub mod standing;
 pub mod study;
 pub mod task;

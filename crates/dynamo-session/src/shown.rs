@@ -11,8 +11,11 @@ use std::rc::Rc;
 use dynamo_core::{Key, NodeId, RequestId, Zone};
 use dynamo_scene::Pick;
 pub use dynamo_scene::letters::letter;
+use dynamo_scene::replicas::latest_request;
+use dynamo_scene::stage::{Counted, Quorums};
 use dynamo_scene::steps::explanation::Reason;
 use dynamo_scene::words::Names;
+use dynamo_sim::trace::Ended;
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{EventId, Place, Tree, View};
 use dynamo_words as say;
@@ -124,6 +127,20 @@ impl Shown {
     /// The step of the open explanation whose picture this is.
     pub fn reason(&self) -> Option<&Reason> {
         self.why.as_ref()?.reasons.iter().find(|it| it.moment == self.view.moment)
+    }
+
+    /// The quorums that an explanation or a lesson's step outlines.
+    pub fn quorums(&self) -> Option<Quorums> {
+        if self.why.is_some() {
+            return Some(self.reason()?.quorums.clone())
+                .filter(|quorums| *quorums != Quorums::default());
+        }
+        let key = self.focus.as_ref().filter(|_| self.step_view.shows_quorums)?;
+        let put = *self.view.minted.get(key)?.last()?;
+        let get = latest_request(&self.view, key)
+            .filter(|last| matches!(last.ended, Some((_, Ended::Found { .. }, _))))?;
+        let counted = |request| Counted::of(self.run.get().trace(), &self.view, request);
+        Some(Quorums { write: counted(put), read: counted(get.started.request) })
     }
 
     /// The step number of an event in the open explanation.

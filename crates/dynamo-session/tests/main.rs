@@ -4,6 +4,7 @@ mod actions;
 mod answers;
 mod chapters;
 mod clicks;
+mod course;
 mod driver;
 mod figures;
 mod grades;

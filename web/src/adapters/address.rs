@@ -2,6 +2,7 @@
 
 use dynamo_session::address::options::with_options;
 use dynamo_session::address::{self, fragment, lesson};
+use dynamo_session::course::progress::Next;
 use dynamo_session::document::route::Route;
 use dynamo_session::session::{Action, Session};
 use dynamo_session::storage::workspace::Workspace;
@@ -19,11 +20,13 @@ pub fn asked(hash: &str) -> Option<Action> {
     }
 }
 
-/// The lesson to go on with. A first visit opens the tour.
+/// The chapter or lesson to go on with. A first visit opens the tour.
 fn home() -> Option<Action> {
     let is_plain = Form::of_the_address() == Form::Page && hash().is_empty();
-    let (name, step) = is_plain.then(progress::current).flatten()?;
-    Some(if progress::is_new() { Action::Tour } else { lesson(&name, step) })
+    Some(match is_plain.then(progress::read).filter(|progress| !progress.is_free())?.next()? {
+        Next::Chapter(chapter) => Action::Chapter(chapter),
+        Next::Lesson(entry, step) => lesson(&entry.name, step),
+    })
 }
 
 /// The session that the page begins with, and the workspace that stores it.

@@ -1,19 +1,21 @@
 //! What follows the last step: the review questions, the score, and where to go next.
 
 use dynamo_lessons::Question;
-use dynamo_session::address::practice_link;
+use dynamo_session::course::drill;
+use dynamo_session::course::progress::{Next, lessons};
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::course::task::{Task, TaskKind, letters, selected};
+use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Action;
 use dynamo_words as say;
 use yew::prelude::*;
 
+use super::onward;
 use super::options::Options;
 use super::score::{self, Credit};
 use super::text::Text;
 use crate::kit::tag;
-use crate::platform::random;
 use crate::platform::{location, progress};
 use crate::state::store::Dispatch;
 
@@ -33,20 +35,6 @@ pub fn ending(
         (None, true) => say::lesson::DONE_TITLE,
         (None, false) => say::lesson::QUESTIONS,
     };
-    let next = study.name.as_deref().and_then(progress::after).and_then(|entry| {
-        let lesson = dynamo_lessons::named(&entry.name)?.ok()?;
-        let study = Box::new(Study::new(Some(entry.name), lesson));
-        Some((say::watch::next(entry.title), dispatch.callback(Action::Study(study, 0))))
-    });
-    // An embed grades only the problems that it assigned.
-    let again = study.practice.as_ref().filter(|_| !location::is_embedded()).map(|practice| {
-        let (dispatch, set) = (dispatch.clone(), practice.set);
-        let open = move |_| {
-            dispatch
-                .dispatch(Action::Study(Box::new(practice_link::fresh(set, random::seed(), 0)), 0))
-        };
-        ("New problems".to_string(), Callback::from(open))
-    });
     let question = |(index, question): (usize, &Question)| {
         let (task, options) = (Task::of_question(index), question.options());
         let submitted = results.responses.get(&task).map(|it| selected(it, options.len()));
@@ -60,7 +48,7 @@ pub fn ending(
         html! {
             <li key={format!("{} {index}", study.id)} data-say-id={index.to_string()}>
                 <div id={prompt.clone()}><Text blocks={question.prompt()} /></div>
-                if !options.is_empty() { <Options prompt={prompt.clone()} {options} {submitted} is_graded=true {has_points} {on_submit} /> }
+                if !options.is_empty() { <Options prompt={prompt.clone()} {options} {submitted} is_judged=true is_graded=true {has_points} {on_submit} /> }
                 if !question.answer.is_empty() && !is_open {
                     <details data-say="text"><summary data-say="off" aria-describedby={prompt}>{ say::lesson::ANSWER }{ is_ungraded.then_some(" (not graded)") }</summary><Text blocks={question.answer.clone()} /></details>
                 }
@@ -77,10 +65,41 @@ pub fn ending(
     let buttons = html! {
         <>
             { tag::button("button", say::lesson::BACK, dispatch.callback::<MouseEvent>(Action::Read(Reader::Turns(study.step - 1)))) }
-            if let Some((name, onclick)) = next.or(again) {
+            { drill_button(dispatch, study).unwrap_or_default() }
+            if let Some((name, onclick)) = next(dispatch, study) {
                 <button type="button" class={classes!("button", is_answered.then_some("is-main"))} data-next={is_answered.then_some("")} {onclick}>{ name }</button>
             }
         </>
     };
     (text, buttons)
+}
+
+/// The button for a lesson's drill, or for more problems of the open set.
+fn drill_button(dispatch: &Dispatch, study: &Study) -> Option<Html> {
+    let (label, set) = match &study.practice {
+        // An embed grades only the problems that it assigned.
+        _ if location::is_embedded() => return None,
+        Some(practice) => ("New problems", practice.set),
+        None => ("Practise this", drill::of(&[study.name.as_deref()?])?),
+    };
+    Some(tag::button("button", label, onward::practise(dispatch, set)))
+}
+
+/// The label and the effect of the button that leads on.
+fn next(dispatch: &Dispatch, study: &Study) -> Option<(String, Callback<MouseEvent>)> {
+    let next = if study.practice.is_some() {
+        let progress = progress::read();
+        progress.next().filter(|_| progress.has_begun())
+    } else {
+        let name = study.name.as_ref()?;
+        let following = lessons().into_iter().skip_while(|entry| entry.name != *name).nth(1);
+        following.map(|entry| Next::Lesson(entry, 0))
+    };
+    match next {
+        Some(next) => Some((say::watch::next(onward::title(&next)), onward::open(dispatch, next))),
+        None if location::is_embedded() => None,
+        None => {
+            Some(("Open the lessons".into(), dispatch.callback(Action::Tool(Some(Tool::Lessons)))))
+        }
+    }
 }

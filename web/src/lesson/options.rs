@@ -15,6 +15,8 @@ pub struct OptionsProps {
     pub options: Vec<Answer>,
     /// The submitted options. Empty if the answer was revealed before a choice.
     pub submitted: Option<Vec<usize>>,
+    /// Whether submitted options get their verdict. That of a prediction waits for the run.
+    pub is_judged: bool,
     /// A graded question does not reveal how many options are right.
     pub is_graded: bool,
     /// Whether the lesson shows points. If not, nothing mentions grading.
@@ -28,14 +30,16 @@ pub struct OptionsProps {
 /// One click answers a prediction with one right option. Otherwise, all right options are needed.
 #[component]
 pub fn Options(props: &OptionsProps) -> Html {
-    let OptionsProps { options, submitted, is_graded, has_points, prompt, on_submit } = props;
+    let OptionsProps { options, submitted, is_judged, is_graded, has_points, prompt, on_submit } =
+        props;
     let (dispatch, ticked) = (use_dispatch(), use_state_eq(Vec::<usize>::new));
     let right = right_options(options);
     let (is_multiple, is_closed) = (*is_graded || right.len() > 1, submitted.is_some());
+    let has_verdict = is_closed && *is_judged;
     let chosen = submitted.as_ref().unwrap_or(&ticked);
     let option = |(index, option): (usize, &Answer)| {
         let is_chosen = chosen.contains(&index);
-        let is_told = is_closed && (is_chosen || option.is_right);
+        let is_told = has_verdict && (is_chosen || option.is_right);
         let class = classes!(
             "lesson-answer",
             is_chosen.then_some("is-chosen"),
@@ -57,7 +61,8 @@ pub fn Options(props: &OptionsProps) -> Html {
             }
         };
         html! {
-            <li key={index}>
+            // The explanations need the room of the options that are out of the question.
+            <li key={index} hidden={has_verdict && !is_told && !is_multiple}>
                 if is_multiple {
                     <label {class}><input type="checkbox" checked={is_chosen} disabled={is_closed} onchange={toggle} />{ content }</label>
                 } else {
@@ -70,12 +75,13 @@ pub fn Options(props: &OptionsProps) -> Html {
     };
     let rule = match (is_graded, is_multiple) {
         (_, true) if !has_points => "Select all that apply.",
-        (_, false) if !has_points => "",
+        (_, false) if !has_points || has_verdict => "",
         (true, _) => "Select all that apply. Worth 1 point if all are right. You can submit once.",
         (false, true) => "Select all that apply. Predictions are not graded.",
         (false, false) => "Predictions are not graded.",
     };
     let verdict = match submitted {
+        _ if !has_verdict => "",
         Some(chosen) if *chosen == right => "Correct.",
         Some(chosen) if !chosen.is_empty() => {
             "Incorrect: you need all right options and no others."

@@ -1,6 +1,7 @@
 //! The score and its rule as the student sees them, and their storage on the device.
 
 use dynamo_session::course::results::{HINT_COST, Results};
+use dynamo_session::course::standing::Standing;
 use dynamo_session::course::study::Study;
 use dynamo_session::course::task::TaskKind;
 use dynamo_session::session::{Action, Session};
@@ -45,10 +46,6 @@ pub fn use_stored_results(session: &Session) {
     });
 }
 
-fn total(study: &Study, results: &Results) -> String {
-    format!("{}%", (results.score(study) * 100.0).round())
-}
-
 /// What the step's exercise or problem is worth, or what it has earned.
 pub fn points(study: &Study, results: &Results) -> Html {
     let Some(task) = study.tasks.iter().find(|it| it.number == study.step + 1) else {
@@ -57,10 +54,14 @@ pub fn points(study: &Study, results: &Results) -> Html {
     let worth = results.worth(task.number);
     let text = match task.kind {
         _ if results.is_graded(task.number) => {
-            format!(
-                "You earned {worth} of 1 point. You have {} of all points.",
-                total(study, results)
-            )
+            let standing = Standing::of(&study.tasks, results);
+            let rest = match standing.open {
+                0 => String::new(),
+                1 => ", with 1 graded task left".into(),
+                open => format!(", with {open} graded tasks left"),
+            };
+            let score = standing.text().unwrap_or_default();
+            format!("You earned {worth} of 1 point. Your score is {score}{rest}.")
         }
         TaskKind::Exercise if study.lesson.steps[study.step].hints.is_empty() => {
             "Worth 1 point, or none after “Show me”.".into()
@@ -87,11 +88,12 @@ pub fn summary(study: &Study, results: &Results, credit: Credit) -> Html {
         };
         html! { <tr><th scope="row">{ &task.title }</th><td>{ points }</td></tr> }
     });
+    let standing = Standing::of(&study.tasks, results);
     let is_kept =
         Results { best: None, ..results.clone() }.score(study) + 0.001 < results.score(study);
     html! {
         <section class="lesson-score" aria-label="Score">
-            <h3>{ "Your score: " }{ total(study, results) }</h3>
+            <h3>{ standing.text().map_or("No score yet".into(), |score| format!("Your score: {score}")) }</h3>
             <table class="table" data-say="off"><tbody>{ for rows }</tbody></table>
             <p class="hint" data-say="off">
                 if study.practice.is_some() {
@@ -103,6 +105,7 @@ pub fn summary(study: &Study, results: &Results, credit: Credit) -> Html {
                          solution its point. Predictions are not graded."
                     ) }
                 }
+                if credit == Credit::Reported && standing.open > 0 { { " Your course counts a task as 0 until you answer it." } }
                 if is_kept { { " Your higher score from an earlier visit is kept." } }
                 if credit == Credit::Private {
                     { if location::is_embedded() { " No learning platform has confirmed that it records this score." } else { " This score stays on this device and is not sent to a teacher." } }

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use dynamo_lessons::{Act, Inline, Step};
+use dynamo_session::course::progress::lessons;
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::session::Action;
@@ -54,14 +55,18 @@ pub fn LessonStep(props: &StepProps) -> Html {
         props;
     let dispatch = use_dispatch();
     let lesson = &study.lesson;
-    let count = lesson.steps.len();
-    use_effect_with((study.name.clone(), study.step), move |(name, step)| {
-        progress::keep(name.as_deref(), *step, count);
+    let count = study.pages();
+    let is_done = study.is_at_review() && results.is_complete(study);
+    use_effect_with((study.name.clone(), study.step, is_done), |(name, step, is_done)| {
+        if let Some(name) = name {
+            progress::change(&|progress| progress.note_lesson(name, *step, *is_done));
+        }
     });
     let text = use_node_ref();
     // Points would deter a newcomer, so the first lesson has them only where they count.
-    let is_first =
-        *use_memo(study.name.clone(), |name| name.as_deref().is_some_and(progress::is_first));
+    let is_first = *use_memo(study.name.clone(), |name| {
+        name.as_ref() == lessons().first().map(|first| &first.name)
+    });
     let is_copy = *use_memo((), |()| location::parameter(score::UNGRADED).is_some());
     let credit = if is_copy { Credit::None } else { *credit };
     let has_points = credit == Credit::Reported || credit == Credit::Private && !is_first;
@@ -125,9 +130,11 @@ pub fn LessonStep(props: &StepProps) -> Html {
     let exit = match study.step == 0 || study.problem().is_some() {
         _ if location::is_embedded() => Html::default(),
         true => tag::button("link lesson-free", say::lesson::SKIP, leave),
-        false => {
-            tag::button("link lesson-free", say::lesson::FREE, reader(Reader::PlaysFreely(true)))
-        }
+        false => tag::button(
+            "link lesson-free",
+            "Leave for free play",
+            reader(Reader::PlaysFreely(true)),
+        ),
     };
     let title = html! { <h2 tabindex="-1" data-focus={&place}>{ &step.title }</h2> };
     if let (Some(practice), Some(problem)) = (study.practice.clone(), study.problem()) {
@@ -191,8 +198,13 @@ fn use_reading_place(text: &NodeRef, now: ((Rc<str>, usize, bool), bool, bool, u
                 rewind(&text);
             } else if let Some((body, end)) = part(".lesson-body").zip(part(".lesson-end")) {
                 let bottom = |it: &Element| it.get_bounding_client_rect().bottom();
-                let hidden = bottom(&end) + GAP - bottom(&body);
-                body.set_scroll_top(body.scroll_top() + hidden.max(0.0).ceil() as i32);
+                let top = |element: &Element| element.get_bounding_client_rect().top();
+                let hidden = (bottom(&end) + GAP - bottom(&body)).max(0.0);
+                // A verdict is read from its start, even if what follows it has no room.
+                let verdict = part(".lesson-answer:is(.is-chosen, .is-right), .lesson-reached");
+                let verdict = verdict.filter(|_| part(".lesson-goal").is_none());
+                let most = verdict.map_or(hidden, |verdict| top(&verdict) - top(&body) - GAP / 2.0);
+                body.set_scroll_top(body.scroll_top() + hidden.min(most).ceil() as i32);
             }
         }
     });
@@ -204,18 +216,20 @@ fn on(dispatch: &Dispatch, step: &Step, study: &Study, is_over: bool, is_playing
     let (name, reader) = match &step.act {
         _ if is_over => (say::lesson::NEXT, Reader::Turns(study.step + 1)),
         Act::Goal(_) => return html! {},
+        // The options take its place.
+        _ if has_to_predict => return html! {},
         _ => (say::lesson::GO_ON, Reader::GoesOn),
     };
     // Not `disabled`, which would drop the keyboard focus while the step plays.
     let is_waiting = is_playing && !is_over;
     let onclick = (!is_waiting).then(|| dispatch.callback::<MouseEvent>(Action::Read(reader)));
     html! {
-        <button type="button" class="button is-main" disabled={has_to_predict} data-next={if is_over { "go to the next step" } else { "" }}
+        <button type="button" class="button is-main" data-next={if is_over { "go to the next step" } else { "" }}
             aria-disabled={is_waiting.then_some("true")} {onclick}>{ name }</button>
     }
 }
 
-/// The options of a prediction. They close once the run has shown the answer.
+/// The options of a prediction. Their verdict waits until the run has shown the answer.
 fn prediction(
     dispatch: &Dispatch,
     step: &Step,
@@ -226,12 +240,13 @@ fn prediction(
     if step.prediction.is_empty() {
         return html! {};
     }
+    let is_judged = is_over || !matches!(step.act, Act::Until(_));
     let is_shown = is_over && step.act != Act::Read;
     let submitted = study.prediction.clone().or(is_shown.then(Vec::new));
     let dispatch = dispatch.clone();
     let on_submit = move |options| dispatch.dispatch(Action::Read(Reader::Predicts(options)));
     html! {
-        <><Options key={format!("{} {}", study.id, study.step)} options={step.prediction.clone()} {submitted} is_graded=false {has_points} {on_submit} /></>
+        <><Options key={format!("{} {}", study.id, study.step)} options={step.prediction.clone()} {submitted} {is_judged} is_graded=false {has_points} {on_submit} /></>
     }
 }
 

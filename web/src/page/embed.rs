@@ -93,10 +93,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
     let (is_all, is_timed) =
         (controls == Controls::All || study.is_some(), controls != Controls::None);
     let has_row = is_all && study.is_none();
-    // The review questions need the whole frame.
-    let is_review =
-        study.is_some_and(|it| it.step == it.lesson.steps.len() && !it.lesson.questions.is_empty());
-    let is_text_only = session.is_text_only() || is_review && !session.is_lecture();
+    let is_text_only = session.is_text_only();
     let is_merging = shown.merging.is_some() && !is_text_only;
     let is_unplayed = is_unplayed(session);
 
@@ -150,7 +147,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
         .or(lesson)
         .or(session.chapter().map(|it| it.row().heading.into()))
         .or_else(|| session.document.title());
-    let untitled = if has_row { "Try it yourself" } else { say::page::NAME };
+    let untitled = if has_row { say::lesson::FREE } else { say::page::NAME };
     let quiet = |text: &str, onclick: Callback<MouseEvent>| {
         tag::button("button is-small is-quiet", text, onclick)
     };

@@ -131,9 +131,7 @@ fn wanted(session: &Session, shown: &Shown, room: Room) -> Wanted {
     let (tool, is_chosen) = (selection.tool, selection.view.is_some());
     let is_enlarged = selection.enlarged.unwrap_or(shown.step_view.takes_stage);
     // These keep to the essentials, unless they select a view.
-    let is_minimal = desk == Desk::Tour
-        || desk != Desk::Controls && session.document.study().is_some_and(|study| study.step == 0)
-        || room == Room::Presenting && !is_enlarged;
+    let is_minimal = desk != Desk::Controls || room == Room::Presenting && !is_enlarged;
     // A tool takes the place of the views, but the list of steps shows a step's own view.
     let has_place = tool.is_none() || tool == Some(Tool::Steps) && room == Room::Wide && is_chosen;
     let is_text_only = session.is_text_only();

@@ -32,6 +32,8 @@ pub enum Desk {
     Lesson,
     /// A step of a lesson whose prediction is unanswered.
     Question,
+    /// A step of a lesson that has controls.
+    Exercise,
     /// A presented lesson.
     Slide,
     /// The same at a question that has no run.
@@ -46,9 +48,10 @@ impl Desk {
         if session.is_lecture() {
             return if session.is_text_slide() { Desk::TextSlide } else { Desk::Slide };
         }
-        let asks = study.lesson.steps.get(study.step).is_some_and(|it| !it.prediction.is_empty());
-        let is_open = asks && study.prediction.is_none() && !session.player.is_playing();
-        if is_open { Desk::Question } else { Desk::Lesson }
+        if session.awaits_prediction() && !session.player.is_playing() {
+            return Desk::Question;
+        }
+        if study.is_at_exercise() { Desk::Exercise } else { Desk::Lesson }
     }
 }
 

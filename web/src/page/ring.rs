@@ -115,7 +115,7 @@ fn Ring(props: &RingProps) -> Html {
         has_shortcuts: session.has_shortcuts(),
         pick: lit(session, shown),
         marked: session.marked_nodes(),
-        quorums: shown.reason().map(|it| it.quorums.clone()).filter(|it| *it != Default::default()),
+        quorums: shown.quorums(),
         focus: shown.why.as_ref().and_then(|it| it.key.clone()).or_else(|| shown.focus.clone()),
         ..Sight::new(&shown.run, shown.view.clone(), shown.events, &session.selection)
     };

@@ -72,6 +72,7 @@ fn name(part: Part) -> &'static str {
         Part::Desk(Desk::Tour) => "tour",
         Part::Desk(Desk::Lesson) => "lesson",
         Part::Desk(Desk::Question) => "lesson question",
+        Part::Desk(Desk::Exercise) => "lesson exercise",
         Part::Desk(Desk::Slide) => "slide",
         Part::Desk(Desk::TextSlide) => "slide text",
         Part::Ring => "ring",

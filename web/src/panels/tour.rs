@@ -44,6 +44,15 @@ pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html
     let (node, insight) = (use_node_ref(), session.insight());
     let stop = (*chapter, insight.as_ref().map(|it| it.heading.clone()));
     use_effect_with((node.clone(), stop), |(node, _)| rewind(node));
+    let is_over = Option::as_ref(&suggestion).is_some_and(|next| next.step.ends_chapter());
+    // Only looking at the first screen is no progress.
+    let place = (*chapter, is_over, session.is_first_screen());
+    use_effect_with(place, |&(chapter, is_over, is_first_screen)| {
+        if !is_first_screen {
+            progress::change(&|progress| progress.note_chapter(chapter, is_over));
+        }
+    });
+    let stored = use_memo((place, session.selection.tool), |_| progress::read());
     let (Some(it), Some(insight)) = (&*suggestion, insight) else {
         return Html::default();
     };
@@ -70,33 +79,36 @@ pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html
     let leave =
         dispatch.callback::<()>(Action::LeaveTour).reform(|_: MouseEvent| progress::leave());
     let entry = |it: Chapter| {
+        let is_done = stored.has_finished(it) && it != *chapter;
         html! {
             <button type="button" aria-current={(it == *chapter).then_some("step")} data-link={format!("#chapter={}", it.name())} onclick={dispatch.callback::<MouseEvent>(Action::Chapter(it))}>
-                <i>{ it.number() }</i>{ " " }<b>{ it.row().heading }</b>{ " " }<small>{ it.row().subjects }</small>
+                if is_done { <i class="is-done" role="img" aria-label="Finished">{ "✓" }</i> } else { <i>{ it.number() }</i> }
+                { " " }<b>{ it.row().heading }</b>{ " " }<small>{ it.row().subjects }</small>
             </button>
         }
     };
-    // Rendered twice, because only the style sheet knows whether they have room outside the text.
-    let exits = html! {
-        if !location::is_embedded() {
-            <nav class="tour-chapters" aria-label="Chapters">{ for Chapter::all().map(entry) }</nav>
-            { tag::button("link tour-leave", "Show all controls", leave) }
-        }
-    };
+    let is_page = !location::is_embedded();
+    // Rendered twice, because only the style sheet knows whether it has room outside the text.
+    let exit =
+        html! { if is_page { { tag::button("link tour-leave", "Show all controls", leave) } } };
     let body = html! {
         <>
-            <div class="tour-text" data-say="text">
-                <h2 tabindex="-1" data-focus="tour">{ unbroken(&insight.heading) }</h2>
-                <p>
-                    if let Some(verdict) = &insight.verdict {
-                        <b class={classes!("tour-verdict", verdict.is_right.then_some("is-right"))}>{ format!("{} ", verdict.text) }</b>
-                    }
-                    { marked_up(shown, &insight.text) }
-                </p>
-                if insight.has_quorums { { quorums::drawing(shown, false) } }
+            <div class="tour-stop">
+                <div class="tour-text" data-say="text">
+                    <h2 tabindex="-1" data-focus="tour">{ unbroken(&insight.heading) }</h2>
+                    <p>
+                        if let Some(verdict) = &insight.verdict {
+                            <b class={classes!("tour-verdict", verdict.is_right.then_some("is-right"))}>{ format!("{} ", verdict.text) }</b>
+                        }
+                        { marked_up(shown, &insight.text) }
+                    </p>
+                    if insight.has_quorums { { quorums::drawing(shown, false) } }
+                </div>
+                if is_over && !is_watching { { Html::clone(&lessons) } }
+                if is_page { <p class="tour-place">{ format!("Chapter {} of {}: {}", chapter.number(), Chapter::all().count(), chapter.row().heading) }</p> }
             </div>
-            if it.step.ends_chapter() && !is_watching { { Html::clone(&lessons) } }
-            { exits.clone() }
+            if is_page { <nav class="tour-chapters" aria-label="Chapters">{ for Chapter::all().map(entry) }</nav> }
+            { exit.clone() }
             { after.clone() }
         </>
     };
@@ -110,7 +122,7 @@ pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html
     };
     html! {
         <article ref={node} class={classes!("tour", is_opening.then_some("is-opening"), insight.has_quorums.then_some("has-drawing"), answers.map(|_| "is-asking"))}>
-            { pane("tour-body", body, footer) }{ exits }
+            { pane("tour-body", body, footer) }{ exit }
         </article>
     }
 }

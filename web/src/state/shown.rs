@@ -64,8 +64,11 @@ pub fn use_shown(session: &Session) -> Shown {
 #[hook]
 fn use_step_view(session: &Session) -> Rc<StepView> {
     let study = session.document.study().filter(|_| session.document.is_lesson());
-    use_memo(study.map(|it| (Rc::as_ptr(&it.lesson), session.document.opened, it.step)), |_| {
-        study.map(|it| StepView::of(&it.lesson, it.step)).unwrap_or_default()
+    let is_asking = session.awaits_prediction();
+    let place = study.map(|it| (Rc::as_ptr(&it.lesson), session.document.opened, it.step));
+    use_memo((place, is_asking), |_| StepView {
+        is_asking,
+        ..study.map(|it| StepView::of(&it.lesson, it.step)).unwrap_or_default()
     })
 }
 

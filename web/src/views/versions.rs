@@ -37,7 +37,7 @@ pub fn Versions(PanelProps { shown }: &PanelProps) -> Html {
     let on_choose = use_callback(other.setter(), |scheme, other| other.set(scheme));
     let own = Scheme::of(&shown.run.get().script().setup);
     let clocks = shown.step_view.clocks.clone();
-    let typed = html! { <typed::TypedClocks first={clocks.clone().unwrap_or_default()} /> };
+    let typed = html! { <typed::TypedClocks first={clocks.clone().unwrap_or_default()} is_withheld={clocks.is_some() && shown.step_view.is_asking} /> };
     html! {
         <>
             { for shown.focus.as_ref().and_then(|key| sentence(&shown.view, key)).map(summary) }
@@ -123,8 +123,9 @@ fn KeyHistory(PanelProps { shown }: &PanelProps) -> Html {
     };
     // Comparisons are about clocks.
     let has_clocks = !graph.shows_contexts;
-    let newest =
-        graph.history.versions.iter().rev().take(2).rev().collect_tuple().filter(|_| has_clocks);
+    let newest = graph.history.versions.iter().rev().take(2).rev().collect_tuple();
+    // A step that enters two clocks is about those.
+    let newest = newest.filter(|_| has_clocks && shown.step_view.clocks.is_none());
     html! {
         <div class="key-history">
             <h2 class="hidden">{ say::views::versions_of(text(key.as_str())) }</h2>

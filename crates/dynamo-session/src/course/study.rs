@@ -48,7 +48,7 @@ pub struct Study {
 /// What the reader does in a lesson.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Reader {
-    /// Predicts these options.
+    /// Predicts these options, which plays the step.
     Predicts(Vec<usize>),
     /// Submits a response to the question or problem with this task number.
     Answers(usize, String),
@@ -79,8 +79,21 @@ impl Study {
         self.step == self.lesson.steps.len()
     }
 
+    /// The number of pages: the steps, and one for the review questions.
+    pub fn pages(&self) -> usize {
+        self.lesson.steps.len() + usize::from(!self.lesson.questions.is_empty())
+    }
+
+    /// Whether the text of the open step names a key.
+    pub(crate) fn mentions(&self, key: &Key) -> bool {
+        let Some(step) = self.lesson.steps.get(self.step) else { return false };
+        let name = Inline::Code(key.as_str().into());
+        let mut blocks = step.text.iter().chain(&step.after);
+        blocks.any(|block| matches!(block, Block::Paragraph(text) if text.contains(&name)))
+    }
+
     /// Whether a step plays a part of the run.
-    pub(super) fn plays(&self, step: usize) -> bool {
+    pub(crate) fn plays(&self, step: usize) -> bool {
         self.lesson.steps.get(step).is_some_and(|step| matches!(step.act, Act::Until(_)))
     }
 

@@ -38,7 +38,7 @@ impl Scheme {
 pub struct StepView {
     /// The step, if it has options.
     pub step: Option<usize>,
-    /// Whether this step or an earlier one has a block.
+    /// Whether any step has a block. The lesson then decides which view is open.
     pub has_block: bool,
     /// The mode of the stage.
     pub mode: Mode,
@@ -48,6 +48,10 @@ pub struct StepView {
     pub clocks: Option<[String; 2]>,
     /// Whether the Versions view shows contexts in place of clocks.
     pub shows_contexts: bool,
+    /// Whether the ring outlines the quorums of the last put and the get after it.
+    pub shows_quorums: bool,
+    /// Whether the step's prediction is open, so that the entered clocks are not compared yet.
+    pub is_asking: bool,
     /// The scheme that the Versions view compares the run's own with.
     pub scheme: Option<Scheme>,
     /// Whether the Merkle view keeps the last repair although the replicas differ again.
@@ -81,7 +85,9 @@ impl StepView {
         let script = |line: String| format!("dynamo 1\n{line}\n").parse::<Script>().ok();
         let (mut it, mut is_large) = (StepView::default(), None);
         let (view, options, mut mode) = (lesson.view_at(step), lesson.view_options_at(step), None);
-        (it.tab, it.has_block) = (view.map(Tab::from), view.is_some() || !options.is_empty());
+        let last = lesson.steps.len();
+        it.has_block = lesson.view_at(last).is_some() || !lesson.view_options_at(last).is_empty();
+        it.tab = view.map(Tab::from);
         for (name, value) in options {
             it.step = Some(step);
             match (name.as_str(), value.as_str()) {
@@ -104,6 +110,7 @@ impl StepView {
                         value.parse().ok().filter(|it| (1..=step).contains(it)).map(|it| it - 1);
                 }
                 ("contexts", _) => it.shows_contexts = true,
+                ("quorums", _) => it.shows_quorums = true,
                 ("trees", _) => it.before_repair = true,
                 ("layout", _) => is_large = Some(value == "stage"),
                 ("health", _) => it.hides_health = true,

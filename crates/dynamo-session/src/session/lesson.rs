@@ -14,6 +14,7 @@ use crate::course::results::Results;
 use crate::course::study::{Reader, Study};
 use crate::document::Edit;
 use crate::document::activity::Activity;
+use crate::selection::Mode;
 use crate::selection::step_view::StepView;
 use crate::trace::order::{self, Way};
 
@@ -22,6 +23,15 @@ impl Session {
     pub fn is_step_over(&self) -> bool {
         let is_over = |study: &Study| study.is_over(&self.document.run, self.playhead());
         self.document.study().is_some_and(is_over)
+    }
+
+    /// Whether the step has a prediction that neither the reader nor the run has answered.
+    pub fn awaits_prediction(&self) -> bool {
+        let Some(study) = self.document.lesson() else { return false };
+        let asks =
+            study.lesson.steps.get(study.step).is_some_and(|step| !step.prediction.is_empty());
+        let is_shown = study.is_revealed || study.plays(study.step) && self.is_step_over();
+        asks && study.prediction.is_none() && !is_shown
     }
 
     pub(super) fn open_lesson(&mut self, study: Study, step: usize) {
@@ -82,6 +92,9 @@ impl Session {
         selection.focus = key.or(selection.focus.take());
         (selection.why, selection.pick) = (None, None);
         selection.show(view.look(selection.look()));
+        // All keys marks a key of the text as it marks one that is typed.
+        let is_named = selection.focus.as_ref().is_some_and(|key| study.mentions(key));
+        selection.is_typed = is_named && view.mode == Mode::Keys;
     }
 
     /// Loads the script of a step, which has the solutions of earlier exercises.
@@ -134,6 +147,9 @@ impl Session {
         match reader {
             Reader::Predicts(options) => {
                 self.document_mut().change_study(&|it| it.prediction = Some(options.clone()));
+                if study.plays(step) && !self.is_step_over() {
+                    self.read(Reader::GoesOn);
+                }
             }
             Reader::Answers(number, response) => {
                 let Some(task) = study.tasks.iter().find(|it| it.number == number) else { return };
@@ -212,10 +228,13 @@ impl Session {
         self.document.study().is_some_and(|it| self.grades.is_problem_open(it))
     }
 
-    /// Whether a practice set is open at a step that has no run to show.
+    /// Whether there is no run to show: at an open problem, a set's results, or review questions.
     pub fn is_text_only(&self) -> bool {
-        let study = self.document.study().filter(|it| it.practice.is_some());
-        !self.is_lecture() && (self.is_asking() || study.is_some_and(|it| it.problem().is_none()))
+        let has_own_page =
+            |study: &Study| study.practice.is_some() || !study.lesson.questions.is_empty();
+        let is_review =
+            self.document.lesson().is_some_and(|study| study.is_at_review() && has_own_page(study));
+        !self.is_lecture() && (self.is_asking() || is_review)
     }
 
     /// Whether the page may offer a ready-made request or setting, which could be the solution of an

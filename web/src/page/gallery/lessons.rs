@@ -1,17 +1,25 @@
-//! The gallery of lessons, with the reader's progress.
+//! The table of contents: each topic's chapters of the tour, its lessons and its drill.
 
+use dynamo_lessons::practice::Kind;
 use dynamo_lessons::{Entry, syllabus};
-use dynamo_session::course::study::Study;
+use dynamo_session::course::drill;
+use dynamo_session::course::progress::{Next, Progress, lessons};
+use dynamo_session::course::standing::Standing;
+use dynamo_session::course::task::Task;
 use dynamo_session::session::Action;
+use dynamo_session::tour::chapter::Chapter;
 use dynamo_words as say;
+use itertools::Itertools;
 use yew::prelude::*;
 
 use super::picture::{Picture, Subject};
 use crate::kit::tag;
-use crate::platform::location;
-use crate::platform::progress::{self, Progress};
+use crate::lesson::onward;
+use crate::platform::{location, progress};
 use crate::state::store::{Dispatch, use_dispatch};
 use crate::words;
+
+const PAPER: &str = "https://www.allthingsdistributed.com/files/amazon-dynamo-sosp2007.pdf";
 
 /// The props of [`Lessons`].
 #[derive(PartialEq, Properties)]
@@ -20,7 +28,7 @@ pub struct LessonsProps {
     pub on_edit: Callback<MouseEvent>,
 }
 
-/// The lessons, by chapter.
+/// The course, by topic.
 #[component]
 pub fn Lessons(props: &LessonsProps) -> Html {
     let (dispatch, again) = (use_dispatch(), use_force_update());
@@ -34,35 +42,21 @@ pub fn Lessons(props: &LessonsProps) -> Html {
         }
         again.force_update();
     });
-    let chapters = syllabus();
-    let all = || chapters.iter().flat_map(|chapter| &chapter.lessons);
-    let is_done = |entry: &&Entry| progress::of(&entry.name) == Progress::Done;
-    let (done, count) = (all().filter(is_done).count(), all().count());
-    let current = progress::current().map(|(name, _)| name);
-    let open = || all().filter(|it| !is_done(it));
-    let next = open().find(|it| current.as_ref() == Some(&it.name)).or_else(|| open().next());
+    let progress = progress::read();
     html! {
         <div class="gallery">
-            <div class="gallery-head">
-                <div>
-                    <p>{ format!("{done} of {count} lessons completed") }</p>
-                    <progress max={count.to_string()} value={done.to_string()} aria-hidden="true" />
-                </div>
-                if let Some(Entry { name, title, .. }) = next {
-                    <button type="button" class="button is-main" onclick={resume(&dispatch, name)}>
-                        { if progress::of(name) == Progress::New { "Start: " } else { "Continue: " } }{ title }
-                    </button>
-                }
-            </div>
-            { for chapters.iter().map(|chapter| html! {
-                <section key={chapter.title.clone()}>
-                    { tag::heading(&chapter.title) }
+            { head(&dispatch, &progress) }
+            { for syllabus().iter().map(|topic| html! {
+                <section key={topic.title.clone()} class="topic">
+                    { tag::heading(&topic.title) }
+                    { chapters(&dispatch, &progress, &topic.lessons) }
                     <ul class="plain gallery-cards">
-                        { for chapter.lessons.iter().map(|entry| {
+                        { for topic.lessons.iter().map(|entry| {
                             number += 1;
-                            card(&dispatch, number, entry)
+                            card(&dispatch, &progress, number, entry)
                         }) }
                     </ul>
+                    { drill_link(&dispatch, &topic.lessons) }
                 </section>
             }) }
             <p class="actions">
@@ -74,41 +68,87 @@ pub fn Lessons(props: &LessonsProps) -> Html {
     }
 }
 
-/// Opens a lesson at the step that the reader has reached.
-fn resume(dispatch: &Dispatch, name: &str) -> Callback<MouseEvent> {
-    let (dispatch, name) = (dispatch.clone(), name.to_string());
-    Callback::from(move |_| {
-        // Cannot fail: a test reads every lesson.
-        if let Some(Ok(lesson)) = dynamo_lessons::named(&name) {
-            let step = if let Progress::Step(step) = progress::of(&name) { step } else { 0 };
-            let study = Study::new(Some(name.clone()), lesson);
-            dispatch.dispatch(Action::Study(Box::new(study), step));
-        }
+/// The progress, the paper, and the button that continues.
+fn head(dispatch: &Dispatch, progress: &Progress) -> Html {
+    let lessons = lessons();
+    let done = lessons.iter().filter(|entry| progress.is_done(&entry.name)).count();
+    let chapters = Chapter::all().count();
+    let finished = Chapter::all().filter(|chapter| progress.has_finished(*chapter)).count();
+    let verb = if progress.has_begun() { "Continue" } else { "Start" };
+    html! {
+        <div class="gallery-head">
+            <div>
+                <p>{ format!("{finished} of {chapters} chapters and {done} of {} lessons completed", lessons.len()) }</p>
+                <progress max={(chapters + lessons.len()).to_string()} value={(finished + done).to_string()} aria-hidden="true" />
+            </div>
+            <a class="link" href={PAPER} target="_blank" rel="noopener noreferrer">{ "Read the Dynamo paper (PDF)" }</a>
+            if let Some(next) = progress.next() {
+                { tag::button("button is-main", format!("{verb}: {}", onward::title(&next)), onward::open(dispatch, next)) }
+            }
+        </div>
+    }
+}
+
+fn link(kind: String, title: String, is_done: bool, onclick: Callback<MouseEvent>) -> Html {
+    html! {
+        <button type="button" class="topic-link" {onclick}>
+            <small>{ kind }{ " " }if is_done { <span class="lesson-progress is-done">{ say::lesson::DONE }</span> }</small>
+            { " " }<b>{ title }</b>
+        </button>
+    }
+}
+
+fn chapters(dispatch: &Dispatch, progress: &Progress, lessons: &[Entry]) -> Html {
+    let belongs =
+        |chapter: &Chapter| lessons.iter().any(|entry| entry.name == chapter.first_lesson());
+    let links = Chapter::all().filter(belongs).map(|chapter| {
+        let kind = format!("Tour, chapter {}", chapter.number());
+        let open = onward::open(dispatch, Next::Chapter(chapter));
+        link(kind, chapter.row().heading.into(), progress.has_finished(chapter), open)
+    });
+    html! { <div class="topic-tour">{ for links }</div> }
+}
+
+fn drill_link(dispatch: &Dispatch, lessons: &[Entry]) -> Html {
+    let names = lessons.iter().map(|entry| entry.name.as_str()).collect_vec();
+    let Some(set) = drill::of(&names) else { return Html::default() };
+    let kinds = Kind::ALL.iter().filter(|kind| set.count(**kind) > 0);
+    let title = words::capital(&kinds.map(|kind| kind.title().to_lowercase()).join(", "));
+    let kind = format!("Practice, {} problems", set.entries().count());
+    link(kind, title, false, onward::practise(dispatch, set))
+}
+
+/// The step and the score of a lesson that was opened.
+fn status(progress: &Progress, name: &str) -> Option<Html> {
+    let step = progress.step(name);
+    if step.is_none() && !progress.is_done(name) {
+        return None;
+    }
+    let lesson = dynamo_lessons::named(name)?.ok()?;
+    let results = progress::results(name).unwrap_or_default();
+    let standing = Standing::of_stored(&Task::of_lesson(&lesson), &results);
+    let score = standing.text().map(|score| format!("score {score}"));
+    let step = step.filter(|_| standing.open > 0);
+    let text = step.map(|step| say::lesson::at_step(step + 1)).into_iter().chain(score).join(" · ");
+    Some(html! {
+        <span class={classes!("lesson-progress", (standing.open == 0).then_some("is-done"))}>
+            { if text.is_empty() { "read, no score yet".into() } else { text } }
+            if let Some(step) = step {
+                <progress max={(lesson.steps.len() + 1).to_string()} value={step.to_string()} aria-hidden="true" />
+            }
+        </span>
     })
 }
 
-fn card(dispatch: &Dispatch, number: usize, Entry { name, title, aim }: &Entry) -> Html {
-    let progress = match progress::of(name) {
-        Progress::New => Html::default(),
-        Progress::Step(step) => {
-            let lesson = dynamo_lessons::named(name).and_then(Result::ok);
-            let steps = lesson.map_or(1, |it| it.steps.len());
-            html! {
-                <span class="lesson-progress">
-                    { say::lesson::at_step(step + 1) }
-                    <progress max={(steps + 1).to_string()} value={(step + 1).to_string()} aria-hidden="true" />
-                </span>
-            }
-        }
-        Progress::Done => {
-            html! { <span class="lesson-progress is-done">{ say::lesson::DONE }</span> }
-        }
-    };
+fn card(dispatch: &Dispatch, progress: &Progress, number: usize, entry: &Entry) -> Html {
+    let Entry { name, title, aim } = entry;
+    let onclick =
+        onward::open(dispatch, Next::Lesson(entry.clone(), progress.step(name).unwrap_or(0)));
     html! {
         <li key={name.clone()}>
-            <button type="button" class="gallery-card" onclick={resume(dispatch, name)}>
+            <button type="button" class="gallery-card" {onclick}>
                 <b>{ number }{ ". " }{ title }</b>
-                { progress }
+                { status(progress, name).unwrap_or_default() }
                 <span class="hint">{ words::capital(aim) }</span>
                 <Picture subject={Subject::Lesson(name.clone())} />
             </button>

@@ -44,10 +44,12 @@ fn reading(entries: &Entries) -> String {
 pub struct TypedProps {
     /// What the fields contain at first.
     pub first: [String; 2],
+    /// Whether the comparison would answer an open prediction.
+    pub is_withheld: bool,
 }
 
 #[component]
-pub fn TypedClocks(TypedProps { first }: &TypedProps) -> Html {
+pub fn TypedClocks(TypedProps { first, is_withheld }: &TypedProps) -> Html {
     let texts = [use_state_eq(|| first[0].clone()), use_state_eq(|| first[1].clone())];
     let parsed = [0, 1].map(|at| {
         (!texts[at].trim().is_empty())
@@ -76,7 +78,7 @@ pub fn TypedClocks(TypedProps { first }: &TypedProps) -> Html {
         <section class="typed-clocks">
             <h2>{ "Compare any two clocks" }</h2>
             <div class="clock-fields">{ for fields }</div>
-            <div data-say="result">{ for result }</div>
+            <div data-say="result">{ for result.filter(|_| !is_withheld) }</div>
         </section>
     }
 }

@@ -1,0 +1,166 @@
+//! The tour, the lessons and the drills as one course: what comes next, and what a step shows.
+
+use dynamo_core::NodeId;
+use dynamo_lessons::practice::Kind;
+use dynamo_scene::layout::Size;
+use dynamo_session::course::drill;
+use dynamo_session::course::progress::{Next, Progress, lessons};
+use dynamo_session::course::results::Results;
+use dynamo_session::course::standing::Standing;
+use dynamo_session::course::study::Reader;
+use dynamo_session::selection::step_view::StepView;
+use dynamo_session::session::{Action, Session};
+use dynamo_session::shown::Shown;
+use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::tour::chapter::Chapter;
+
+use crate::integration::driver::{after, asked, caption, shown, view};
+
+fn at(name: &str, step: usize) -> Session {
+    Session::default().reduce(asked(&format!("#lesson={name}&step={step}")).expect(name))
+}
+
+fn played(name: &str, step: usize) -> Session {
+    after(&at(name, step), Action::Read(Reader::GoesOn))
+}
+
+fn next(progress: &Progress) -> String {
+    match progress.next().expect("something unfinished") {
+        Next::Chapter(chapter) => chapter.name().into(),
+        Next::Lesson(entry, step) => format!("{} {step}", entry.name),
+    }
+}
+
+#[test]
+fn the_course_continues_where_the_student_stopped() {
+    let mut progress = Progress::default();
+    assert_eq!(next(&progress), "handoff");
+    progress.note_chapter(Chapter::Handoff, false);
+    assert_eq!(progress.chapters, "open handoff\n", "start.js looks for this");
+    progress.note_chapter(Chapter::Handoff, true);
+    assert_eq!((&*next(&progress), &*progress.lessons), ("quorums", ""));
+    progress.note_lesson("gossip", 2, false);
+    progress.leave();
+    assert_eq!((&*next(&progress), &*progress.lessons), ("gossip 2", "gossip 2\nfree -\n"));
+    progress.note_chapter(Chapter::Repair, false);
+    assert_eq!((&*next(&progress), progress.is_free()), ("repair", false));
+    progress.note_lesson("gossip", 5, true);
+    progress.note_lesson("gossip", 0, false);
+    assert_eq!(next(&progress), "who-seems-down-and-to-whom 0");
+}
+
+#[test]
+fn the_lessons_that_retell_the_first_chapter_come_last_after_the_tour() {
+    let mut progress = Progress::default();
+    Chapter::all().for_each(|chapter| progress.note_chapter(chapter, true));
+    let mut offered = Vec::new();
+    while let Some(Next::Lesson(entry, _)) = progress.next() {
+        progress.note_lesson(&entry.name, 0, true);
+        offered.push(entry);
+    }
+    offered.rotate_right(2);
+    assert_eq!((offered, progress.next()), (lessons(), None));
+}
+
+#[test]
+fn every_chapter_and_every_kind_of_problem_has_a_topic() {
+    let lessons = lessons();
+    let names: Vec<&str> = lessons.iter().map(|entry| entry.name.as_str()).collect();
+    assert!(Chapter::all().all(|chapter| names.contains(&chapter.first_lesson())));
+    let set = drill::of(&names).expect("problems");
+    assert!(Kind::ALL.iter().all(|kind| set.count(*kind) > 0));
+    assert_eq!(drill::of(&["gossip"]), None);
+}
+
+#[test]
+fn a_rewritten_exercise_keeps_its_result_and_the_score_so_far_is_not_stored() {
+    for (name, step) in [
+        ("when-the-keeper-dies-too", 5),
+        ("the-item-that-comes-back", 5),
+        ("a-node-joins", 6),
+        ("a-node-leaves", 5),
+        ("a-client-that-coordinates", 5),
+    ] {
+        let session = at(name, step);
+        let study = session.document.study().expect(name);
+        let json = format!(r#"{{"step":{step},"right":[{step}],"best":0.5}}"#);
+        let mut results = Results::read(&json, study).expect(name);
+        let text = |results: &Results| Standing::of(&study.tasks, results).text();
+        assert_eq!(text(&Results::default()), None);
+        assert_eq!(text(&results).as_deref(), Some("100% so far"), "{name}");
+        assert!(results.written(study).contains(r#""best":0.5"#));
+        results.note(101, false, None);
+        assert_eq!(text(&results).as_deref(), Some("50%"));
+    }
+}
+
+#[test]
+fn a_prediction_plays_its_step() {
+    let asking = at("the-hint-that-comes-home", 3);
+    let choice = Action::Read(Reader::Predicts(vec![0]));
+    let playing = asking.reduce(choice.clone());
+    assert!(asking.awaits_prediction() && !playing.awaits_prediction());
+    assert!(playing.player.is_playing() && !playing.is_step_over());
+    assert!(after(&asking, choice).is_step_over());
+}
+
+#[test]
+fn a_view_stays_with_its_step_and_the_review_has_no_picture() {
+    let diagram = at("a-read-that-repairs", 4);
+    let turned = |step| diagram.reduce(Action::Read(Reader::Turns(step)));
+    assert!(diagram.selection.view.is_some() && !diagram.is_text_only());
+    assert_eq!([2, 4].map(|step| turned(step).selection.view), [None, None]);
+    assert!(turned(5).is_text_only());
+}
+
+#[test]
+fn what_a_step_points_at_is_drawn() {
+    for (name, step, id) in [
+        ("strong-and-weak-machines", 5, "skip.2.sign"),
+        ("who-seems-down-and-to-whom", 1, "stop.c1"),
+        ("who-seems-down-and-to-whom", 3, "stop.c2"),
+        ("a-node-joins", 1, "key.label.basket"),
+        ("a-node-joins", 3, "key.label.basket"),
+    ] {
+        let session = played(name, step);
+        for size in [Size::new(970.0, 480.0), Size::new(390.0, 310.0)] {
+            let items =
+                Sight::of(&session, session.playhead()).items(Frame { size, has_power: false });
+            let item = items.iter().find(|item| item.id == id);
+            // The page hides its skip links by that class.
+            assert!(
+                item.is_some_and(|item| !item.class.ends_with(" skip")),
+                "{name} {step}, {size:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn the_outlined_quorums_are_those_of_the_text() {
+    for (name, expected) in
+        [("n-r-and-w", [[1, 2], [2, 3]]), ("r-plus-w-and-still-stale", [[3, 5], [1, 2]])]
+    {
+        let session = played(name, 4);
+        let step_view = StepView::of(&session.document.study().expect(name).lesson, 3).into();
+        let quorums =
+            Shown { step_view, ..shown(&session, session.playhead()) }.quorums().expect(name);
+        for (counted, nodes) in [quorums.write, quorums.read].into_iter().zip(expected) {
+            assert_eq!(
+                dynamo_core::collections::sorted(counted.expect(name).nodes),
+                nodes.map(NodeId)
+            );
+        }
+    }
+}
+
+#[test]
+fn a_larger_node_is_said_to_take_what_it_stores() {
+    let solved = after(&at("a-busy-friday", 6), Action::Read(Reader::GivesUp));
+    let stored = view(&solved).nodes[&NodeId(6)].disk.len();
+    let expected = format!("With weight 2, n6 owns 29% of the ring, and took {stored} replicas.");
+    assert_eq!(caption(&solved), expected);
+    let placement = solved.document.run.placement(&view(&solved), None);
+    let change = placement.rebalance.as_ref().expect("a join");
+    assert!(change.modulo > Some(change.moved()));
+}

@@ -1,0 +1,44 @@
+//! What the buttons do that lead through the course: to a chapter, a lesson or a drill.
+
+use dynamo_lessons::practice::Set;
+use dynamo_session::address::{self, practice_link};
+use dynamo_session::course::progress::Next;
+use dynamo_session::session::Action;
+use yew::prelude::*;
+
+use crate::platform::random;
+use crate::state::store::Dispatch;
+
+/// The title of a chapter or a lesson.
+pub fn title(next: &Next) -> String {
+    match next {
+        Next::Chapter(chapter) => {
+            format!("Chapter {}, {}", chapter.number(), chapter.row().heading)
+        }
+        Next::Lesson(entry, _) => entry.title.clone(),
+    }
+}
+
+/// Opens it. A chapter that this tab has left half way continues there.
+pub fn open(dispatch: &Dispatch, next: Next) -> Callback<MouseEvent> {
+    let dispatch = dispatch.clone();
+    Callback::from(move |_| {
+        dispatch.dispatch(match &next {
+            Next::Lesson(entry, step) => address::lesson(&entry.name, *step),
+            Next::Chapter(chapter) => {
+                let left = dispatch.session().reduce(Action::Tour).suggestion();
+                let is_left =
+                    left.is_some_and(|next| next.chapter == *chapter && !next.step.ends_chapter());
+                if is_left { Action::Tour } else { Action::Chapter(*chapter) }
+            }
+        });
+    })
+}
+
+/// Opens new problems of a set.
+pub fn practise(dispatch: &Dispatch, set: Set) -> Callback<MouseEvent> {
+    let dispatch = dispatch.clone();
+    Callback::from(move |_| {
+        dispatch.dispatch(Action::Study(Box::new(practice_link::fresh(set, random::seed(), 0)), 0));
+    })
+}
