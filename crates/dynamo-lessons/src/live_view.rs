@@ -86,7 +86,7 @@ fn option(line: &str) -> (String, String) {
 fn check(name: &str, value: &str) -> Result<(), String> {
     let parse = |line: String| match format!("dynamo 1\n{line}\n").parse::<Script>() {
         Ok(_) => Ok(()),
-        Err(wrong) => Err(format!("expected {}", wrong.expected)),
+        Err(wrong) => Err(format!("expected {}", wrong.expectation())),
     };
     match (name, value) {
         ("chart", "hashing" | "latency") | ("trees", "before-repair") | ("health", "off") => Ok(()),

@@ -16,7 +16,11 @@ pub fn problem(line: usize, text: impl Into<String>) -> Problem {
 /// The run of a lesson; the fence stands a line above its text.
 pub fn run(line: usize, code: &str) -> Result<Script, Problem> {
     code.parse().map_err(|wrong: ParseError| {
-        let said = wrong.suggestion().unwrap_or_else(|| format!("expected {}", wrong.expected));
+        let example = wrong.example().map(|line| format!(" Example: `{line}`")).unwrap_or_default();
+        let said = match wrong.suggestion() {
+            Some(suggestion) => suggestion + &example,
+            None => format!("expected {}", wrong.expected),
+        };
         problem(line + wrong.line, said)
     })
 }
@@ -25,8 +29,12 @@ pub fn run(line: usize, code: &str) -> Result<Script, Problem> {
 pub fn solution(line: usize, text: &str, setup: &Setup) -> Result<Line, Problem> {
     let script = run(line, &format!("dynamo 1\nsetup {setup}\n{text}\n"));
     let script = script.map_err(|wrong| problem(line, wrong.text))?;
-    let found = script.lines.into_iter().next();
-    found.ok_or_else(|| problem(line, "expected an action, such as `at 2s wipe n4`"))
+    // Each line is parsed alone, so it has no line above it to take its time from.
+    let start = text.trim_start_matches(|it: char| !it.is_alphabetic()).to_ascii_lowercase();
+    match &script.lines[..] {
+        [action] if start.starts_with("at") || start.starts_with("when") => Ok(action.clone()),
+        _ => Err(problem(line, "expected one action with its time, such as `at 2s wipe n4`")),
+    }
 }
 
 pub fn moment(line: usize, text: &str) -> Result<Moment, Problem> {

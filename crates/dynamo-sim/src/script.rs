@@ -18,18 +18,22 @@
 //! The parser also accepts what people type as long as it can mean one thing only:
 //! `At 1 sec Crash N3 # why`, `N = 3`, `loss=10 %`, `put cart=milk`. Keys, values and names keep
 //! their capital letters. Standard terms such as `partition` and `rf` are aliases of the keywords.
+//! The header, the client and the time are optional: `put cart milk` is a script.
 
 mod aliases;
 mod command;
 mod command_table;
 mod error;
+mod examples;
 mod layout;
 mod levels;
 mod limits;
 mod lists;
 mod names;
+mod pace;
 mod parse;
 mod parse_command;
+mod parse_setup;
 mod print;
 mod setting;
 mod setting_spec;
@@ -42,6 +46,7 @@ mod syntax;
 mod token;
 mod unused;
 mod values;
+mod verbs;
 mod words;
 mod workload;
 
@@ -53,6 +58,8 @@ pub use command::{
 };
 pub use command_table::{COMMANDS, CommandSpec};
 pub use error::{ParseError, nearest};
+#[doc(hidden)]
+pub use examples::REQUEST_EXAMPLES;
 pub use limits::{MAX_CLIENTS, MAX_COMMANDS, MAX_LAB_NODES, MAX_NODES, MAX_TEXT_BYTES, MAX_TIME};
 pub use lists::{LatencyRule, MAX_WEIGHT};
 pub(crate) use parse::{lines, read_branch_line, read_script};

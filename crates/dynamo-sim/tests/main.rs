@@ -5,5 +5,6 @@ mod lists;
 mod messages;
 mod models;
 mod reach;
+mod short_forms;
 mod typed;
 mod work;

@@ -53,7 +53,13 @@ fn every_suggestion_is_valid_in_its_place_and_a_standard_term() {
             for name in meant.iter().flatten().flat_map(|it| it.split('`').skip(1).step_by(2)) {
                 suggestions += 1;
                 let again = error(name).map(|it| it.to_string());
-                let refusals = ["not recognized", "one of:", "r=1, w=3", "a field of the setup"];
+                let refusals = [
+                    "not recognized",
+                    "a command, such as",
+                    "before a setting",
+                    "NAME=VALUE",
+                    "a field of the setup",
+                ];
                 let is_refused = again.is_some_and(|it| refusals.iter().any(|no| it.contains(no)));
                 assert!(!is_refused, "{place}: {name} for {word}");
                 assert!(

@@ -1,24 +1,29 @@
 //! Runs as people type and save them open like clean ones, and what stays wrong is told plainly.
 
 use dynamo_sim::script::decode;
-use dynamo_sim::{Saved, Script};
+use dynamo_sim::{ParseError, Saved, Script};
 
 const CLEAN: &str = "dynamo 1\n# Käse\nsetup nodes=5 n=3 r=2 w=2 seed=7\nat 1s crash n3\n\
                      at 2s c1.1 put \"a  b\" \"“M”, N=3\" via n1\nuntil 4s\nexpect durability\n";
+
+/// `short_forms.rs` tests the examples.
+fn without_example(error: ParseError) -> String {
+    ParseError { expected: error.expectation().into(), ..error }.to_string()
+}
 
 /// The line as it is printed, or what is said of it.
 fn line(typed: &str) -> String {
     let text = format!("dynamo 1\nsetup nodes=5 n=3 r=2 w=2 seed=7\n{typed}\n");
     match text.parse::<Script>() {
         Ok(script) => script.to_string().lines().skip(2).collect::<Vec<_>>().join("\n"),
-        Err(wrong) => wrong.to_string(),
+        Err(wrong) => without_example(wrong),
     }
 }
 
 fn setup(typed: &str) -> String {
     match format!("dynamo 1\nsetup {typed}\n").parse::<Script>() {
         Ok(script) => script.setup.to_string(),
-        Err(wrong) => wrong.to_string(),
+        Err(wrong) => without_example(wrong),
     }
 }
 
@@ -135,7 +140,6 @@ fn what_is_wrong_gets_the_nearest_right_form() {
     for (typed, said) in [
         ("at 1s crahs n3", "line 3, column 7: crahs is not recognized, did you mean `crash`?"),
         ("at 1s clok n3 1s", "line 3, column 7: clok is not recognized, did you mean `clock`?"),
-        ("at 1s put cart \"x\"", "line 3, column 7: put is not recognized, did you mean `c1 put`?"),
         (
             "at 1s c1 put cart \"x\" vai n1",
             "line 3, column 23: vai is not recognized, did you mean `via`?",

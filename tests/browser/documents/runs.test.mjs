@@ -268,8 +268,8 @@ journey("a file that is no run says what is wrong and where, and nothing is lost
   await value.fill("half typed");
   for (const [content, said] of [
     ["a".repeat(10_000_000), /wrong\.txt cannot be opened: it has 10000000 bytes and the limit is 1000000/],
-    ["dynamo 1\nsetup nodes=5\nat 1s explode\n", /line 3, column 7: expected one of: .*, found explode/],
-    ["", /line 1, column 1: expected dynamo 1/],
+    ["dynamo 1\nsetup nodes=5\nat 1s explode\n", /line 3, column 7: expected a command, .*, found explode/],
+    ["", /line 1, column 1: expected a command, found empty input/],
     ["\u0000\ufffd\u0001", /line 1, column 1/],
   ]) {
     await drop(page, "wrong.txt", content);

@@ -97,7 +97,7 @@ journey("window.dynamo refuses what it does not understand, in words", async ({ 
   });
   assert.match(said[0], /^line 1, column 8: expected 1, the script format version/);
   assert.match(said[1], /“crash n9” was rejected: there is no n9/);
-  assert.match(said[2], /^line 1, column 1: expected one of: .*, found explode/);
+  assert.match(said[2], /^line 1, column 1: expected a command, .*, found explode/);
   assert.match(said[3], /^micros: expected a whole number/);
   assert.match(said[4], /^micros: expected a whole number/);
   assert.equal(said[5], "expected one action on one line");

@@ -1,5 +1,6 @@
 // What changes while a run goes on, and what only a new run can have.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { journey } from "../helpers/journey.mjs";
 import { allSettings, answer, button, facts, seek, text, tool, trace } from "../helpers/page.mjs";
 import { opened, openTab } from "../helpers/support.mjs";
@@ -157,29 +158,16 @@ journey("a tool is found as it was left, behind another one and after it was clo
   assert.equal(await page.getByLabel("Nodes", { exact: true }).inputValue(), "9");
 });
 
-// The parser's error messages list the settings that `setup` and `set` accept.
-const declared = (page) => page.evaluate(() => {
-  const error = (script) => {
-    try { dynamo.open(`dynamo 1\n${script}`); } catch (error) { return String(error.message ?? error); }
-  };
-  return {
-    setup: error("setup =1").match(/one of: (.*), found/)[1].split(", "),
-    set: [...error("at 0s set").matchAll(/([a-z-]+)=/g)].map((match) => match[1]),
-  };
-});
-
-// Errors name these settings by their standard terms, and fields by their keywords.
-const KEYWORDS = { "duplicates": "copies", "replica-timeout": "answer-within", "anti-entropy": "exchange-every" };
-
 journey("every declared setting has a form field with a label and help", async ({ page }) => {
-  const { setup, set } = await declared(page);
-  assert.ok(setup.includes("read-repair") && set.includes("capacity"));
+  const table = readFileSync(new URL("../../../crates/dynamo-sim/src/script/setting_table.rs", import.meta.url), "utf8");
+  const declared = [...table.matchAll(/(?:setting!|set_only!|SettingSpec::new)\("([a-z-]+)"/g)].map(([, name]) => name);
+  assert.ok(["n", "read-repair", "capacity"].every((name) => declared.includes(name)));
   await tool(page, "Settings");
   const incomplete = await page.evaluate((ids) => ids.filter((id) => {
     const field = document.getElementById(id);
     const help = document.getElementById(field?.getAttribute("aria-describedby"));
     return !field?.labels[0]?.textContent || !help?.textContent;
-  }), [...setup, ...set].map((setting) => `set-${KEYWORDS[setting] ?? setting}`));
+  }), declared.map((setting) => `set-${setting}`));
   assert.deepEqual(incomplete, []);
   assert.ok(await page.locator(".tool-body:not([hidden])").evaluate((it) => it.scrollHeight) < 1700, "the rare ones are folded");
 });

@@ -77,7 +77,7 @@ fn set_changes_a_live_setting_and_rejects_any_other() {
             }
         }
     }
-    let help = "set".parse::<Command>().unwrap_err().expected;
+    let help = dynamo_sim::script::COMMANDS.iter().find(|spec| spec.name == "set").unwrap().args;
     let examples = help.split(", ").map(|example| format!("set {example}").parse::<Command>());
     assert_eq!(examples.flatten().count(), SETTINGS.iter().filter(|it| it.is_live()).count());
 }

@@ -167,7 +167,8 @@ fn told(wrong: &Unreadable) -> Html {
     html! {
         <>
             <b>{ say::run_text::line_column(wrong.line, wrong.column) }</b>
-            { wrong.suggestion().unwrap_or_else(|| say::run_text::expected_found(&wrong.expected, found)) }
+            { wrong.suggestion().unwrap_or_else(|| say::run_text::expected_found(wrong.expectation(), found)) }
+            if let Some(example) = wrong.example() { { " Example: " }<code>{ example }</code> }
         </>
     }
 }

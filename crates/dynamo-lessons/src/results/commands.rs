@@ -12,8 +12,11 @@ pub const LIKE: &str = "command-like";
 pub fn parse(text: &str, setup: &Setup) -> Result<Command, String> {
     const EXPECTED: &str = "expected a command that is not a request, such as `crash n3`";
     let script = crate::syntax::run(0, &format!("dynamo 1\nsetup {setup}\nat 0s {text}\n"));
-    let line = script.map_err(|it| it.text)?.lines.pop();
-    line.map(|it| it.command).filter(|it| it.request().is_none()).ok_or_else(|| EXPECTED.into())
+    match &script.map_err(|it| it.text)?.lines[..] {
+        [line] if line.command.request().is_none() => Ok(line.command.clone()),
+        [_, _, ..] => Err("expected one command for each line, such as `crash n3`".into()),
+        _ => Err(EXPECTED.into()),
+    }
 }
 
 /// The name that the setup gives to a node, or else `n3`.

@@ -41,13 +41,22 @@ pub struct Note {
     pub question: Vec<(String, String)>,
 }
 
+/// Whether a comment is one command with its time and client. Shorter forms read like prose, and
+/// stored runs have them as captions.
+fn is_command(text: &str) -> bool {
+    let has_trigger = text.starts_with("at ") || text.starts_with("when ");
+    let script = has_trigger.then(|| format!("{text}\n").parse::<dynamo_sim::Script>());
+    let Some(Ok(script)) = script else { return false };
+    let [line] = &script.lines[..] else { return false };
+    let client = line.command.request().map(|request| format!("{}", request.client));
+    client.is_none_or(|client| text.to_ascii_lowercase().contains(&client))
+}
+
 impl Note {
     /// Reads a comment, unless it has no words or is a command that was commented out.
     pub fn parse(comment: &str) -> Option<(Target, Note)> {
         let text = comment.strip_prefix('#').unwrap_or(comment).trim();
-        let is_command = (text.starts_with("at ") || text.starts_with("when "))
-            && format!("dynamo 1\n{text}\n").parse::<dynamo_sim::Script>().is_ok();
-        let is_prose = text.contains(char::is_alphanumeric) && !is_command;
+        let is_prose = text.contains(char::is_alphanumeric) && !is_command(text);
         Note::tagged(text)
             .or_else(|| is_prose.then(|| (None, Note { text: text.into(), ..Note::default() })))
     }

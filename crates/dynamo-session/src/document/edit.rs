@@ -106,7 +106,9 @@ impl Document {
                 // The parser knows which settings exclude each other.
                 let text = variant.apply(&self.tree.script(self.place)).to_string();
                 let checked = text.parse::<Script>();
-                checked.map_err(|wrong| say::health::impossible(variant.name(), wrong.expected))?;
+                checked.map_err(|wrong| {
+                    say::health::impossible(variant.name(), wrong.expectation())
+                })?;
                 next.0.comparison =
                     Some(Comparison::of(&self.tree, self.place, false, Some(variant)));
             }

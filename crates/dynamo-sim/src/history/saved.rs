@@ -131,19 +131,39 @@ impl FromStr for Saved {
     type Err = ParseError;
 
     fn from_str(text: &str) -> Result<Saved, ParseError> {
-        let lines = lines(text)?;
-        let end = lines.iter().position(|line| first_word(line).starts_with("----"));
-        let lines = &lines[..end.unwrap_or(lines.len())];
-        let is_behind = |line: &&str| matches!(&*first_word(line), "branch" | "show");
-        let (script, rest) =
-            lines.split_at(lines.iter().position(is_behind).unwrap_or(lines.len()));
+        let all = lines(text)?;
+        let end = all.iter().position(|line| first_word(line).starts_with("----"));
+        let lines = &all[..end.unwrap_or(all.len())];
+        let (script, rest) = match lines.iter().position(|line| ends_script(line)) {
+            Some(index) => lines.split_at(index),
+            None => (&all[..], &[][..]),
+        };
         let saved = Saved::from(read_script(script)?);
         let mut reader = Reader { saved, taken: Set::new(), comments: Vec::new(), ended: false };
         for (index, source) in rest.iter().enumerate() {
-            reader.read(script.len() + index + 1, source)?;
+            let read = reader.read(script.len() + index + 1, source);
+            read.map_err(|error| error.with_example(example(source)))?;
         }
         let saved = reader.finish(lines.len() + 1)?;
         Ok(Saved { recorded: recorded(text), ..saved })
+    }
+}
+
+/// `show n3` is a guessed command and not a bookmark, so it gets the error of a script.
+fn ends_script(line: &str) -> bool {
+    match &*first_word(line) {
+        "show" => Words::read(1, line)
+            .map_or(true, |mut words| words.tokens.nth(1).is_some_and(|word| word.text == "at")),
+        first => first == "branch",
+    }
+}
+
+/// A valid line of the same kind, below the script.
+fn example(line: &str) -> &'static str {
+    match &*first_word(line) {
+        "branch" => "branch outage at 2s",
+        "show" => "show at 2s key=basket",
+        _ => "at 2s c1.2 get basket",
     }
 }
 
@@ -354,7 +374,7 @@ mod tests {
                 "branch a at 2s of b\nat 2s heal\n",
                 "line 6, column 1: expected the name of a branch",
             ),
-            ("branch a at 2s\nat 2s fly\n", "line 7, column 7: expected one of"),
+            ("branch a at 2s\nat 2s fly\n", "line 7, column 7: expected a command"),
             ("branch a at 2s\nat 2s c1.1 get a\n", "line 7, column 1: expected a request number"),
             ("branch at\n", "line 6, column 10: expected at"),
             (

@@ -3,10 +3,13 @@
 /// Each alias with the keyword that it stands for.
 pub(super) type Aliases = &'static [(&'static str, &'static str)];
 
+pub(super) const LINES: Aliases = &[("sleep", "wait")];
+
 pub(super) const COMMANDS: Aliases = &[
     ("partition", "cut"),
     ("kill", "crash"),
     ("start", "restart"),
+    ("recover", "restart"),
     ("bootstrap", "join"),
     ("decommission", "leave"),
     ("removenode", "remove"),

@@ -1,12 +1,8 @@
 //! Every command of a script: one table that the parser, the menus and the help follow.
 
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::Change;
-use dynamo_words as say;
 
-use super::aliases::standard_term;
+use super::aliases;
 use super::command::{Command, MessageFault};
 use super::error::ParseError;
 use super::parse_command as parse;
@@ -28,6 +24,26 @@ pub struct CommandSpec {
     /// The section of the paper; empty if it is ours.
     pub section: &'static str,
     pub(super) parse: fn(&mut Words) -> Result<Command, ParseError>,
+    example: &'static str,
+}
+
+impl CommandSpec {
+    /// A valid line with this command, for help and errors.
+    #[doc(hidden)]
+    pub fn example(&self) -> &'static str {
+        self.example
+    }
+
+    /// The command with this name or alias.
+    pub(super) fn named(word: &str) -> Option<&'static CommandSpec> {
+        let name = aliases::aliased_command(word).unwrap_or(word);
+        COMMANDS.iter().find(|spec| spec.name == name)
+    }
+
+    /// Only then is a list of nodes unambiguous: in `join n6 n7 zone=east`, it is not.
+    pub(super) fn takes_only_a_node(&self) -> bool {
+        self.args.split(" | ").next() == Some("NODE")
+    }
 }
 
 /// Every command but the operations of clients, which begin with the client's name.
@@ -35,6 +51,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "crash",
         args: "NODE | zone ZONE",
+        example: "crash n1 n2",
         menu: &[],
         help: "command-crash",
         section: "4.6",
@@ -46,6 +63,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "restart",
         args: "NODE | zone ZONE",
+        example: "restart n1 n2",
         menu: &[],
         help: "command-restart",
         section: "4.6",
@@ -57,6 +75,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "cut",
         args: "ENDPOINT... from ENDPOINT... | ENDPOINT... to ENDPOINT... | zone ZONE from zone ZONE",
+        example: "partition n1 n2 from n3 n4 n5",
         menu: &[],
         help: "command-cut",
         section: "4.8",
@@ -65,6 +84,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "heal",
         args: "| ENDPOINT... from ENDPOINT... | ENDPOINT... to ENDPOINT...",
+        example: "heal",
         menu: &[],
         help: "command-heal",
         section: "4.8",
@@ -73,6 +93,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "set",
         args: setting::EXPECTED,
+        example: "set r=1 w=3",
         menu: &[],
         help: "command-set",
         section: "4.5",
@@ -81,6 +102,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "lose",
         args: "KIND REQUEST FROM TO",
+        example: "drop write c1.1 n1 n3",
         menu: &[],
         help: "command-lose",
         section: "",
@@ -89,6 +111,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "delay",
         args: "KIND REQUEST FROM TO by TIME",
+        example: "delay write c1.1 n1 n3 by 50ms",
         menu: &[],
         help: "command-delay",
         section: "",
@@ -101,6 +124,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "copy",
         args: "KIND REQUEST FROM TO after TIME",
+        example: "duplicate write c1.1 n1 n3 after 50ms",
         menu: &[],
         help: "command-copy",
         section: "",
@@ -113,6 +137,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "deliver",
         args: "KIND REQUEST FROM TO",
+        example: "deliver write c1.1 n1 n3",
         menu: &[],
         help: "command-deliver",
         section: "",
@@ -121,6 +146,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "wipe",
         args: "NODE",
+        example: "wipe n3",
         menu: &[""],
         help: "command-wipe",
         section: "4.7",
@@ -129,6 +155,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "rot",
         args: "NODE KEY",
+        example: "corrupt n3 basket",
         menu: &[],
         help: "command-rot",
         section: "5",
@@ -137,6 +164,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "misplace",
         args: "NODE KEY | NODE KEY over KEY",
+        example: "misplace n3 basket",
         menu: &[],
         help: "command-misplace",
         section: "5",
@@ -145,6 +173,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "tear",
         args: "NODE BYTES",
+        example: "tear n3 12",
         menu: &[],
         help: "command-tear",
         section: "5",
@@ -153,6 +182,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "join",
         args: "NODE weight=2 zone=east via NODE",
+        example: "join n6",
         menu: &[""],
         help: "command-join",
         section: "4.8.1",
@@ -161,6 +191,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "leave",
         args: "NODE via NODE",
+        example: "decommission n3",
         menu: &[""],
         help: "command-leave",
         section: "4.8.1",
@@ -172,6 +203,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "remove",
         args: "NODE via NODE",
+        example: "remove n3",
         menu: &[""],
         help: "command-remove",
         section: "4.8.1",
@@ -183,6 +215,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "replace",
         args: "NODE with NODE via NODE",
+        example: "replace n3 with n6",
         menu: &[],
         help: "command-replace",
         section: "",
@@ -196,6 +229,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "repair",
         args: "NODE",
+        example: "repair n3",
         menu: &[""],
         help: "command-repair",
         section: "4.7",
@@ -204,6 +238,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "strategy",
         args: "1 tokens=16 | 2 tokens=16 partitions=64 | 3 partitions=64 via NODE",
+        example: "strategy 1 tokens=16",
         menu: &[],
         help: "command-strategy",
         section: "6.2",
@@ -212,6 +247,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "replicas",
         args: "N via NODE",
+        example: "replicas 4",
         menu: &[],
         help: "command-replicas",
         section: "4.3",
@@ -220,6 +256,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "gossip",
         args: "NODE with NODE",
+        example: "gossip n1 with n2",
         menu: &[],
         help: "command-gossip",
         section: "4.8.1",
@@ -232,6 +269,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "clog",
         args: "ENDPOINT... from ENDPOINT... | ENDPOINT... to ENDPOINT...",
+        example: "hold n1 n2 from n3 n4 n5",
         menu: &[],
         help: "command-clog",
         section: "",
@@ -240,6 +278,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "link",
         args: "ENDPOINT to ENDPOINT latency=... loss=0.05 copies=0.05",
+        example: "link n1 to n3 latency=constant-40ms loss=5%",
         menu: &[],
         help: "command-link",
         section: "",
@@ -248,6 +287,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "workload",
         args: "clients=3 rate=20 reads=0.5 keys=5 skew=1 length=10s deletes=0",
+        example: "workload rate=100 reads=50% keys=5 length=5s",
         menu: &[],
         help: "command-workload",
         section: "6",
@@ -256,6 +296,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "pause",
         args: "NODE",
+        example: "pause n3",
         menu: &[""],
         help: "command-pause",
         section: "",
@@ -264,6 +305,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "resume",
         args: "NODE",
+        example: "resume n3",
         menu: &[""],
         help: "command-resume",
         section: "",
@@ -272,6 +314,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "slow",
         args: "NODE TIMES",
+        example: "slow n3 10",
         menu: &["10", "100", "1"],
         help: "command-slow",
         section: "",
@@ -280,6 +323,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "clock",
         args: "NODE +TIME | -TIME drift=200",
+        example: "clock n3 +2s",
         menu: &["+5s", "-5s", "+0s"],
         help: "command-clock",
         section: "",
@@ -288,6 +332,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "fill",
         args: "NODE",
+        example: "fill n3",
         menu: &[""],
         help: "command-fill",
         section: "",
@@ -296,6 +341,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "free",
         args: "NODE",
+        example: "free n3",
         menu: &[""],
         help: "command-free",
         section: "",
@@ -304,6 +350,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "snapshot",
         args: "NODE",
+        example: "snapshot n3",
         menu: &[""],
         help: "command-snapshot",
         section: "",
@@ -312,6 +359,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "restore",
         args: "NODE",
+        example: "restore n3",
         menu: &[""],
         help: "command-restore",
         section: "",
@@ -320,6 +368,7 @@ pub static COMMANDS: [CommandSpec; 33] = [
     CommandSpec {
         name: "reuse",
         args: "NODE",
+        example: "reuse n3",
         menu: &[""],
         help: "command-reuse",
         section: "",
@@ -329,11 +378,4 @@ pub static COMMANDS: [CommandSpec; 33] = [
 
 fn machine(words: &mut Words, fault: MachineFault) -> Result<Command, ParseError> {
     Ok(Command::Machine(words.node()?, fault))
-}
-
-/// The names of all commands, for error messages.
-pub(super) fn names() -> String {
-    let mut names: Vec<&str> = COMMANDS.iter().map(|spec| standard_term(spec.name)).collect();
-    names.insert(0, say::script::CLIENT_COMMAND);
-    names.join(", ")
 }

@@ -15,27 +15,52 @@ pub struct ParseError {
     pub column: usize,
     /// What stands there; empty at the end of a line.
     pub found: String,
-    /// What was expected.
+    /// What was expected. For a line of a script, it ends with an example of a valid line.
     pub expected: String,
     /// The nearest right word in backquotes, if one is near: `crash`.
     pub meant: Option<String>,
 }
+
+/// Introduces the example in [`ParseError::expected`]. A field of its own would be a breaking change.
+const EXAMPLE: &str = ". Example: `";
 
 impl ParseError {
     /// “Did you mean ...?”, if a right word is near.
     pub fn suggestion(&self) -> Option<String> {
         self.meant.as_ref().map(|meant| say::script::did_you_mean(&self.found, meant))
     }
+
+    /// What was expected, without the example.
+    #[doc(hidden)]
+    pub fn expectation(&self) -> &str {
+        self.expected.rsplit_once(EXAMPLE).map_or(&self.expected, |(expectation, _)| expectation)
+    }
+
+    /// A valid line of the kind that was meant.
+    #[doc(hidden)]
+    pub fn example(&self) -> Option<&str> {
+        self.expected.rsplit_once(EXAMPLE).and_then(|(_, example)| example.strip_suffix('`'))
+    }
+
+    /// Adds an example, unless it has one.
+    pub(crate) fn with_example(mut self, line: &str) -> Self {
+        if self.example().is_none() {
+            self.expected += &format!("{EXAMPLE}{line}`");
+        }
+        self
+    }
 }
 
 impl fmt::Display for ParseError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let ParseError { line, column, found, expected, .. } = self;
-        if let Some(suggestion) = self.suggestion() {
-            return f.write_str(&say::script::at(line, column, suggestion));
-        }
+        let ParseError { line, column, found, meant, .. } = self;
         let found = if found.is_empty() { say::script::END_OF_LINE } else { found };
-        f.write_str(&say::script::wrong(line, column, expected, found))
+        f.write_str(&match self.suggestion() {
+            Some(suggestion) => say::script::at(line, column, suggestion),
+            None => say::script::wrong(line, column, self.expectation(), found),
+        })?;
+        let stop = if meant.is_some() { "" } else { "." };
+        self.example().map_or(Ok(()), |example| write!(f, "{stop} Example: `{example}`"))
     }
 }
 

@@ -14,7 +14,7 @@ use super::lists::MAX_WEIGHT;
 use super::setting_spec::FIELDS;
 use super::setup::Setup;
 use super::token::Token;
-use super::values::{number, one_of, strictness, zone};
+use super::values::{named_node, number, one_of, strictness, zone};
 use super::words::Words;
 use super::workload::{MAX_WORKLOAD, Workload};
 use crate::rate::Rate;
@@ -22,16 +22,21 @@ use crate::rate::Rate;
 /// The operations of clients.
 pub(super) const OPERATIONS: [&str; 3] = ["put", "get", "delete"];
 
-/// Endpoints up to `from`, `to` or the end of the line. `listed` counts those of all groups, since
+/// Endpoints up to `from`, `|`, `to` or the end of the line. `listed` counts those of all groups, since
 /// a command affects every pair of them.
 fn group(words: &mut Words, listed: &mut usize) -> Result<Vec<Endpoint>, ParseError> {
     let mut group = Vec::new();
-    while group.is_empty() || words.peek().is_some_and(|word| word != "from" && word != "to") {
+    while group.is_empty() || words.peek().is_some_and(|word| !matches!(word, "from" | "|" | "to"))
+    {
         words.check_room(*listed)?;
         group.push(words.endpoint()?);
         *listed += 1;
     }
     Ok(group)
+}
+
+fn separator(words: &mut Words) -> Result<(), ParseError> {
+    words.read_as("from", |word| matches!(word, "from" | "|").then_some(()))
 }
 
 /// The links between groups or zones, or from one group to another.
@@ -47,7 +52,7 @@ pub(super) fn links(words: &mut Words) -> Result<Cut, ParseError> {
     }
     let mut groups = Vec::from([first]);
     loop {
-        words.exactly("from")?;
+        separator(words)?;
         groups.push(group(words, listed)?);
         if words.tokens.peek().is_none() {
             return Ok(Cut::Groups(groups));
@@ -58,7 +63,7 @@ pub(super) fn links(words: &mut Words) -> Result<Cut, ParseError> {
 fn zones(words: &mut Words, first: Zone) -> Result<Cut, ParseError> {
     let mut zones = Vec::from([first]);
     while zones.len() < 2 || words.tokens.peek().is_some() {
-        words.exactly("from")?;
+        separator(words)?;
         words.check_room(zones.len())?;
         match words.optional_zone()? {
             Some(zone) => zones.push(zone),
@@ -69,6 +74,9 @@ fn zones(words: &mut Words, first: Zone) -> Result<Cut, ParseError> {
 }
 
 pub(super) fn heal(words: &mut Words) -> Result<Command, ParseError> {
+    if words.tokens.len() == 1 {
+        words.tokens.next_if(|token| token.text == "all");
+    }
     match words.tokens.peek() {
         None => Ok(Command::Heal),
         Some(_) => Ok(Command::HealLinks(links(words)?)),
@@ -206,7 +214,7 @@ fn operation_as_written(
     };
     let (mut not_found, mut needed) = (None, None);
     let names = ["via", "mode", if is_write { "context" } else { "not-found" }];
-    while let Some(token) = words.next() {
+    while let Some(token) = words.option() {
         match token.text.split_once('=') {
             None if token.text == "via" => operation.via = Some(words.node()?),
             None if token.text == "context" && is_write => {
@@ -221,6 +229,10 @@ fn operation_as_written(
                         ContextChoice::Of(words.request()?)
                     }
                 };
+            }
+            Some(("via", name)) => {
+                let node = named_node(name, &words.names);
+                operation.via = Some(node.ok_or_else(|| words.error(&token, say::script::NODE))?);
             }
             Some((name, level)) if name == quorum => {
                 needed = Some((level.to_string(), token.clone()))

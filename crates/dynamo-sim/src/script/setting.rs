@@ -11,7 +11,7 @@ use dynamo_core::{Duration, Knob, NotFound, Strictness};
 use dynamo_words as say;
 use serde::{Deserialize, Serialize};
 
-use super::aliases::{setting_name, standard_term};
+use super::aliases::setting_name;
 use super::levels::{self, Levels};
 use super::setting_spec::SettingSpec;
 use super::setting_table::SETTINGS;
@@ -99,11 +99,9 @@ pub(super) fn names(only_live: bool) -> Vec<&'static str> {
     SETTINGS.iter().filter(|spec| spec.is_live() || !only_live).map(|spec| spec.name).collect()
 }
 
-/// [`EXPECTED`] in standard terms.
+/// What an error says should follow `set`.
 pub(super) fn expected() -> String {
-    let live = SETTINGS.iter().filter(|spec| spec.is_live());
-    let examples: Vec<_> = live.map(|it| [standard_term(it.name), it.example].join("=")).collect();
-    examples.join(", ")
+    say::script::fact_field("r=1, mode=strict or detector=phi")
 }
 
 /// Reads NAME=VALUE. The error is none if the name is unknown or the value is missing.

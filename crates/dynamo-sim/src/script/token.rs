@@ -23,6 +23,11 @@ pub(crate) struct Token {
 }
 
 impl Token {
+    fn verbatim(text: String, start: usize) -> Self {
+        let (written, column) = (text.clone(), start + 1);
+        Token { text, written, column, quoted_from: None, is_before_sign: false }
+    }
+
     /// Whether it is, or begins, NAME=VALUE.
     pub(super) fn is_field(&self) -> bool {
         self.is_before_sign
@@ -75,6 +80,45 @@ pub(super) fn is_gap(characters: &[char], at: usize) -> bool {
     is_space_at(at) || (",;:".contains(characters[at]) && is_space_at(at + 1))
 }
 
+/// Whether this is the comma of a list such as `n1,n2`. Between digits it may be a decimal comma.
+pub(super) fn is_list_comma(characters: &[char], at: usize) -> bool {
+    characters[at] == ',' && characters.get(at + 1).is_some_and(|next| next.is_alphabetic())
+}
+
+/// Reads a put's value that needs no quotes although it is not a word: JSON, or `milk,eggs`.
+pub(super) fn read_bare_value(characters: &[char], start: usize) -> Option<(Token, usize)> {
+    let rest = &characters[start..];
+    let length = if matches!(rest[0], '{' | '[') {
+        bracketed_length(rest)?
+    } else {
+        let length = (0..=rest.len()).find(|at| is_gap(rest, *at))?;
+        let word = &rest[..length];
+        let is_plain = word.iter().all(|c| *c == ',' || plain(*c).is_some());
+        (is_plain && word.contains(&',')).then_some(length)?
+    };
+    let token = Token::verbatim(rest[..length].iter().collect(), start);
+    is_gap(rest, length).then_some((Token { quoted_from: Some(0), ..token }, start + length))
+}
+
+/// The length up to the bracket that closes the first one. Those in strings do not count.
+fn bracketed_length(characters: &[char]) -> Option<usize> {
+    let (mut depth, mut is_string, mut is_escaped) = (0, false, false);
+    for (index, character) in characters.iter().enumerate() {
+        match character {
+            _ if is_escaped => is_escaped = false,
+            '\\' => is_escaped = true,
+            '"' => is_string = !is_string,
+            '{' | '[' if !is_string => depth += 1,
+            '}' | ']' if !is_string => depth -= 1,
+            _ => {}
+        }
+        if depth == 0 {
+            return Some(index + 1);
+        }
+    }
+    None
+}
+
 /// The characters that can close a quotation, in any of the styles that editors insert.
 fn closing(opening: char) -> Option<&'static str> {
     Some(match opening {
@@ -120,6 +164,9 @@ pub(super) fn read_token(
         expected: expected.to_string(),
         meant: None,
     };
+    if characters[start] == '|' {
+        return Ok((Token::verbatim("|".into(), start), start + 1));
+    }
     let (mut text, mut written) = (String::new(), String::new());
     let mut at = start;
     while let Some(c) = characters.get(at) {
@@ -165,7 +212,7 @@ pub(super) fn read_token(
         text.push_str(&quoted);
         written.push_str(&quoted);
     }
-    if is_gap(characters, at) {
+    if is_gap(characters, at) || is_list_comma(characters, at) || characters[at] == '|' {
         let token = Token { text, written, column: start + 1, quoted_from, is_before_sign: false };
         return Ok((token, at));
     }

@@ -16,7 +16,7 @@ use super::limits::{MAX_CLIENTS, MAX_LISTED, MAX_TIME, MAX_WORDS};
 use super::setting::{self, Setting};
 use super::setup::Setup;
 use super::suggest::closest;
-use super::token::{Token, is_gap, read_token};
+use super::token::{Token, is_gap, is_list_comma, read_bare_value, read_token};
 use super::values::{any_moment, count, endpoint, named_node, request, zone};
 use crate::machine::{Drift, MAX_DRIFT, MAX_SKEW, MAX_SLOWNESS};
 use crate::time::{Moment, duration, unit};
@@ -43,11 +43,16 @@ impl Words {
         let mut tokens: Vec<Token> = Vec::new();
         let mut at = 0;
         while at < characters.len() && characters[at] != '#' {
-            if is_gap(&characters, at) {
+            if is_gap(&characters, at) || is_list_comma(&characters, at) {
                 at += 1;
                 continue;
             }
-            let (token, next) = read_token(line, &characters, at)?;
+            let is_value =
+                matches!(&tokens[..], [.., verb, key] if verb.text == "put" && !key.is_field());
+            let (token, next) = match is_value.then(|| read_bare_value(&characters, at)).flatten() {
+                Some(value) => value,
+                None => read_token(line, &characters, at)?,
+            };
             if tokens.len() == MAX_WORDS {
                 let (column, found) = (token.column, token.written.chars().take(40).collect());
                 let expected = format!("a line of at most {MAX_WORDS} words");
@@ -85,6 +90,17 @@ impl Words {
             value.into_iter().for_each(|value| token.join(value));
         }
         Some(self.with_unit(token))
+    }
+
+    /// The same among settings, where `sloppy=off` stands for `mode=strict`.
+    pub(super) fn option(&mut self) -> Option<Token> {
+        let mut token = self.next()?;
+        match token.text.as_str() {
+            "sloppy=on" | "sloppy=true" => token.text = "mode=sloppy".into(),
+            "sloppy=off" | "sloppy=false" => token.text = "mode=strict".into(),
+            _ => {}
+        }
+        Some(token)
     }
 
     /// The next word if it is a field.
@@ -311,7 +327,9 @@ impl Words {
     pub(super) fn slowness(&mut self) -> Result<u16, ParseError> {
         let expected = say::script::slowness(MAX_SLOWNESS);
         let fits = |times: &u16| (1..=MAX_SLOWNESS).contains(times);
-        self.read_as(&expected, |text| u16::try_from(count(text)?).ok().filter(fits))
+        self.read_as(&expected, |text| {
+            u16::try_from(count(text.strip_suffix('x').unwrap_or(text))?).ok().filter(fits)
+        })
     }
 
     /// A signed time, and a drift if that follows.
@@ -359,7 +377,7 @@ impl Words {
     /// A message by its kind, request, sender and receiver.
     pub(super) fn message(&mut self) -> Result<MessageRef, ParseError> {
         let kinds = MessageKind::ALL.map(|kind| kind.name());
-        let expected = say::script::message_kind(kinds.join(", "));
+        let expected = say::script::message_kind("write, write-ack, read, read-reply and so on");
         let token = self.take(&expected)?;
         let kind = MessageKind::ALL.into_iter().find(|kind| kind.name() == token.text);
         let kind = kind.ok_or_else(|| self.unknown_keyword(&token, &kinds, &[], expected))?;
@@ -368,7 +386,8 @@ impl Words {
     }
 
     pub(super) fn setting(&mut self) -> Result<Setting, ParseError> {
-        let token = self.next().ok_or_else(|| self.error_at(self.end, "", setting::expected()))?;
+        let token =
+            self.option().ok_or_else(|| self.error_at(self.end, "", setting::expected()))?;
         setting::read(&token.text, self.levels).map_err(|expected| match expected {
             Some(expected) => self.error(&token, expected),
             None => {

@@ -522,6 +522,8 @@ texts! {
     #[deprecated = "The page no longer shows this text."]
     mod script;
 
+    one_of(names) = "one of: {names}";
+    CLIENT_COMMAND = "a client's put, get or delete (c1 put cart \"milk\")";
     SERVER_OR_CLIENT = "server or client";
     NOT_FOUND = "counts, waits or majority";
     COORDINATOR = "any, first, fastest or asked";

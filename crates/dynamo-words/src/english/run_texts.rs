@@ -133,15 +133,14 @@ texts! {
     PUT_OPTION = "via NODE, context none, context forged, context of REQUEST, w=2 or mode=strict";
     GET_OPTION = "via NODE, r=2, mode=strict or not-found=waits";
     CONTEXT = "none, forged, or of REQUEST";
-    one_of(names) = "one of: {names}";
-    fact_field(names) = "NAME=VALUE, where NAME is one of: {names}";
+    fact_field(names) = "NAME=VALUE, such as {names}";
     to_be(field, expected) = "{field} to be {expected}";
     check(known) = "CHECK or CHECK=STATUS: {known}";
     run_within(most) = "a script of at most {most} bytes";
     NUMBERED_OPERATION = "an operation with a request ID, such as c1.2";
-    SETUP = "setup nodes=5 ... or at TIME COMMAND";
-    LINE = "at TIME COMMAND, when EVENT COMMAND, until TIME or expect CHECK";
-    EXPECT = "an `expect` line or the end of the script (commands go before the `until` line)";
+    SETUP = "only one `setup` line, above all commands (`set` changes a setting later)";
+    LINE = "a command, such as put, get, crash, restart, partition, heal or set";
+    EXPECT = "an `expect` line or the end of the script (commands go before `until` and `expect`)";
     VERSION = "1, the script format version that this playground reads";
     at_most_commands(most) = "at most {most} commands";
     FREE_NUMBER = "an unused request number";
@@ -164,7 +163,6 @@ texts! {
     at_least_one_act(branch) = "at least one action in branch {branch}";
     wrong(line, column, expected, found) =
         "line {line}, column {column}: expected {expected}, found {found}";
-    CLIENT_COMMAND = "a client's put, get or delete (c1 put cart \"milk\")";
     ZONES = "zones and their nodes, such as \"east: n1-n3, west: n4 n5\"";
     CLIENT_ZONES = "zones and their clients, such as \"east: c1 c2, west: c3\"";
     POSITIVE = "greater than zero";

@@ -18,7 +18,8 @@ pub fn last_write_wins(dispatch: &Dispatch, is_on: bool) -> Html {
         let saved = match with_versioning(session.autosave(), versions) {
             Ok(saved) => saved,
             Err(wrong) => {
-                let why = format!("another setting excludes this one: expected {}", wrong.expected);
+                let why =
+                    format!("another setting excludes this one: expected {}", wrong.expectation());
                 return dispatch.dispatch(Action::Fail(sentence(&why)));
             }
         };

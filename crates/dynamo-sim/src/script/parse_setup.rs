@@ -1,0 +1,70 @@
+//! Reads the fields of the `setup` line.
+
+use alloc::string::ToString;
+use alloc::vec::Vec;
+
+use dynamo_words as say;
+
+use super::aliases;
+use super::error::ParseError;
+use super::setting_spec::{FIELDS, Field};
+use super::setting_table::read_n;
+use super::setup::Setup;
+use super::token::Token;
+use super::words::Words;
+
+pub(super) fn read_setup(words: &mut Words) -> Result<Setup, ParseError> {
+    let names: Vec<&str> = FIELDS.iter().map(|field| field.name).collect();
+    let mut setup = Setup::default();
+    let mut given: Vec<(Token, &'static Field)> = Vec::new();
+    while let Some(token) = words.option() {
+        let name = token.text.split_once('=').map_or("", |(name, _)| name);
+        let keyword = aliases::keyword(name, &names, aliases::SETTINGS);
+        let Some(field) = FIELDS.iter().find(|field| Some(field.name) == keyword) else {
+            let expected = say::script::fact_field("nodes=5, n=3 or mode=strict");
+            return Err(match aliases::setting_name(name) {
+                Some(_) => words.error(&token, say::terms::only_in_set(&token.written)),
+                None => words.unknown_keyword(&token, &names, aliases::SETTINGS, expected),
+            });
+        };
+        if given.iter().any(|(_, other)| other.name == field.name) {
+            return Err(words.error(&token, say::script::only_once(name)));
+        }
+        given.push((token, field));
+    }
+    // In the order of the table, so that R and W are checked against the given N.
+    let named = |field: &Field| given.iter().find(|(_, it)| it.name == field.name);
+    let in_order = || FIELDS.iter().filter_map(named);
+    // `r=quorum` also depends on the mode and the zones, so R and W are read once more.
+    let quorums = in_order().filter(|(_, field)| matches!(field.name, "r" | "w"));
+    for (token, field) in in_order().chain(quorums) {
+        let value = match field.keeps_case() {
+            true => token.value().to_string(),
+            false => token.text.split_once('=').unwrap_or_default().1.to_ascii_lowercase(),
+        };
+        (field.read)(&mut setup, &value)
+            .map_err(|expected| words.error(token, say::script::to_be(token.name(), expected)))?;
+        // A small cluster lowers the default N, as a small N lowers R and W.
+        let has_n = || given.iter().any(|(_, field)| field.name == "n");
+        if field.name == "nodes" && setup.nodes < setup.quorum.n().into() && !has_n() {
+            read_n(&mut setup, &value).map_err(|expected| words.error(token, expected))?;
+        }
+    }
+    // The list may include nodes that join later, so it does not tell the size of the cluster.
+    if !setup.layout.tokens.is_empty() && given.iter().all(|(_, field)| field.name != "nodes") {
+        return Err(words.error_at(words.end, "", say::layout::NODES));
+    }
+    if let Some((name, expected)) = setup.contradiction() {
+        let blamed = given.iter().find(|(_, field)| field.name == name);
+        return Err(match blamed {
+            Some((token, _)) => words.error(token, say::script::to_be(token.name(), expected)),
+            None => {
+                let field = FIELDS.iter().find(|field| field.name == name);
+                let default = field.map(|it| say::terms::default(name, (it.show)(&setup)));
+                let expected = say::script::to_be(name, expected);
+                words.error_at(words.end, &default.unwrap_or_default(), expected)
+            }
+        });
+    }
+    Ok(setup)
+}

@@ -1,0 +1,88 @@
+//! Selects a command by its first word, and expands lines that stand for several commands.
+
+use alloc::format;
+use alloc::vec::Vec;
+
+use dynamo_core::ClientId;
+use dynamo_words as say;
+
+use super::aliases::{self, setting_name, standard_term};
+use super::command::Command;
+use super::command_table::{COMMANDS, CommandSpec};
+use super::error::ParseError;
+use super::limits::MAX_CLIENTS;
+use super::parse_command::{OPERATIONS, operation};
+use super::setting;
+use super::token::Token;
+use super::values::{client, named_node, request};
+use super::words::Words;
+
+/// The first words of all commands.
+pub(super) fn names() -> Vec<&'static str> {
+    COMMANDS.iter().map(|spec| spec.name).chain(OPERATIONS).collect()
+}
+
+/// Reads one command, or one for each node or setting: `crash n1 n2`, `set r=1 w=3`.
+pub(super) fn commands(
+    words: &mut Words,
+    others: &[&'static str],
+) -> Result<Vec<Command>, ParseError> {
+    let spec = words.peek().and_then(CommandSpec::named);
+    let mut all = Vec::from([command(words, others)?]);
+    let Some(spec) = spec else { return Ok(all) };
+    while let (Some(next), Some(last)) = (words.tokens.peek(), all.last()) {
+        let continues = match last {
+            Command::Set(_) => next.is_field(),
+            Command::CrashZone(_) | Command::RestartZone(_) => false,
+            _ => spec.takes_only_a_node() && named_node(&next.text, &words.names).is_some(),
+        };
+        if !continues {
+            break;
+        }
+        if let Some(levels) = &mut words.levels {
+            levels.follow(last);
+        }
+        all.push((spec.parse)(words)?);
+    }
+    Ok(all)
+}
+
+/// Reads one command. `others` are the keywords that could replace its first word.
+pub(super) fn command(words: &mut Words, others: &[&'static str]) -> Result<Command, ParseError> {
+    if words.peek().is_some_and(|word| OPERATIONS.contains(&word)) {
+        return operation(words, ClientId(1), 0);
+    }
+    let token = words.take(say::script::LINE)?;
+    if let Some(request) = request(&token.text) {
+        return operation(words, request.client, request.operation);
+    }
+    if let Some(client) = client(&token.text) {
+        return operation(words, client, 0);
+    }
+    match CommandSpec::named(&token.text) {
+        Some(spec) => (spec.parse)(words),
+        None => Err(unknown(words, &token, others)),
+    }
+}
+
+fn unknown(words: &mut Words, token: &Token, others: &[&'static str]) -> ParseError {
+    let live = aliases::keyword(token.name(), &setting::names(true), aliases::SETTINGS);
+    if others.contains(&"at") && token.text.starts_with(|first: char| first.is_ascii_digit()) {
+        words.error(token, "`at` before a time")
+    } else if words.peek().is_some_and(|next| OPERATIONS.contains(&next)) {
+        match token.text.split_once('.').and_then(|(name, _)| client(name)) {
+            Some(_) => words.error(token, say::terms::REQUEST),
+            None => words.error(token, say::terms::client(MAX_CLIENTS)),
+        }
+    } else if let Some(setting) = live.filter(|_| !token.value().is_empty()) {
+        let meant = Some(format!("`set {}={}`", standard_term(setting), token.value()));
+        ParseError { meant, ..words.error(token, say::script::LINE) }
+    } else if named_node(&token.text, &words.names).is_some() {
+        words.error(token, say::terms::command_first(&token.written))
+    } else if setting_name(token.name()).is_some() {
+        words.error(token, "`setup` or `set` before a setting")
+    } else {
+        let keywords = [&names(), others].concat();
+        words.unknown_keyword(token, &keywords, aliases::COMMANDS, say::script::LINE)
+    }
+}
