@@ -14,9 +14,10 @@ use dynamo_sim::Seed;
 use dynamo_sim::script::unused_settings;
 use rayon::prelude::*;
 
+use crate::output::{self, send};
 use crate::panics::with_seed;
 use crate::table::{csv, table};
-use crate::{Outcome, Source, Verdict, print, progress, write};
+use crate::{Outcome, Source, Verdict, print, progress};
 
 /// The most seeds that a thread runs at a time.
 const MAX_BATCH: u64 = 256;
@@ -93,12 +94,13 @@ impl Arguments {
 pub fn sweep(source: &Source, arguments: &Arguments) -> Outcome<Verdict> {
     let outputs = Outputs::new(arguments.output.as_deref(), arguments.csv.as_deref())?;
     let experiment = Experiment::new(&source.read()?, &arguments.vary)?;
+    output::check(&[&arguments.output, &arguments.csv], &[source.path()])?;
     for why in &experiment.left_out {
-        eprintln!("skipped: {why}");
+        note!("skipped: {why}");
     }
     warn_about_unused_settings(&experiment);
     let results = play(&experiment, &part(&arguments.seeds, arguments.shard))?;
-    outputs.write(&results)
+    outputs.write(&results, &results)
 }
 
 /// Warns about the settings that have no effect in any cell.
@@ -110,7 +112,7 @@ fn warn_about_unused_settings(experiment: &Experiment) {
         let own = unused_settings(&cell.script, &varied);
         warnings.retain(|it| own.contains(it));
     }
-    warnings.iter().for_each(|warning| eprintln!("warning: {warning}"));
+    warnings.iter().for_each(|warning| note!("warning: {warning}"));
 }
 
 /// Runs these seeds of every cell on all cores.
@@ -143,21 +145,55 @@ fn play(experiment: &Experiment, seeds: &Range<u64>) -> Outcome<Vec<CellResult>>
 pub fn merge(arguments: &MergeArguments) -> Outcome<Verdict> {
     let outputs = Outputs::new(arguments.output.as_deref(), arguments.csv.as_deref())?;
     let (mut all, mut seen, mut duplicates) = (Vec::new(), BTreeSet::new(), 0);
+    let mut origins = Vec::new();
     for file in &arguments.files {
         let name = file.display();
         let input = fs::File::open(file).map_err(|error| format!("{name}: {error}"))?;
-        let mut more =
+        let results =
             read_results(BufReader::new(input)).map_err(|error| format!("{name}, {error}"))?;
-        // A scheduler may run a shard twice. Any other overlap is still an error.
-        let count = more.len();
-        more.retain(|result| seen.insert((result.seeds.clone(), fingerprint(result))));
-        duplicates += count - more.len();
-        result::merge(&mut all, more).map_err(|error| format!("{name}: {error}"))?;
+        for (index, result) in results.into_iter().enumerate() {
+            // A scheduler may run a shard twice. Any other overlap is still an error.
+            if !seen.insert((result.seeds.clone(), fingerprint(&result))) {
+                duplicates += 1;
+                continue;
+            }
+            result::merge(&mut all, vec![result]).map_err(|error| format!("{name}: {error}"))?;
+            origins.resize(all.len(), format!("{name}:{}", index + 1));
+        }
     }
+    let inputs: Vec<&Path> = arguments.files.iter().map(PathBuf::as_path).collect();
+    output::check(&[&arguments.output, &arguments.csv], &inputs)?;
     if duplicates > 0 {
-        eprintln!("identical duplicates skipped: {duplicates}");
+        note!("identical duplicates skipped: {duplicates}");
     }
-    outputs.write(&all)
+    outputs.write(&all, &labelled(&all, origins))
+}
+
+/// If two rows have the same label, their scripts differ, and a column says where each is from.
+fn labelled(results: &[CellResult], origins: Vec<String>) -> Vec<CellResult> {
+    let labels: BTreeSet<_> = results.iter().map(|result| &result.cell).collect();
+    let mut rows = results.to_vec();
+    if labels.len() < rows.len() {
+        note!(
+            "warning: the shards come from different scripts, which are not combined. The column \
+             `script` names the first file and line with each."
+        );
+        for (row, origin) in rows.iter_mut().zip(origins) {
+            row.cell.push(("script".into(), origin));
+        }
+    }
+    rows
+}
+
+fn with_valid_seeds(result: CellResult) -> Outcome<CellResult> {
+    let mut ranges = result.seeds.clone();
+    ranges.sort_unstable();
+    match ranges.iter().flat_map(|(from, to)| [from, to]).is_sorted() {
+        true => Ok(result),
+        false => {
+            Err("expected `seeds` to be ascending ranges without overlap, such as [[0,20]]".into())
+        }
+    }
 }
 
 /// Recognizes a result without keeping it in memory.
@@ -180,6 +216,7 @@ fn read_results(mut input: impl BufRead) -> Outcome<Vec<CellResult>> {
             Ok(_) => serde_json::from_str(&line).map_err(|error| error.to_string()),
             Err(error) => Err(error.to_string()),
         };
+        let result = result.and_then(with_valid_seeds);
         results.push(result.map_err(|error| format!("line {}: {error}", results.len() + 1))?);
     }
 }
@@ -201,29 +238,20 @@ impl<'a> Outputs<'a> {
         }
     }
 
-    fn write(&self, results: &[CellResult]) -> Outcome<Verdict> {
+    /// `rows` are the results as the table labels them.
+    fn write(&self, results: &[CellResult], rows: &[CellResult]) -> Outcome<Verdict> {
         if let Some(path) = self.json {
             let line = |result| serde_json::to_string(result).map(|line| line + "\n");
             let lines: Result<String, _> = results.iter().map(line).collect();
             send(path, &lines.map_err(|error| error.to_string())?)?;
         }
         match self.csv {
-            Some(path) => send(path, &csv(results))?,
-            None if self.json.is_none() => print(&table(results))?,
+            Some(path) => send(path, &csv(rows))?,
+            None if self.json.is_none() => print(&table(rows))?,
             None => {}
         }
         let Some(warning) = result::truncation_warning(results) else { return Ok(Verdict::Holds) };
-        eprintln!("{warning} `dynamo check` with that seed names the limit.");
+        note!("{warning} `dynamo check` with that seed names the limit.");
         Ok(Verdict::Truncated)
     }
-}
-
-/// Writes a file, or standard output for `-`.
-pub fn send(path: &Path, text: &str) -> Outcome<()> {
-    if path.as_os_str() == "-" {
-        return print(text);
-    }
-    write(path, text)?;
-    eprintln!("written to {}", path.display());
-    Ok(())
 }

@@ -13,7 +13,7 @@
 )]
 
 use std::fs;
-use std::io::{self, Read, Write};
+use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
@@ -21,7 +21,19 @@ use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use dynamo_sim::script::{MAX_TEXT_BYTES, decode, setting_name, unused_settings};
 use dynamo_sim::{ParseError, Saved, Script};
 
+use output::{print, write};
+
+/// Prints a line to standard error. Unlike the standard macro, it survives a closed pipe.
+macro_rules! note {
+    ($($text:tt)*) => {{
+        use std::io::Write;
+        let _ = writeln!(std::io::stderr(), $($text)*);
+    }};
+}
+
 mod experiment;
+mod help;
+mod output;
 mod panics;
 mod play;
 mod progress;
@@ -33,12 +45,7 @@ mod tune;
 
 /// Simulates Amazon's Dynamo (SOSP 2007): runs, checks and measures scripts.
 #[derive(Parser)]
-#[command(
-    version,
-    after_help = "Exit codes: 0 if all checks pass, 1 if a check is violated or an `expect` line \
-                  is not met, 2 if the arguments or the script are invalid, 3 if a run was \
-                  truncated by a limit of the simulator."
-)]
+#[command(version, after_help = help::OVERVIEW)]
 struct Arguments {
     #[command(subcommand)]
     command: Command,
@@ -47,6 +54,7 @@ struct Arguments {
 #[derive(Subcommand)]
 enum Command {
     /// Run a script and print its transcript and the results of the checks
+    #[command(after_help = help::LEGEND)]
     Run(RunArguments),
     /// Run a script and print the results of the checks and the request latencies
     Check(RunArguments),
@@ -61,6 +69,10 @@ enum Command {
     Merge(experiment::MergeArguments),
     /// Compare choices of N, R and W for your latencies, a failure and a latency target
     Tune(tune::Arguments),
+    /// List the commands of scripts, with examples
+    Commands,
+    /// List the settings of scripts, with their defaults
+    Settings,
 }
 
 #[derive(clap::Args)]
@@ -110,11 +122,13 @@ fn main() -> ExitCode {
         Command::Sweep(arguments) => sweep::sweep(&arguments),
         Command::Merge(arguments) => experiment::merge(&arguments),
         Command::Tune(arguments) => tune::tune(&arguments),
+        Command::Commands => print(&help::commands()).map(|()| Verdict::Holds),
+        Command::Settings => print(&help::settings()).map(|()| Verdict::Holds),
     };
     match verdict {
         Ok(verdict) => ExitCode::from(verdict as u8),
         Err(sentence) => {
-            eprintln!("{sentence}");
+            note!("{sentence}");
             ExitCode::from(WRONG_USE)
         }
     }
@@ -132,6 +146,11 @@ impl Source {
 
     fn is_standard_input(&self) -> bool {
         self.file == Path::new("-")
+    }
+
+    /// The file that is read, also if standard input is redirected from it.
+    fn path(&self) -> &Path {
+        if self.is_standard_input() { Path::new("/dev/stdin") } else { &self.file }
     }
 
     fn read(&self) -> Outcome<Script> {
@@ -173,7 +192,7 @@ fn warn_about_unused_defaults(text: &str, script: &Script) {
     let given: Vec<&str> = words.filter_map(setting_name).collect();
     let known = unused_settings(script, &[]);
     for warning in unused_settings(script, &given).iter().filter(|it| !known.contains(it)) {
-        eprintln!("warning: {warning}");
+        note!("warning: {warning}");
     }
 }
 
@@ -184,7 +203,7 @@ fn choose(text: &str, branch: Option<&str>) -> Outcome<Saved> {
         match text.split(['\n', '\r']).any(is_fence) {
             true => "this is a lesson, not a script. To open it, drop the file onto the Dynamo \
                      Playground page. To run its script here, save its first `dynamo` block as a file.".into(),
-            false => error.to_string(),
+            false => format!("{error}\n{}", help::POINTER),
         }
     })?;
     warn_about_unused_defaults(text, &saved.script());
@@ -194,23 +213,4 @@ fn choose(text: &str, branch: Option<&str>) -> Outcome<Saved> {
         format!("there is no branch {name}; there are: {}", names.collect::<Vec<_>>().join(", "))
     })?;
     Ok(Saved { shown: place, ..saved })
-}
-
-/// Prints a text that may be long. A reader that has seen enough, like `head`, is no error.
-fn print(text: &(impl std::fmt::Display + ?Sized)) -> Outcome<()> {
-    let mut output = io::BufWriter::new(io::stdout().lock());
-    match write!(output, "{text}").and_then(|()| output.flush()) {
-        Err(error) if error.kind() != io::ErrorKind::BrokenPipe => {
-            Err(format!("Cannot write the output: {error}."))
-        }
-        _ => Ok(()),
-    }
-}
-
-/// Writes a file and the folder it is in.
-fn write(path: &Path, text: &str) -> Outcome<()> {
-    let folder = path.parent().map_or(Ok(()), fs::create_dir_all);
-    folder
-        .and_then(|()| fs::write(path, text))
-        .map_err(|error| format!("Cannot write {}: {error}.", path.display()))
 }

@@ -12,7 +12,7 @@ pub fn install_hook() {
     panic::set_hook(Box::new(move |info| {
         default(info);
         if let Some(seed) = SEED.get() {
-            eprintln!("The run with seed {seed} panicked.");
+            note!("The run with seed {seed} panicked.");
         }
     }));
 }

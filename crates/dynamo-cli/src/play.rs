@@ -1,11 +1,13 @@
 //! `dynamo run` and `dynamo check`.
 
+use std::collections::BTreeMap;
 use std::fmt;
 
 use dynamo_check::{Review, Summary, unmet, write_report};
 use dynamo_lab::{CellResult, Measure};
-use dynamo_sim::transcript::each_row;
-use dynamo_sim::{Finding, Run, Status};
+use dynamo_sim::trace::idle::idle;
+use dynamo_sim::transcript::{DotNames, each_row, row};
+use dynamo_sim::{Finding, Moment, Run, Status, TraceEvent};
 use serde_json::{Value, json};
 
 use crate::table::latencies;
@@ -35,7 +37,9 @@ pub fn run(arguments: &RunArguments) -> Outcome<Verdict> {
 }
 
 pub fn check(arguments: &RunArguments) -> Outcome<Verdict> {
-    let (run, review) = Review::play(arguments.source.read()?);
+    let (run, mut review) = Review::play(arguments.source.read()?);
+    review.warnings.extend(rejected_lines(&run));
+    review.warnings.extend(idle(run.script(), run.trace(), run.script().horizon()));
     if arguments.json {
         let measured = CellResult::of_run(run.script()).measures;
         let measured = serde_json::to_value(measured).map_err(|error| error.to_string())?;
@@ -50,6 +54,23 @@ pub fn check(arguments: &RunArguments) -> Outcome<Verdict> {
         print(&format!("{summary}\n"))?;
     }
     Ok(judge(arguments, &run, &review.findings))
+}
+
+/// Each line that was rejected, with the reason that the transcript gives.
+fn rejected_lines(run: &Run) -> Vec<String> {
+    let (script, trace) = (run.script(), run.trace());
+    let end = trace.count_until(Moment::end_of(script.horizon()));
+    let (mut names, mut rejected) = (DotNames::default(), BTreeMap::new());
+    trace.show(0, end, |id, record| {
+        names.see(trace, record);
+        if let TraceEvent::CommandRefused { line, .. } = record.event {
+            rejected.entry(line).or_insert_with(|| {
+                let line = script.setup.print_line(script.lines.get(line as usize)?);
+                Some(format!("“{line}” was {}.", row(trace, &names, id)?.note))
+            });
+        }
+    });
+    rejected.into_values().flatten().collect()
 }
 
 /// Latencies include the requests that end after the run, so that the slowest are not left out.
@@ -95,7 +116,7 @@ fn with_review(run: &Run, review: &Review, mut object: Value) -> String {
 
 fn judge(arguments: &RunArguments, run: &Run, found: &[Finding]) -> Verdict {
     if let Some(truncation) = run.truncation() {
-        eprintln!("{}: {truncation}", arguments.source.name());
+        note!("{}: {truncation}", arguments.source.name());
         if found.iter().all(|finding| finding.status != Status::Violated) {
             return Verdict::Truncated;
         }
@@ -104,7 +125,7 @@ fn judge(arguments: &RunArguments, run: &Run, found: &[Finding]) -> Verdict {
         None if run.truncation().is_some() => Verdict::Truncated,
         None => Verdict::Holds,
         Some(complaint) => {
-            eprintln!("{}: {complaint}", arguments.source.name());
+            note!("{}: {complaint}", arguments.source.name());
             Verdict::Violated
         }
     }

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use dynamo_lab::{failure, judge};
 use serde_json::json;
 
-use crate::{Outcome, Source, Verdict, print, write};
+use crate::{Outcome, Source, Verdict, output, print, write};
 
 /// How many smaller runs are tried at most.
 pub const MOST_TRIES: u32 = 5_000;
@@ -26,9 +26,10 @@ pub struct Arguments {
 pub fn shrink(arguments: &Arguments) -> Outcome<Verdict> {
     let name = arguments.source.name();
     let script = arguments.source.read()?;
+    output::check(&[&arguments.output], &[arguments.source.path()])?;
     let Some(failure) = failure(script.clone(), &name, MOST_TRIES) else {
         if let Some(truncation) = judge(&script).truncation {
-            eprintln!("{name}: {truncation} No check was violated before that.");
+            note!("{name}: {truncation} No check was violated before that.");
             return Ok(Verdict::Truncated);
         }
         return Err(format!("{name} violates no check, so there is nothing to minimize."));
@@ -36,7 +37,7 @@ pub fn shrink(arguments: &Arguments) -> Outcome<Verdict> {
     let small = failure.small.to_string();
     if let Some(path) = &arguments.output {
         write(path, &small)?;
-        eprintln!("written to {}", path.display());
+        note!("written to {}", path.display());
     }
     match arguments.json {
         true => print(&format!("{}\n", json!({ "check": failure.check, "run": small })))?,

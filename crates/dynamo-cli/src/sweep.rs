@@ -84,7 +84,7 @@ pub fn warn_about_ignored_flags(matches: &ArgMatches) {
         ("without a file; use --from and --count", &["seeds", "shard"])
     };
     for flag in ignored.iter().filter(|flag| is_given(flag)) {
-        eprintln!("warning: --{} has no effect {mode}", flag.replace('_', "-"));
+        note!("warning: --{} has no effect {mode}", flag.replace('_', "-"));
     }
 }
 
@@ -98,7 +98,7 @@ pub fn sweep(arguments: &Arguments) -> Outcome<Verdict> {
         } else if fails(&arguments.check(seed)) {
             return explain(arguments, seed);
         } else {
-            println!("seed {seed}: no check is violated");
+            print(&format!("seed {seed}: no check is violated\n"))?;
         }
         return Ok(Verdict::Holds);
     }
@@ -106,7 +106,10 @@ pub fn sweep(arguments: &Arguments) -> Outcome<Verdict> {
     let noted = || fs::read_to_string(&note).ok()?.trim().parse().ok();
     let from = arguments.from.or_else(noted).unwrap_or(0);
     let to = from.saturating_add(arguments.count);
-    println!("seeds {from} to {}; if interrupted, the next sweep resumes", to.saturating_sub(1));
+    print(&format!(
+        "seeds {from} to {}; if interrupted, the next sweep resumes\n",
+        to.saturating_sub(1)
+    ))?;
     let check = |seed| arguments.check(seed);
     let played =
         play(from..to, arguments.keep_going, check, |next| write(&note, &next.to_string()))?;
@@ -131,7 +134,7 @@ pub fn sweep(arguments: &Arguments) -> Outcome<Verdict> {
         return Ok(Verdict::Holds);
     }
     let missed: Vec<&str> = missed.into_iter().map(standard_term).collect();
-    eprintln!("not covered by {} seeds: {}", arguments.count, missed.join(", "));
+    note!("not covered by {} seeds: {}", arguments.count, missed.join(", "));
     Ok(Verdict::Violated)
 }
 
@@ -246,10 +249,10 @@ fn explain(arguments: &Arguments, seed: u64) -> Outcome<Verdict> {
     let name = format!("seed {seed}");
     let verdict = arguments.check(seed);
     if let (None, Some(truncation)) = (verdict.violation(), verdict.truncation) {
-        eprintln!("{name}: {truncation}");
+        note!("{name}: {truncation}");
         return Ok(Verdict::Truncated);
     }
-    eprintln!("{name} violates a check; minimizing the script");
+    note!("{name} violates a check; minimizing the script");
     let failure = with_seed(seed, || failure(arguments.script(seed), &name, MOST_TRIES))
         .ok_or_else(|| {
             format!("{name} failed but is not reproducible. This is a bug in the simulator.")
@@ -259,7 +262,10 @@ fn explain(arguments: &Arguments, seed: u64) -> Outcome<Verdict> {
     let program = env::args().next().unwrap_or_else(|| "dynamo".into());
     let play = format!("{program} run {}", file.display());
     let calm = if arguments.calm { " --calm" } else { "" };
-    println!("{}", failure.explain(&name, &play, &format!("{program} sweep{calm} --seed {seed}")));
+    print(&format!(
+        "{}\n",
+        failure.explain(&name, &play, &format!("{program} sweep{calm} --seed {seed}"))
+    ))?;
     Ok(Verdict::Violated)
 }
 

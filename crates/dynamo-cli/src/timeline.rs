@@ -9,7 +9,7 @@ use dynamo_sim::Run;
 use dynamo_sim::script::unused_settings;
 use dynamo_words::health as say;
 
-use crate::{Outcome, Source, Verdict, print, write};
+use crate::{Outcome, Source, Verdict, output, print, write};
 
 /// The shortest interval. Replicas are counted this often.
 const SHORTEST: Duration = dynamo_check::audit::health::SAMPLE_EVERY;
@@ -41,10 +41,11 @@ pub fn timeline(arguments: &Arguments) -> Outcome<Verdict> {
         return Err("Only one of --csv and --svg can be `-`. Give the other a file name.".into());
     }
     let saved = source.read_saved()?;
+    output::check(&[csv, svg], &[source.path()])?;
     let mut script = saved.script();
     // The page plays live traffic past the end of its script.
     script.until = script.horizon().max(saved.bookmark.unwrap_or_default().moment.time).into();
-    unused_settings(&script, &[]).iter().for_each(|warning| eprintln!("warning: {warning}"));
+    unused_settings(&script, &[]).iter().for_each(|warning| note!("warning: {warning}"));
     let run = Run::new(script);
     let until = run.script().horizon().min(run.known_until());
     let timeline = Timeline::of(&run, until, interval.unwrap_or_else(|| interval_for(until)));
@@ -66,7 +67,7 @@ pub fn timeline(arguments: &Arguments) -> Outcome<Verdict> {
         print(&text(&timeline))?;
     }
     Ok(run.truncation().map_or(Verdict::Holds, |truncation| {
-        eprintln!("{}: {truncation}", source.name());
+        note!("{}: {truncation}", source.name());
         Verdict::Truncated
     }))
 }

@@ -10,7 +10,7 @@ use dynamo_lab::tune::{Depth, Input, Inputs, Tuning, Verdict as Rating};
 use dynamo_sim::script::Rate;
 use rayon::prelude::*;
 
-use crate::experiment::send;
+use crate::output::{self, send};
 use crate::{Outcome, Verdict, print, progress, table};
 
 #[derive(clap::Args)]
@@ -112,6 +112,7 @@ impl Arguments {
 
 pub fn tune(arguments: &Arguments) -> Outcome<Verdict> {
     let mut tuning = Tuning::new(arguments.inputs()?);
+    output::check(&[&arguments.csv], &[])?;
     (tuning.runs, tuning.first_seed) =
         (arguments.runs.unwrap_or(tuning.runs), arguments.seed.into());
     let depth = if arguments.all || arguments.csv.is_some() { Depth::All } else { Depth::Grid };
@@ -122,13 +123,13 @@ pub fn tune(arguments: &Arguments) -> Outcome<Verdict> {
     match &arguments.csv {
         Some(path) => {
             send(path, &csv(&tuning))?;
-            eprint!("{}", report::choice(&advice));
+            note!("{}", report::choice(&advice).trim_end());
         }
         None => print(&report::text(&tuning, &advice, arguments.all))?,
     }
     let results: Vec<_> = tuning.trials().iter().map(|it| it.result.clone()).collect();
     let truncation = dynamo_lab::result::truncation_warning(&results);
-    Ok(truncation.inspect(|it| eprintln!("{it}")).map_or(Verdict::Holds, |_| Verdict::Truncated))
+    Ok(truncation.inspect(|it| note!("{it}")).map_or(Verdict::Holds, |_| Verdict::Truncated))
 }
 
 /// Runs the same batches as the page's workers, on all cores.

@@ -1,6 +1,10 @@
 //! What a person or a script gets from each command: output and exit code.
 #![allow(clippy::disallowed_methods, reason = "starts the program")]
 
+#[path = "commands/files.rs"]
+mod files;
+#[path = "commands/help.rs"]
+mod help;
 #[path = "commands/tune.rs"]
 mod tune;
 

@@ -1,0 +1,125 @@
+//! The help about scripts. The lists come from the tables that the parser uses.
+
+use dynamo_scene::words::command_help;
+use dynamo_sim::Setup;
+use dynamo_sim::script::{
+    COMMANDS, REQUEST_EXAMPLES, SETTINGS, SettingGroup, SettingSpec, standard_term,
+};
+use dynamo_sim::settings::Settings;
+
+pub const OVERVIEW: &str = r#"A script has one command per line. Save this as basket.txt, then `dynamo run basket.txt`:
+
+    crash n3
+    put basket milk
+    restart n3
+    get basket
+
+The nodes are n1 to n5, the client is c1, and commands run 3s apart, unless you say otherwise:
+
+    setup nodes=6 n=3 r=2 w=2 sloppy=off   # one line, above all commands
+    partition n1 n2 from n3 n4 n5 n6
+    c2 put basket "milk and eggs" via n1   # client c2 sends it to n1
+    wait 20ms                              # the gap before the next command
+    c3 get basket r=1
+    heal
+    c2 delete basket                       # needs an earlier get or put by c2
+    at 20s join n7                         # at a fixed time
+    decommission n4
+    slow n2 10                             # ten times slower
+    set w=3 loss=5% latency=constant-8ms   # from now on
+    workload rate=100 length=5s            # random requests
+    until 60s                              # default: 10s after the last command
+    expect durability convergence          # last line: checks that `dynamo check` lists
+
+`dynamo commands` and `dynamo settings` list the rest.
+
+Exit codes: 0 if all checks pass, 1 if a check is violated or an `expect` line is not met, 2 if the
+arguments or the script are invalid, 3 if a run was truncated by a limit of the simulator."#;
+
+pub const LEGEND: &str = "\
+A row of the transcript has the time in milliseconds, who acts, the event and a note:
+
+  >         a command of the script
+  c1        a client starts a request
+  c1 =      the client has its result; | separates siblings
+  n1 -> n2  a message
+  n1  !     a protocol event: something that the node decides or notices
+  n1  =     the node's disk changes
+  n1  x     the node crashes
+  n1  +     the node starts
+  n1:2      a version: the second write of this key that n1 coordinated
+  n1'2:1    a version from n1's second identity, as after a restart
+  n1:2†     a tombstone: the version that a delete writes
+  {...}     the versions that are stored or sent
+  [...]     a context or a vector clock";
+
+pub const POINTER: &str = "`dynamo commands` and `dynamo settings` list what a script can contain.";
+
+/// In the order of [`REQUEST_EXAMPLES`].
+const REQUESTS: [&str; 3] = [
+    "Writes a value. The client, `via` and `w` are optional; `context none` writes blindly.",
+    "Reads a key. The client's next put replaces the versions that it returns.",
+    "Deletes the versions that this client has read or written.",
+];
+
+const OTHER_LINES: [(&str, &str); 6] = [
+    ("setup nodes=5 n=3 r=2 w=2", "Configures the cluster; see `dynamo settings`."),
+    ("at 2s crash n3", "Runs a command at this time, instead of 3s after the one above."),
+    ("wait 20ms", "Sets the gap before the next command."),
+    ("when hint-stored restart n3", "Runs a command at the first such protocol event."),
+    ("until 30s", "Ends the run. The default is 10s after the last command."),
+    ("expect durability", "Requires the result `ok` from a check that `dynamo check` lists."),
+];
+
+pub fn commands() -> String {
+    let requests = REQUEST_EXAMPLES.into_iter().zip(REQUESTS);
+    let cluster = COMMANDS.iter().map(|spec| (spec.example(), command_help(spec.help)));
+    let all = requests.chain(cluster).chain(OTHER_LINES);
+    all.map(|(example, help)| entry(example, help)).collect()
+}
+
+pub fn settings() -> String {
+    let mut text = String::from(
+        "Each setting is shown with its default. Write it in the `setup` line, as in `setup r=1`,\n\
+         or change it during the run, as in `set r=1`.\n",
+    );
+    for (group, title) in SettingGroup::ALL {
+        text += &format!("\n# {title}\n\n");
+        text.extend(SETTINGS.iter().filter(|spec| spec.group == *group).map(setting));
+    }
+    text
+}
+
+fn setting(spec: &SettingSpec) -> String {
+    let setup = Setup::default();
+    let (default, place) = match (&spec.field, spec.current(&Settings::of(&setup))) {
+        (Some(field), None) => ((field.show)(&setup), "setup"),
+        (Some(field), Some(_)) => ((field.show)(&setup), "setup or set"),
+        (None, current) => (current.map(|setting| setting.describe().1).unwrap_or_default(), "set"),
+    };
+    let field = |value: &str| {
+        let quote = if value.is_empty() || value.contains(' ') { "\"" } else { "" };
+        format!("{}={quote}{value}{quote}", standard_term(spec.name))
+    };
+    let values = match &spec.choices()[..] {
+        [] => format!("Try {}.", field(spec.example)),
+        choices => format!("Values: {}.", choices.join(", ")),
+    };
+    entry(&format!("{}  ({place})", field(&default)), &format!("{} {values}", spec.help()))
+}
+
+/// A heading above an indented text that fits into 80 columns.
+fn entry(heading: &str, help: &str) -> String {
+    const WIDTH: usize = 77;
+    let (mut text, mut column) = (heading.to_string(), WIDTH);
+    for word in help.split_whitespace() {
+        let length = word.chars().count() + 1;
+        if column + length > WIDTH {
+            text += "\n   ";
+            column = 0;
+        }
+        text.extend([" ", word]);
+        column += length;
+    }
+    text + "\n"
+}
