@@ -276,7 +276,7 @@ impl Steps {
         let mut notes = playing.map(|step| notes::Note::of(run, self.all(), step).text);
         Some(match notes.find(|text| !text.is_empty()) {
             Some(text) => Caption { id, text, is_narrated: true },
-            None => Caption { id, text: passage.caption(view)?, is_narrated: false },
+            None => Caption { id, text: passage.caption(run.trace(), view)?, is_narrated: false },
         })
     }
 }

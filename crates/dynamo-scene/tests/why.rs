@@ -137,8 +137,8 @@ fn a_refused_put_goes_back_to_two_crashes() {
             129.614 n1 suspects that n2 is down: no response to c1's request.
             129.614 n1 suspects that n3 is down: no response to c1's request.
             200.000 c2 writes basket = “eggs”.
-            205.722 n1 rejects c2's request: only 1 of 2 required replicas appeared reachable.
-            209.844 c2: Failed: only 1 of 2 required replicas appeared reachable.
+            205.722 n1 rejects c2's request: only 1 of 2 required nodes appeared reachable.
+            209.844 c2: Failed: only 1 of 2 required nodes appeared reachable.
         "#]],
     );
 }

@@ -41,6 +41,21 @@ fn assert_says(text: &str, part: &str) {
 }
 
 #[test]
+fn the_same_faults_get_the_same_lead_through_every_node() {
+    let split = "partition n1 n2 c2 from n3 n4 n5 c1";
+    for (faults, entries, lead) in [
+        (&["crash n1"][..], 2..=5, "n1 was down."),
+        (&[split], 3..=5, "n1 and n2 were beyond the partition."),
+        (&[split, "crash n3"], 4..=5, "n3 was down; n1 and n2 were beyond the partition."),
+    ] {
+        for entry in entries {
+            let put = format!("c1 put basket milk via n{entry}");
+            assert_says(&explanation(&after_all(&clicked(faults), &[&put]), "c1.1"), lead);
+        }
+    }
+}
+
+#[test]
 fn a_forward_reaches_the_first_healthy_primary_without_a_step_or_a_via() {
     let session = after(&clicked(&["crash n1"]), submitted("c1 put basket milk"));
     let dot = view(&session).requests.values().find_map(|put| put.dot).expect("a version");
@@ -77,7 +92,7 @@ fn a_put_whose_fallbacks_are_down_ends_without_a_hint() {
     let text = "n3, n4 and n5 were down: no fallback stored a hint for n3.";
     assert_eq!(caption(&session), text);
     assert_says(&explanation(&session, "c1.1"), text);
-    assert!(!explanation(&session, "c1.1").contains("went to"));
+    assert!(!explanation(&session, "c1.1").contains("was sent to"));
 }
 
 #[test]

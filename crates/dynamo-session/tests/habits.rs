@@ -145,8 +145,8 @@ fn a_hint_for_a_running_node_says_that_it_is_slow() {
         captions("slow n3 20"),
         ["n3 was slow, so n4 is its fallback.", "n3 was slow: n4 stores A as a hint for n3."]
     );
-    for fault in ["crash n3", "partition n3 from n1"] {
-        assert_eq!(captions(fault)[0], "n3 does not respond, so n4 is its fallback.");
+    for (fault, state) in [("crash n3", "down"), ("partition n3 from n1", "beyond the partition")] {
+        assert_eq!(captions(fault)[0], format!("n3 is {state}, so n4 is its fallback."));
     }
 }
 

@@ -48,7 +48,7 @@ fn a_hint_flies_after_its_timeout_has_run_down() {
         "c1 writes basket.",
         "n1 sends B to n2 and n3.",
         "The put succeeded. n1 still waits for n3.",
-        "n3 timed out, so n1 sends B to fallback n4.",
+        "n3 is down. Timeout: n1 sends B to fallback n4.",
         "Sloppy quorum: n4 stores B as a hint for n3.",
     ];
     assert_eq!(put.texts(), expected);
@@ -96,7 +96,8 @@ fn a_forwarder_that_coordinates_no_longer_waits_for_its_forward() {
     let before = unwatched(&["crash n1", "crash n2", "crash n3"]);
     let put = before.reduce(command("c1 put basket tea via n4")).at_result();
     let waits = put.document.run.index().steps.waits(before.playhead());
-    assert_eq!(waits.last().expect("a timer").peers, [2, 3].map(dynamo_core::NodeId));
+    let peers = waits.iter().map(|wait| wait.peers.iter().join(" ")).collect_vec();
+    assert_eq!(peers, ["n1", "n2 n3"]);
 }
 
 #[test]

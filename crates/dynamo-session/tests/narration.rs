@@ -213,7 +213,7 @@ fn an_outage_is_told_from_the_hint_to_its_handoff() {
     let written = watched(&crashed, &["c1 put basket milk via n1"]);
     assert_eq!(told(&written, "c1 put basket tea via n1")[1], "n1 sends B to n2 and fallback n4.");
     let all = told(&crashed, "c1 put basket milk via n1 w=3");
-    assert_eq!(all[2..4], ["n1 waits for n3.", "n3 timed out, so n1 sends A to fallback n4."]);
+    assert_eq!(all[2..4], ["n1 waits for n3.", "n3 is down. Timeout: n1 sends A to fallback n4."]);
     assert_eq!(all[5], "Put succeeded: fallback n4 counted toward W.");
     // Meanwhile n4 offers the hint to the dead node, which is no handoff.
     let waited = written.reduce(Action::Seek(dynamo_sim::Moment::at(Time(5_000_000))));

@@ -89,7 +89,17 @@ pub fn judge_reasons(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) 
             let is_local =
                 account.iter().any(|it| it.started.strictness == dynamo_core::Strictness::Local);
             let hint = if is_local { format!("{by} stores ") } else { "Sloppy quorum: ".into() };
-            let plain = [hint, format!("{node} does not respond, ")];
+            let then = shown.run.get().view_at(record.moment);
+            let (state, cuts) = (&then.nodes[node], &then.links.cuts);
+            let is_cut = cuts.holds_back(by, (*node).into()) || cuts.holds_back((*node).into(), by);
+            let lead = match () {
+                () if !state.is_up() => "is down",
+                () if is_cut => "is beyond the partition",
+                () if state.machine.paused => "is paused",
+                () if state.machine.slow > 1 => "is slow",
+                () => "does not respond",
+            };
+            let plain = [hint, format!("{node} {lead}, ")];
             let is_true =
                 reasons.map(Words::capitalized).chain(plain).any(|it| text.starts_with(&it));
             verdicts.judge("caption: fallback", text, is_true);

@@ -215,7 +215,7 @@ fn judge_reason(
             }
         }
         ("card: partition", !links.cuts.is_empty())
-    } else if reason.contains("at the same time") {
+    } else if reason.contains("neither context had") {
         let was_open = facts.request(other).ended.as_ref().is_none_or(|it| it.2 > own.event);
         ("card: same time", was_open || facts.births(other).any(|it| it.0 > own.event))
     } else {

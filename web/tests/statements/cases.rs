@@ -96,7 +96,7 @@ const CASES: &[Case] = &[
     case!("every-node-is-a-replica",
         "caption": "n5 was down and got no hint: every node is already a replica.",
         "card": "every node is already a replica",
-        "why": "every node is already a replica",
+        "why": "Every node is already a replica",
     ),
     case!("a-late-read-is-no-late-reply",
         "caption": "the read to n3 was late",

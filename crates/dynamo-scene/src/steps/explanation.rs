@@ -356,15 +356,15 @@ impl Fault {
 fn lead(run: &Run, view: &View, request: RequestId) -> Option<String> {
     let account = Account::of(run.trace(), view, request)?;
     let words = account.words(view);
-    let mut faults = account.faults(run.trace(), view);
-    let Some(unhinted) = account.unhinted(run.trace(), view) else { return words.lead(&faults) };
-    faults.retain(|fault| unhinted.faults.iter().all(|named| named.claim != fault.claim));
-    let others = words.lead(&faults).map(|others| others + " ").unwrap_or_default();
-    Some(others + &words.unhinted(&unhinted)?)
+    let faults = words.lead(&account.faults(run.trace(), view))?;
+    Some(match account.unhinted(run.trace(), view) {
+        Some(unhinted) => format!("{faults} {}", words.sentence(&unhinted.reason.claim)),
+        None => faults,
+    })
 }
 
-/// Why a successful request used fallbacks or waited for more than W nodes, and then how it reached
-/// its coordinator.
+/// Why a successful request waited for more than W nodes, how it reached its coordinator, and why it
+/// used fallbacks.
 fn detours(run: &Run, view: &View, request: RequestId) -> Vec<String> {
     let Some(account) = Account::of(run.trace(), view, request) else { return Vec::new() };
     let Some(attempt) = account.success() else { return Vec::new() };
@@ -384,7 +384,7 @@ fn detours(run: &Run, view: &View, request: RequestId) -> Vec<String> {
         Claim::Skipped { node, .. } => !was_tried(node),
         _ => true,
     });
-    let claims = detours.chain(journey.iter().cloned()).map(|statement| statement.claim);
+    let claims = journey.iter().cloned().chain(detours).map(|statement| statement.claim);
     let mut all: Vec<Claim> = rings.into_iter().chain(claims).collect();
     // A full disk is the reason for both a fallback and a forward.
     all.dedup();

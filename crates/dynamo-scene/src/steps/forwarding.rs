@@ -25,7 +25,7 @@ pub(super) fn forward(it: &Narrator<'_>) -> Option<String> {
         }
         _ => None,
     };
-    account.words(view).forwards(&forward, fault.as_ref().map(|fault| &fault.claim))
+    account.words(view).forwards(&forward, fault.as_slice())
 }
 
 /// A coordinator that is no primary stores a put as a hint, before it has asked any replica.
@@ -44,7 +44,7 @@ pub(super) fn own_hint(
     let name = it.names.node(attempt.outsider().filter(|_| !has_asked)?);
     let stores = dynamo_words::decision::hint_kept(what, it.names.node(owner));
     let fault = account.failed_forward(it.trace, view, owner);
-    Some(match fault.and_then(|fault| account.words(view).present(&fault.claim)) {
+    Some(match account.words(view).present(fault.as_slice()) {
         Some(fault) => format!("{fault}: {name} coordinates, and {stores}."),
         None => format!("{name} coordinates, and {stores}."),
     })

@@ -101,7 +101,11 @@ impl Handoff {
 
 pub(super) fn fallback(it: &Narrator<'_>, by: Endpoint, to: NodeId, missing: NodeId) -> String {
     let silent = || format!("{} does not respond", it.names.node(missing));
-    let reason = reason(it, missing).unwrap_or_else(silent);
+    let fault = || {
+        let (view, account) = (it.view?, Account::behind(it.trace, it.view?, it.id)?);
+        account.words(view).present(&account.lasting_faults(it.trace, view, by, &[missing])?)
+    };
+    let reason = reason(it, missing).or_else(fault).unwrap_or_else(silent);
     let is_cut = it.view.is_some_and(|it| it.links.cuts.holds_back(by, to.into()));
     let (by, to) = (it.names.endpoint(by), it.names.node(to));
     match is_cut {

@@ -103,11 +103,11 @@ impl Passages {
 }
 
 impl Passage {
-    pub(super) fn caption(&self, view: &View) -> Option<String> {
+    pub(super) fn caption(&self, trace: &Trace, view: &View) -> Option<String> {
         match &self.plot {
             Plot::Unanswered { wait, succeeded } => Some(timeouts::waiting(view, wait, *succeeded)),
             Plot::Fallback { wait, request, fallbacks } => {
-                timeouts::fallback(view, wait, *request, fallbacks)
+                timeouts::fallback(trace, view, wait, *request, fallbacks)
             }
             Plot::GivesUp { wait, request } => timeouts::giving_up(view, wait, *request),
             Plot::HintWaits { wait, recovery } => {

@@ -72,7 +72,47 @@ impl Account {
             symptoms.push(detour.reason);
             symptoms.extend(detour.setbacks);
         }
-        in_order(symptoms.iter().filter_map(|symptom| Past { trace, view }.root(symptom)).collect())
+        let past = Past { trace, view };
+        let mut faults: Vec<Statement> =
+            symptoms.iter().filter_map(|symptom| past.root(symptom)).collect();
+        faults.extend(self.unhinted(trace, view).into_iter().flat_map(|unhinted| unhinted.faults));
+        self.completed(past, faults)
+    }
+
+    /// Adds the faults of the other primaries to those that a request happened to run into, so that
+    /// the list is the same on every path.
+    fn completed(&self, past: Past<'_>, mut faults: Vec<Statement>) -> Vec<Statement> {
+        if let Some(attempt) = self.decisive().filter(|_| !faults.is_empty())
+            && let Some((end, _)) = attempt.end
+            && self.ended.as_ref().is_some_and(|(result, _)| end < *result)
+            && let [tally] = &Tally::all(past, attempt.coordinator, &self.started, end)[..]
+        {
+            let responders = attempt.responders();
+            for node in &tally.eligible {
+                let has_responded = responders.iter().any(|contact| contact.replica.node == *node);
+                // A slow node has delayed a success only if its response was awaited.
+                let matters = |fault: &Statement| match fault.claim {
+                    Claim::Faulty { why: Fault::Slow, .. } => {
+                        has_responded && self.success().is_some()
+                    }
+                    _ => !has_responded && fault.claim.is_obvious(),
+                };
+                faults.extend(past.fault(attempt.coordinator, *node, end).filter(matters));
+            }
+        }
+        in_order(faults)
+    }
+
+    /// What keeps some nodes from serving an endpoint now, if each of them has a fault.
+    pub fn lasting_faults(
+        &self,
+        trace: &Trace,
+        view: &View,
+        by: Endpoint,
+        nodes: &[NodeId],
+    ) -> Option<Vec<Statement>> {
+        let faults = nodes.iter().map(|node| Past { trace, view }.fault(by, *node, self.horizon));
+        faults.collect::<Option<_>>().map(in_order)
     }
 
     /// The faults that an unfinished request has run into.
@@ -105,14 +145,6 @@ impl Account {
                 (None, _) => others.push(symptom.clone()),
             }
         }
-        // A node rejects a request as soon as it knows of enough faults, which may not be all.
-        if let Some(Statement { claim: Claim::Rejected { by, .. }, at, .. }) = others.first()
-            && !faults.is_empty()
-            && let [tally] = &Tally::all(past, *by, &self.started, *at)[..]
-        {
-            let all = tally.eligible.iter().filter_map(|node| past.fault(*by, *node, *at));
-            faults.extend(all.filter(|fault| fault.claim.is_obvious()));
-        }
-        [rings, in_order(faults), others, suspicions].concat()
+        [rings, self.completed(past, faults), others, suspicions].concat()
     }
 }

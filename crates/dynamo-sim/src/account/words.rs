@@ -91,7 +91,7 @@ impl Words<'_> {
             MessageKind::WriteAck | MessageKind::BufferedAck => "acknowledgement",
             MessageKind::Read => "read",
             MessageKind::ReadReply => "reply",
-            MessageKind::Taken => "confirmation",
+            MessageKind::Taken => "receipt for the forward",
             MessageKind::GetReply | MessageKind::PutReply => "response",
             _ => self.verb(),
         }
@@ -207,7 +207,12 @@ impl Words<'_> {
     /// Why a request did without a node.
     pub fn detour(self, detour: &Detour) -> Option<String> {
         let clause = self.clause(&detour.reason.claim)?;
+        let attempt = self.account.success();
+        let is_silent = attempt.zip(detour.fallback).is_some_and(|(attempt, fallback)| {
+            attempt.contact(fallback).is_some_and(|asked| asked.has_timed_out && asked.is_silent())
+        });
         let text = match detour.fallback.map(|node| self.name(node)) {
+            Some(fallback) if is_silent => format!("{clause}, and fallback {fallback} timed out."),
             Some(fallback) => {
                 format!("{clause}, so {fallback} became {}’s fallback.", self.name(detour.node))
             }

@@ -17,7 +17,7 @@ texts! {
     concurrent_with(versions, reason) = "Concurrent with {versions}: {reason}.";
     blind_write(client) = "{client} wrote blind, without a context";
     partitioned(client) = "{client} had not read the write across the partition";
-    OVERLAPPING = "both were written at the same time";
+    OVERLAPPING = "neither context had the other’s write";
     earlier(client, time) = "Result of {client}'s request at {time}";
     never_read(client) = "{client} had not read the key";
     missed_by_read(client) = "{client}'s last read had missed it";
@@ -74,7 +74,7 @@ texts! {
          so version {version} was overwritten.";
 
     concurrent(version, other, reason) = "Version {version} is concurrent with {other}: {reason}.";
-    sent_to_fallbacks(version, nodes) = "The quorum is sloppy, so version {version} went to {nodes}.";
+    sent_to_fallbacks(version, nodes) = "The quorum is sloppy, so version {version} was sent to {nodes}.";
     hint_destroyed(node, primary) =
         "The hint was stored only on {node}, so it can no longer be handed off to {primary}.";
     in_flight(version, node) = "The write with version {version} is still in flight to {node}.";

@@ -312,7 +312,7 @@ texts! {
     mod refusal;
 
     too_few_reachable(reachable, needed) =
-        "only {reachable} of {needed} required replicas appeared reachable";
+        "only {reachable} of {needed} required nodes appeared reachable";
     too_few_answers(answers, needed) = "the read quorum was not reached ({answers} of {needed})";
     BAD_CONTEXT_DAMAGED = "the context is corrupted";
     BAD_CONTEXT_OTHER_KEY = "the context belongs to another key";
@@ -333,7 +333,7 @@ texts! {
     above_n(quorum, given, n) = "With N = {n}, {quorum} can be at most {n}, but it is {given}.";
     in_two_groups(endpoint) = "{endpoint} is on more than one side of the partition.";
     no_context(request) = "{request} has not returned a context for this key.";
-    NOTHING_SEEN = "A delete needs the context of an earlier read: get the key first.";
+    NOTHING_SEEN = "A delete needs the context of an earlier request: get the key first.";
     number_taken(request) = "The request ID {request} is already in use.";
     TOO_MANY_PUTS = "This key has reached the maximum number of puts per run.";
     only_engine(engine) = "This command requires engine={engine}.";

@@ -5,6 +5,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::{Endpoint, Fact, NodeId, RequestId, Strictness, Timer};
+use dynamo_sim::account::Account;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::{EventId, Moment, Time, Trace, TraceEvent, View, hold};
 
@@ -23,10 +24,19 @@ struct Silence {
     since: Time,
 }
 
-/// A timeout matters if it makes its node send something.
+/// A timeout matters if it makes its node send something, or coordinate what it had forwarded.
 pub(super) fn see(passages: &mut Passages, line: &Timeline, at: &At<'_>) -> Option<()> {
-    let TraceEvent::MessageSent { name, due: arrival, .. } = &at.record.event else { return None };
-    let dynamo_core::Subject::Request(request) = name.subject else { return None };
+    let (request, arrival) = match &at.record.event {
+        TraceEvent::MessageSent { name, due, .. }
+            if let dynamo_core::Subject::Request(request) = name.subject =>
+        {
+            (request, due)
+        }
+        TraceEvent::Noted { fact: Fact::Coordinates { request, .. }, .. } => {
+            (*request, &at.record.moment.time)
+        }
+        _ => return None,
+    };
     let (fired, firing) =
         causes(at.trace, at.id).skip(1).find(|(_, cause)| noted(cause).is_none())?;
     let TraceEvent::TimerFired { node, timer } = firing.event else { return None };
@@ -162,6 +172,7 @@ pub(super) fn waiting(view: &View, wait: &Wait, succeeded: Option<RequestId>) ->
 }
 
 pub(super) fn fallback(
+    trace: &Trace,
     view: &View,
     wait: &Wait,
     request: RequestId,
@@ -173,7 +184,12 @@ pub(super) fn fallback(
     };
     let role = if to.len() == 1 { "fallback " } else { "" };
     let [peers, to] = [&wait.peers[..], to].map(|all| nodes(Names::of(view), all));
-    Some(format!("{peers} timed out, so {} {action} {role}{to}.", view.name(wait.node)))
+    let (node, account) = (view.name(wait.node), Account::of(trace, view, request)?);
+    let faults = account.lasting_faults(trace, view, wait.node.into(), &wait.peers);
+    Some(match faults.and_then(|faults| account.words(view).present(&faults)) {
+        Some(faults) => format!("{faults}. Timeout: {node} {action} {role}{to}."),
+        None => format!("{peers} timed out, so {node} {action} {role}{to}."),
+    })
 }
 
 pub(super) fn giving_up(view: &View, wait: &Wait, request: RequestId) -> Option<String> {

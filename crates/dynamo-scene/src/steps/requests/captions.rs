@@ -222,8 +222,7 @@ fn failure(trace: &Trace, view: &View, account: &Account, ended: &Ended) -> Opti
     let (failure, words) = (account.failure(trace, view)?, account.words(view));
     let (client, verb) = (account.started.request.client, words.verb());
     // Of two faults, either alone would be a false explanation.
-    let mut causes = failure.causes.iter().filter(|cause| cause.claim.is_cause());
-    let are_faults = causes.all(|cause| matches!(cause.claim, Claim::Faulty { .. }));
+    let are_faults = words.lead(&failure.causes).is_some_and(|faults| faults.contains(';'));
     let both = words.summary(&failure, 2).filter(|text| are_faults || text.len() <= LONGEST_CAUSES);
     let cause = both.or_else(|| words.summary(&failure, 1))?;
     let is_obvious =
@@ -263,13 +262,17 @@ fn failure(trace: &Trace, view: &View, account: &Account, ended: &Ended) -> Opti
 /// The rest of a sentence about a get that a slow node has delayed.
 fn delay(trace: &Trace, view: &View, account: &Account) -> Option<String> {
     let attempt = account.success()?;
-    let detours = account.detours(trace, view, attempt);
-    if let Some(detour) = detours.iter().find(|detour| !detour.reason.claim.is_obvious()) {
-        return Some(format!(". {}", account.words(view).detour(detour)?));
-    }
-    let last = account.quorum(attempt).pop()?.node;
-    let slow = view.nodes.get(&last).filter(|node| node.machine.slow > 1);
-    slow.map(|_| format!(", after waiting for slow {}.", view.name(last)))
+    let (words, detours) = (account.words(view), account.detours(trace, view, attempt));
+    let detour = detours.iter().find(|detour| !detour.reason.claim.is_obvious());
+    let last = account.quorum(attempt).pop().map(|replica| replica.node);
+    let slow = last.filter(|last| view.nodes.get(last).is_some_and(|node| node.machine.slow > 1));
+    let faults = account.faults(trace, view);
+    Some(match (detour, slow) {
+        (None, None) => return None,
+        _ if faults.len() > 1 => format!(" late: {}", words.lead(&faults)?),
+        (Some(detour), _) => format!(". {}", words.detour(detour)?),
+        (None, Some(slow)) => format!(", after waiting for slow {}.", view.name(slow)),
+    })
 }
 
 /// Says where a put has replaced the siblings that its client had read.

@@ -5,21 +5,20 @@ use alloc::string::String;
 
 use dynamo_core::NodeId;
 
-use super::{Words, state};
-use crate::account::{Claim, Forwarding};
+use super::Words;
+use crate::account::{Claim, Forwarding, Statement};
 
 impl Words<'_> {
-    /// A fault that still lasts, as part of a caption.
-    pub fn present(self, fault: &Claim) -> Option<String> {
-        let Claim::Faulty { node, why } = fault else { return None };
-        Some(format!("{} is {}", self.name(*node), state(*why)))
+    /// Faults that still last, as part of a caption.
+    pub fn present(self, faults: &[Statement]) -> Option<String> {
+        Some(self.clauses(faults, usize::MAX)?.replace(" was ", " is ").replace(" were ", " are "))
     }
 
     /// The caption of a forward, given the fault that the one before it ran into.
-    pub fn forwards(self, forward: &Claim, fault: Option<&Claim>) -> Option<String> {
+    pub fn forwards(self, forward: &Claim, faults: &[Statement]) -> Option<String> {
         let Claim::Forwarded { by, to, why } = *forward else { return None };
         let action = format!("forwards to {}", self.name(to));
-        Some(match fault.and_then(|fault| self.present(fault)) {
+        Some(match self.present(faults) {
             Some(fault) => format!("{fault}, so {} {action}.", self.name(by)),
             None => self.forwarding(by, why, &action),
         })

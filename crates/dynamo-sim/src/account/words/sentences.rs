@@ -98,6 +98,7 @@ impl Words<'_> {
                 let rest = match why {
                     Halt::Crashed => " crashed before it responded",
                     Halt::Paused => " was paused before it responded",
+                    Halt::DiskBusy if self.account.is_get() => " was still reading from its disk",
                     Halt::DiskBusy => "’s disk had not finished",
                     Halt::DiskFull => "’s disk was full, so it could not store the write",
                     Halt::Declined => " replied that it does not own the key",
