@@ -97,6 +97,15 @@ test("a fresh clone packs an existing build, from elsewhere or from its own dist
   }
 });
 
+test("npm pack builds the page again, although dist/ has one", POSIX, (context) => {
+  const { path, write } = repository(context);
+  for (const name of ["package.json", ".npmrc", "web/publish"]) cpSync(join(ROOT, name), path(name), { recursive: true });
+  write("bin/cargo", "#!/bin/sh\necho edited > dist/edited.html\n");
+  const env = { ...process.env, DYNAMO_PAGE: "", PATH: `${path("bin")}${delimiter}${process.env.PATH}` };
+  const { stderr } = spawnSync("npm", ["pack", "--loglevel=notice"], { cwd: path("."), encoding: "utf8", env });
+  assert.match(stderr, /dist\/edited\.html/);
+});
+
 test("there is no site to deploy if a release cannot be listed, downloaded or unpacked", POSIX, (context) => {
   const { path, write, site } = repository(context);
   const fails = (env, message) => {
