@@ -71,7 +71,7 @@ journey("a wrong run text shows line and column, selects the place and stays typ
   await area.fill(wrong);
   await page.getByRole("button", { name: "Apply" }).click();
   await page.getByRole("alert").getByText(/^Line 3, column 23:/).waitFor();
-  await page.getByRole("alert").getByText("vai is not recognized, did you mean `via`?").waitFor();
+  await page.getByRole("alert").getByText("vai is not recognized, did you mean `via`? Example: c1 put basket").waitFor();
   const selected = await area.evaluate((area) => area.value.slice(area.selectionStart, area.selectionEnd));
   assert.equal(selected, "vai");
   await page.keyboard.press("Escape");
@@ -81,6 +81,11 @@ journey("a wrong run text shows line and column, selects the place and stays typ
   await page.getByRole("button", { name: "Apply" }).click();
   await page.getByRole("dialog").waitFor({ state: "detached" });
   assert.match(await text(page), /at 1s c1\.1 put cart "x" via n1\n/);
+  await tool(page, "Script");
+  await area.fill("crash n3\nput basket milk\nrestart n3\nget basket");
+  await page.getByRole("button", { name: "Apply" }).click();
+  await page.getByRole("dialog").waitFor({ state: "detached" });
+  assert.match(await text(page), /at 6s restart n3\nat 9s c1\.2 get basket\n/);
 });
 
 journey("window.dynamo refuses what it does not understand, in words", async ({ page }) => {
