@@ -207,7 +207,17 @@
   // A slide deck says that its slide has come before the program can hear it: it is told again, once
   // the program is there.
   const early = [];
-  const keep = (event) => early.push(event);
+  /** Ends the wait of a frame that nobody has looked at. */
+  let wake = () => {};
+  const woken = new Promise((resolve) => { wake = resolve; });
+  /** @param {MessageEvent} event */
+  const keep = (event) => {
+    early.push(event);
+    const subject = event.source === parent && event.data?.subject;
+    if (subject === "dynamo.act" || subject === "dynamo.load") wake();
+    // The module listens shortly before `tellAgain`, and must get each command once and in order.
+    if (["dynamo.act", "dynamo.set", "dynamo.step"].includes(subject)) event.stopImmediatePropagation();
+  };
   addEventListener("message", keep);
   const tellAgain = () => {
     removeEventListener("message", keep);
@@ -261,6 +271,7 @@
         root.dataset.pressed = "";
         start();
       };
+      woken.then(start);
       // Any other run has no picture until it starts, and printing does not wait for that.
       if (!kind) return start();
       // Whoever scrolls past does not look.

@@ -8,6 +8,8 @@ export interface DynamoPlaygroundAttributes {
   open?: string;
   /** A chapter of the tour, such as `handoff`. */
   chapter?: string;
+  /** A script as plain text, with one command per line. */
+  script?: string;
   /** Any run, as Share writes it after `run=`. */
   run?: string;
   /** A built-in lesson, such as `the-hint-that-comes-home`. */
@@ -26,6 +28,8 @@ export interface DynamoPlaygroundAttributes {
   t?: string;
   /** The key in focus. */
   key?: string;
+  /** The same as `key`, which React keeps for itself. */
+  "focus-key"?: string;
   /** The live view beside the ring. */
   view?: "replicas" | "versions" | "messages" | "merkle" | "gossip" | "load" | "traffic";
   /** What the stage shows: one key, all keys or gossip. */
@@ -51,7 +55,37 @@ type Properties = {
 };
 
 /** The element. Each attribute is also a property, which reads as a string; `null` removes it. */
-export interface DynamoPlaygroundElement extends HTMLElement, Properties {}
+export interface DynamoPlaygroundElement extends HTMLElement, Properties {
+  /** Plays a command such as `crash n3` as a click would, once the embed has loaded. */
+  act(line: string): void;
+}
+
+/** How a request has ended for its client. */
+export interface DynamoResult {
+  /** Such as `c1`. */
+  client: string;
+  operation: "put" | "get" | "delete";
+  key: string;
+  /** After `unknown`, a write may or may not have been stored. */
+  outcome: "ok" | "failed" | "unknown";
+  /** The value that a put sent, or those that a get returned: several for siblings, none if not found. */
+  values: string[];
+}
+
+/** A command that was invalid or rejected, or a problem with what the embed opens. */
+export interface DynamoError {
+  message: string;
+  /** The command, if the error is about one. */
+  line: string | null;
+}
+
+/** The events of the element. They bubble. */
+export interface DynamoEventMap {
+  "dynamo-ready": CustomEvent<object>;
+  "dynamo-result": CustomEvent<DynamoResult>;
+  /** It is also logged to the console, unless a listener calls `preventDefault`. */
+  "dynamo-error": CustomEvent<DynamoError>;
+}
 
 /** A student's work. A host stores it as it is. */
 export interface DynamoState {
@@ -72,6 +106,9 @@ export interface DynamoInteraction {
 /** What an embed posts to its parent. */
 export type DynamoEmbedMessage =
   | { subject: "lti.frameResize"; type: "dynamo-playground-height"; height: number }
+  | { subject: "dynamo.ready" }
+  | ({ subject: "dynamo.result" } & DynamoResult)
+  | ({ subject: "dynamo.error" } & DynamoError)
   | { subject: "dynamo.end"; back: boolean }
   | { subject: "SPLICE.getState"; message_id: string }
   | { subject: "SPLICE.sendEvent"; message_id: string; name: "step"; data: DynamoState }
@@ -89,6 +126,8 @@ export type DynamoEmbedMessage =
 export type DynamoHostMessage =
   | "slide:start"
   | "slide:stop"
+  | { subject: "dynamo.act"; line: string }
+  | { subject: "dynamo.load" }
   | { subject: "dynamo.step"; back?: boolean }
   | ({ subject: "dynamo.set"; play?: boolean; step?: number } & Pick<DynamoPlaygroundAttributes, "t" | "mode" | "view" | "theme">)
   | {
@@ -103,7 +142,22 @@ export type DynamoHostMessage =
   };
 
 declare global {
+  interface GlobalEventHandlersEventMap extends DynamoEventMap {}
   interface HTMLElementTagNameMap {
     "dynamo-playground": DynamoPlaygroundElement;
+  }
+}
+
+type ReactProps = Omit<DynamoPlaygroundAttributes, "key"> & {
+  [Name in keyof DynamoEventMap as `on${Name}`]?: (event: DynamoEventMap[Name]) => void;
+};
+
+// @ts-ignore React's types need not be installed.
+declare module "react" {
+  namespace JSX {
+    interface IntrinsicElements {
+      // @ts-ignore These two come from React's types.
+      "dynamo-playground": DetailedHTMLProps<HTMLAttributes<DynamoPlaygroundElement>, DynamoPlaygroundElement> & ReactProps;
+    }
   }
 }

@@ -8,6 +8,7 @@ pub mod commands;
 pub mod course;
 pub mod document;
 pub mod files;
+pub mod host;
 pub mod merge;
 pub mod selection;
 pub mod session;

@@ -9,6 +9,7 @@ mod driver;
 mod figures;
 mod grades;
 mod habits;
+mod host;
 mod index;
 mod insights;
 mod loading;

@@ -17,7 +17,7 @@ const LAYERS: [&[&str]; 6] = [
 ];
 
 /// The modules of the session. Each imports only those before it.
-const SUBJECTS: [&str; 14] = [
+const SUBJECTS: [&str; 15] = [
     "sort",
     "words",
     "trace",
@@ -30,6 +30,7 @@ const SUBJECTS: [&str; 14] = [
     "session",
     "storage",
     "shown",
+    "host",
     "files",
     "address",
 ];

@@ -93,9 +93,9 @@ hostJourney("the types cover the documented options and the messages that an emb
     await step(frame);
     await page.waitForFunction(() => window.messages.some((it) => it.interactions?.length), null, POLL);
     // `responded` sends a request of its own.
-    messages = (await page.evaluate(() => window.messages)).filter((it) => Object.keys(it).length > 1);
+    messages = (await page.evaluate(() => window.messages)).filter((it) => Object.keys(it).length > 1 || it.subject === "dynamo.ready");
   });
-  assert.equal(new Set(messages.map((it) => it.subject)).size, 4);
+  assert.equal(new Set(messages.map((it) => it.subject)).size, 5);
   const name = join(ROOT, "web", "publish", "example.ts");
   const source = `import type * as Dynamo from "./embed.js";
     export const names: (keyof Dynamo.DynamoPlaygroundAttributes)[] = ${JSON.stringify(OPTIONS)};
@@ -103,6 +103,8 @@ hostJourney("the types cover the documented options and the messages that an emb
     export const command: Dynamo.DynamoHostMessage = ${DOCS.match(/postMessage\((\{.*\})/)[1]};
     const element = document.createElement("dynamo-playground");
     element.salt = 2;
+    element.act("crash n3");
+    element.addEventListener("dynamo-result", ({ detail }) => detail.values.join());
     // @ts-expect-error There is no such mode.
     element.mode = "ring";
     // @ts-expect-error A step is a number.

@@ -185,6 +185,16 @@ hostJourney("two pictures in a chapter on a foreign site play, and tell how high
   });
 });
 
+hostJourney("the chapter's buttons drive its figure, and its sentence follows the result", async (visit) => {
+  await chapter(visit, async (page) => {
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    for (const sentence of ["c1 found milk in the basket.", "c1 could not read the basket."]) {
+      for (const name of ["crash a replica", "read the basket"]) await page.getByRole("button", { name }).press("Enter");
+      await page.getByRole("status").getByText(sentence).waitFor();
+    }
+  });
+});
+
 hostJourney("a frame takes no key before somebody is in it, and Escape gives the keyboard back", async (visit) => {
   await chapter(visit, async (page) => {
     const inside = await frame(page, 0);

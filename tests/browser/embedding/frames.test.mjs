@@ -182,7 +182,7 @@ const LISTENS = `<script>
 </script>`;
 
 hostJourney("the page around a frame hears its height, plays it, pauses it and goes to a moment", async (visit) => {
-  await around(visit, LISTENS + line(visit.url, RUN), async ({ page, inside }) => {
+  await around(visit, LISTENS + line(visit.url, RUN), async ({ page, inside, problems }) => {
     const frame = await inside();
     await page.waitForFunction(() => told.some(({ subject, height }) => subject === "lti.frameResize" && height > 300), null, POLL);
     await page.evaluate(() => say({ subject: "dynamo.set", t: "2s" }));
@@ -192,11 +192,12 @@ hostJourney("the page around a frame hears its height, plays it, pauses it and g
     await page.evaluate(() => say("slide:stop"));
     await frame.getByRole("button", { name: "Play", exact: true }).waitFor();
     const before = await text(frame);
-    const junk = [null, 7, "x".repeat(1e6), { subject: "dynamo.set", t: "<b>", play: "yes" }, { subject: "dynamo.set", t: "9".repeat(1e6) }];
+    const junk = [null, 7, "x".repeat(1e6), { subject: "dynamo.set", t: "<b>", play: "yes", theme: "sepia" }, { subject: "dynamo.set", t: "9".repeat(1e6) }];
     for (const message of junk) await page.evaluate((message) => say(message), message);
     await page.evaluate(() => say({ subject: "dynamo.set", play: true, t: "1s" }));
     await frame.getByRole("button", { name: "Pause", exact: true }).waitFor();
     assert.equal(await text(frame), before);
+    assert.deepEqual(problems.splice(0).map((warning) => warning.match(/dynamo.set: `(\w+)` was ignored/)?.[1]), ["theme", "t", "play", "t"]);
   });
 });
 
@@ -295,7 +296,7 @@ hostJourney("embed.js makes frames of its element and of code blocks, as high as
     assert.equal(await page.evaluate(() => document.body.innerText.trim()), "");
     for (const frame of await page.locator("iframe").all()) assert.ok((await frame.boundingBox()).height < 700, "Play is within the viewport");
     // Pages of others wait for it.
-    assert.ok(readFileSync(join(DIST, "embed.js")).length < 4864);
+    assert.ok(readFileSync(join(DIST, "embed.js")).length < 6144);
   });
 });
 

@@ -163,12 +163,12 @@ fn is_captioned(script: &Script) -> bool {
 }
 
 /// The line of HTML that embeds a URL. It is not lazy, or it would be blank in print; `start.js`
-/// defers the module instead.
+/// defers the module instead. `data-external` keeps Quarto from inlining the page.
 pub fn iframe(url: &str, title: &str) -> String {
     let (url, title) = (attribute(url), attribute(title));
     format!(
         "<iframe src=\"{url}\" title=\"{title}\" width=\"100%\" height=\"560\" \
-         allow=\"fullscreen\" sandbox=\"{SANDBOX}\"></iframe>"
+         allow=\"fullscreen\" sandbox=\"{SANDBOX}\" data-external=\"1\"></iframe>"
     )
 }
 

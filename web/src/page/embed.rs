@@ -6,6 +6,7 @@
 mod fit;
 mod host;
 mod open_link;
+mod remote;
 
 use std::rc::Rc;
 
@@ -100,7 +101,9 @@ pub fn Embed(props: &EmbedProps) -> Html {
     use_no_drops();
     clicker::use_clicker(&dispatch);
     host::use_commands(&dispatch, &theme);
-    host::use_printing(&dispatch, is_unplayed);
+    let is_printing = host::use_printing(&dispatch, is_unplayed);
+    remote::use_acts(&dispatch);
+    remote::use_results(&dispatch, is_printing);
     host::use_height(
         &node,
         (shown.report.is_some(), study.filter(|_| is_text_only).map(|it| it.step)),

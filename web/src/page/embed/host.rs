@@ -40,29 +40,34 @@ pub fn use_commands(dispatch: &Dispatch, theme: &UseStateHandle<Theme>) {
 /// Does what the page around this one asks for: `{ play, t, step, mode, view, theme }`, each of which may
 /// be missing.
 fn set(dispatch: &Dispatch, theme: &UseStateHandle<Theme>, asked: &JsValue) {
-    if let Some(asked) = field(asked, "theme").as_string().and_then(|it| Theme::named(&it)) {
-        theme.set(asked);
-    }
-    if let Some(step) = number(asked, "step") {
-        dispatch.dispatch(Action::Read(Reader::Turns(step.saturating_sub(1))));
-    }
-    if let Some(t) = field(asked, "t").as_string() {
+    let follow = |name: &str, expected: &str, apply: &dyn Fn(JsValue) -> Option<()>| {
+        let value = field(asked, name);
+        if !value.is_undefined() && !value.is_null() && apply(value).is_none() {
+            let warning = format!("dynamo.set: `{name}` was ignored. Expected {expected}.");
+            web_sys::console::warn_1(&warning.into());
+        }
+    };
+    follow("theme", "\"light\", \"dark\" or \"system\"", &|name| {
+        Theme::named(&name.as_string()?).map(|named| theme.set(named))
+    });
+    follow("step", "a whole number", &|_| {
+        let index = number(asked, "step")?.saturating_sub(1);
+        dispatch.dispatch(Action::Read(Reader::Turns(index)));
+        Some(())
+    });
+    follow("t", "a time such as \"2s\"", &|time| {
         // As in the address.
         let script = dispatch.session().document.run.get().script().clone();
-        let link = Link::of(script, &format!("t={t}")).ok();
-        if let Some(bookmark) = link.and_then(|link| link.bookmark) {
-            dispatch.dispatch(Action::Seek(bookmark.moment));
-        }
-    }
-    if let Some(name) = field(asked, "mode").as_string() {
-        dispatch.dispatch(options::mode(&name));
-    }
-    if let Some(name) = field(asked, "view").as_string() {
-        dispatch.dispatch(options::view(&name));
-    }
-    if let Some(play) = field(asked, "play").as_bool() {
-        set_playing(dispatch, play);
-    }
+        let link = Link::of(script, &format!("t={}", time.as_string()?)).ok()?;
+        link.bookmark.map(|bookmark| dispatch.dispatch(Action::Seek(bookmark.moment)))
+    });
+    follow("mode", "a name such as \"keys\"", &|name| {
+        name.as_string().map(|name| dispatch.dispatch(options::mode(&name)))
+    });
+    follow("view", "a name such as \"replicas\"", &|name| {
+        name.as_string().map(|name| dispatch.dispatch(options::view(&name)))
+    });
+    follow("play", "true or false", &|play| play.as_bool().map(|play| set_playing(dispatch, play)));
 }
 
 fn set_playing(dispatch: &Dispatch, play: bool) {
@@ -104,10 +109,12 @@ fn wanted_height(embed: &HtmlElement) -> i32 {
     around + stage.client_width().min(HIGHEST_RING) + CAPTION
 }
 
-/// A run that nobody has started is printed at the moment that it is about.
+/// A run that nobody has started is printed at the moment that it is about. Returns whether that
+/// moment is shown.
 #[hook]
-pub fn use_printing(dispatch: &Dispatch, is_unplayed: bool) {
+pub fn use_printing(dispatch: &Dispatch, is_unplayed: bool) -> bool {
     let on_screen = use_mut_ref(|| None::<std::rc::Rc<Session>>);
+    let is_printing = on_screen.borrow().is_some();
     use_window_event("beforeprint", {
         let (dispatch, on_screen) = (dispatch.clone(), on_screen.clone());
         move |_| {
@@ -124,6 +131,7 @@ pub fn use_printing(dispatch: &Dispatch, is_unplayed: bool) {
     use_window_event("afterprint", move |_| {
         on_screen.take().into_iter().for_each(|session| dispatch.replace(Session::clone(&session)));
     });
+    is_printing
 }
 
 /// Gives the keyboard back to the page around this one.

@@ -1,0 +1,109 @@
+//! The commands that the page around an embed gives, and the results that it receives.
+
+use dynamo_core::RequestId;
+use dynamo_sim::script::{OperationCommand, OperationKind};
+use dynamo_sim::trace::Ended;
+use dynamo_sim::{Command, TraceEvent};
+use dynamo_words as say;
+
+use crate::session::{Action, Session};
+
+/// The state in which a line of a script plays, as after a click.
+///
+/// # Errors
+///
+/// Why the line is invalid or rejected. None of its commands then applies.
+pub fn act(session: &Session, line: &str) -> Result<Session, String> {
+    if session.document.study().is_some() {
+        return Err("A lesson or practice set takes no commands from its host.".into());
+    }
+    if line.trim().contains(['\n', '\r']) {
+        return Err(say::api::NOT_ONE_ACT.into());
+    }
+    let commands = session.document.tree.trunk().setup.parse_commands(line.trim());
+    let mut next = session.clone();
+    for command in commands.map_err(|error| error.to_string())? {
+        next = next.reduce(match command {
+            Command::Operation(request) => Action::Request(request),
+            other => Action::Do(other),
+        });
+        match &next.notice {
+            Some(notice) if notice.is_error && next.notice != session.notice => {
+                return Err(notice.text.clone());
+            }
+            _ => {}
+        }
+    }
+    Ok(next)
+}
+
+/// How a request has ended for its client.
+#[derive(Debug, PartialEq, Eq)]
+pub struct RequestResult {
+    /// The client and its request number.
+    pub request: RequestId,
+    /// `put`, `get` or `delete`.
+    pub operation: &'static str,
+    /// The key.
+    pub key: String,
+    /// `ok`, `failed` or `unknown`.
+    pub outcome: &'static str,
+    /// The value that a put sent, or those that a get returned.
+    pub values: Vec<String>,
+}
+
+impl RequestResult {
+    fn new(command: &OperationCommand, ended: &Ended) -> Self {
+        let (operation, sent) = match &command.kind {
+            OperationKind::Get { .. } => ("get", None),
+            OperationKind::Put { value: None, .. } => ("delete", None),
+            OperationKind::Put { value, .. } => ("put", value.as_ref()),
+        };
+        let (outcome, siblings) = match ended {
+            Ended::Found { siblings } => ("ok", &siblings[..]),
+            Ended::Stored => ("ok", &[][..]),
+            Ended::Failed(_) => ("failed", &[][..]),
+            Ended::Unknown(_) => ("unknown", &[][..]),
+        };
+        let returned = siblings.iter().filter_map(|sibling| sibling.value.as_ref());
+        let values = returned.chain(sent).map(|value| value.as_str().into()).collect();
+        let key = command.key.as_str().into();
+        RequestResult { request: command.request, operation, key, outcome, values }
+    }
+}
+
+/// The place in a run up to which the host knows the results.
+#[derive(Clone, Copy)]
+pub struct Reported {
+    opened: u32,
+    records: usize,
+}
+
+impl Reported {
+    /// Starts at the playhead.
+    pub fn at(session: &Session) -> Self {
+        let records = session.document.run.events_at(session.playhead());
+        Reported { opened: session.document.opened, records }
+    }
+
+    /// Follows the playhead, and returns the results that it has passed, except a workload's. A
+    /// lesson has none, because they would answer its questions.
+    pub fn advance(&mut self, session: &Session) -> Vec<RequestResult> {
+        let before = std::mem::replace(self, Reported::at(session));
+        let has_advanced = before.opened == self.opened && before.records < self.records;
+        if !has_advanced || session.document.study().is_some() {
+            return Vec::new();
+        }
+        let (run, mut results) = (session.document.run.get(), Vec::new());
+        run.trace().show(before.records, self.records, |_, record| {
+            let TraceEvent::OperationEnded { request, ended } = &record.event else { return };
+            results.extend(run.script().lines.iter().find_map(|line| match &line.command {
+                Command::Operation(command) if command.request == *request => {
+                    Some(RequestResult::new(command, ended))
+                }
+                _ => None,
+            }));
+        });
+        results
+    }
+}
