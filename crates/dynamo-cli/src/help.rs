@@ -26,10 +26,10 @@ The nodes are n1 to n5, the client is c1, and commands run 3s apart, unless you 
     at 20s join n7                         # at a fixed time
     decommission n4
     slow n2 10                             # ten times slower
-    set w=3 loss=5% latency=constant-8ms   # from now on
+    set w=1 loss=1% latency=constant-3ms   # from now on
     workload rate=100 length=5s            # random requests
     until 60s                              # default: 10s after the last command
-    expect durability convergence          # last line: checks that `dynamo check` lists
+    expect durability                      # last line: a check that `dynamo check` lists
 
 `dynamo commands` and `dynamo settings` list the rest.
 
