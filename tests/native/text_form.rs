@@ -71,36 +71,36 @@ fn an_error_names_line_column_and_what_was_expected() {
         with("at 1s set latency=constant-1ms+2-constant-2ms"),
     ];
     expect![[r#"
-        line 1, column 1: expected dynamo 1, found empty input
-        line 1, column 8: expected 1, the script format version that this playground reads, found 2
-        line 2, column 1: steup is not recognized, did you mean `setup`?
-        line 3, column 13: expected a node, such as n3, found x3
-        line 3, column 12: expected a node, such as n3, found the end of the line
-        line 3, column 4: expected a simulation time, such as 2s or 2.0004s+3, found soon
-        line 3, column 33: expected via NODE, context none, context forged, context of REQUEST, w=2 or mode=strict, found now
-        line 3, column 26: expected a closing quote, found the end of the line
-        line 3, column 24: expected a JSON escape, such as \n or \u00e9, found \
-        line 3, column 21: expected via NODE, r=2, mode=strict or not-found=waits, found w=2
-        line 3, column 7: expected one of: a client's put, get or delete (c1 put cart "milk"), crash, restart, partition, heal, set, drop, delay, duplicate, deliver, wipe, corrupt, misplace, tear, join, decommission, remove, replace, repair, strategy, replicas, gossip, hold, link, workload, pause, resume, slow, clock, fill, free, snapshot, restore, reuse, found frobnicate
-        line 3, column 6: hint-lost is not recognized, did you mean `hint-sent`, `hint-stored` or `hint-updated`?
-        line 3, column 4: expected a simulation time, such as 2s or 2.0004s+3, found 1.0000001s
-        line 3, column 4: expected at most 3600s, found 2h
-        line 3, column 4: expected at most 3600s, found 4000s
-        line 3, column 11: expected a rate from 0 to 0.9, such as 0.05, found loss=1
-        line 3, column 11: expected constant-5ms, uniform-1ms-9ms (minimum, maximum), lognormal-4ms-15ms (median, 99th percentile), exponential-6ms (mean) or pareto-1ms-2.5 (minimum, shape from 0.5 to 100), with durations from 1us to 60s; optionally a tail and its probability, as in pareto-235us-10+0.0878-exponential-602us, found latency=pareto-1ms
-        line 3, column 16: expected from, found the end of the line
-        line 3, column 30: expected by, found 40ms
-        line 3, column 12: expected a node or a client, such as n3 or c1, found now
-        line 4, column 1: expected an unused request number, found c1.1
-        line 4, column 1: expected an `expect` line or the end of the script (commands go before the `until` line), found until
-        line 3, column 8: expected CHECK or CHECK=STATUS: ok, not-yet-due, counted, excused, violated, found durability=maybe
-        line 3, column 17: expected the name of a zone, such as east, found the end of the line
-        line 3, column 20: expected the name of a zone, such as east, found 9east
-        line 3, column 20: expected from, found the end of the line
-        line 3, column 26: expected zone, found n3
-        line 3, column 11: expected constant-5ms, uniform-1ms-9ms (minimum, maximum), lognormal-4ms-15ms (median, 99th percentile), exponential-6ms (mean) or pareto-1ms-2.5 (minimum, shape from 0.5 to 100), with durations from 1us to 60s; optionally a tail and its probability, as in pareto-235us-10+0.0878-exponential-602us, found latency=pareto-1ms-0.4
-        line 3, column 11: expected a distribution whose 99th percentile is at most 60s, found latency=exponential-14s
-        line 3, column 11: expected a tail probability between 0 and 1, such as 0.0878, found latency=constant-1ms+2-constant-2ms"#]].assert_eq(&errors.join("\n"));
+        line 1, column 1: expected a command, found empty input. Example: `put basket milk`
+        line 1, column 8: expected 1, the script format version that this playground reads, found 2. Example: `dynamo 1`
+        line 2, column 1: steup is not recognized, did you mean `setup`? Example: `setup nodes=5 n=3 r=2 w=2`
+        line 3, column 13: expected a node, such as n3, found x3. Example: `crash n1 n2`
+        line 3, column 12: expected a node, such as n3, found the end of the line. Example: `crash n1 n2`
+        line 3, column 4: expected a simulation time, such as 2s or 2.0004s+3, found soon. Example: `at 2s crash n1 n2`
+        line 3, column 33: expected via NODE, context none, context forged, context of REQUEST, w=2 or mode=strict, found now. Example: `c1 put basket "milk and eggs" via n1 w=2`
+        line 3, column 26: expected a closing quote, found the end of the line. Example: `c1 put basket "milk and eggs" via n1 w=2`
+        line 3, column 24: expected a JSON escape, such as \n or \u00e9, found \. Example: `c1 put basket "milk and eggs" via n1 w=2`
+        line 3, column 21: expected via NODE, r=2, mode=strict or not-found=waits, found w=2. Example: `c1 get basket via n1 r=2`
+        line 3, column 7: expected a command, such as put, get, crash, restart, partition, heal or set, found frobnicate. Example: `put basket milk`
+        line 3, column 6: hint-lost is not recognized, did you mean `hint-sent`, `hint-stored` or `hint-updated`? Example: `when hint-stored restart n3`
+        line 3, column 4: expected a simulation time, such as 2s or 2.0004s+3, found 1.0000001s. Example: `at 2s heal`
+        line 3, column 4: expected at most 3600s, found 2h. Example: `at 2s heal`
+        line 3, column 4: expected at most 3600s, found 4000s. Example: `at 2s heal`
+        line 3, column 11: expected a rate from 0 to 0.9, such as 0.05, found loss=1. Example: `set loss=0.05`
+        line 3, column 11: expected constant-5ms, uniform-1ms-9ms (minimum, maximum), lognormal-4ms-15ms (median, 99th percentile), exponential-6ms (mean) or pareto-1ms-2.5 (minimum, shape from 0.5 to 100), with durations from 1us to 60s; optionally a tail and its probability, as in pareto-235us-10+0.0878-exponential-602us, found latency=pareto-1ms. Example: `set latency=constant-5ms`
+        line 3, column 16: expected from, found the end of the line. Example: `partition n1 n2 from n3 n4 n5`
+        line 3, column 30: expected by, found 40ms. Example: `delay write c1.1 n1 n3 by 50ms`
+        line 3, column 12: expected a node or a client, such as n3 or c1, found now. Example: `heal`
+        line 4, column 1: expected an unused request number, found c1.1. Example: `at 2s c1 get basket via n1 r=2`
+        line 4, column 1: expected an `expect` line or the end of the script (commands go before `until` and `expect`), found until. Example: `until 30s`
+        line 3, column 8: expected CHECK or CHECK=STATUS: ok, not-yet-due, counted, excused, violated (`expect` compares no values: the transcript shows what a get returned), found durability=maybe. Example: `expect durability`
+        line 3, column 17: expected the name of a zone, such as east, found the end of the line. Example: `crash n1 n2`
+        line 3, column 20: expected the name of a zone, such as east, found 9east. Example: `restart n1 n2`
+        line 3, column 20: expected from, found the end of the line. Example: `partition n1 n2 from n3 n4 n5`
+        line 3, column 26: expected zone, found n3. Example: `partition n1 n2 from n3 n4 n5`
+        line 3, column 11: expected constant-5ms, uniform-1ms-9ms (minimum, maximum), lognormal-4ms-15ms (median, 99th percentile), exponential-6ms (mean) or pareto-1ms-2.5 (minimum, shape from 0.5 to 100), with durations from 1us to 60s; optionally a tail and its probability, as in pareto-235us-10+0.0878-exponential-602us, found latency=pareto-1ms-0.4. Example: `set latency=constant-5ms`
+        line 3, column 11: expected a distribution whose 99th percentile is at most 60s, found latency=exponential-14s. Example: `set latency=constant-5ms`
+        line 3, column 11: expected a tail probability between 0 and 1, such as 0.0878, found latency=constant-1ms+2-constant-2ms. Example: `set latency=constant-5ms`"#]].assert_eq(&errors.join("\n"));
 }
 
 #[test]
@@ -146,44 +146,44 @@ fn a_setup_that_cannot_be_is_refused() {
         setup("latencies=\"write: constant\""),
     ];
     expect![[r#"
-        line 2, column 15: expected n to be a number from 1 to nodes=3, found n=4
-        line 2, column 19: expected r to be a number from 1 to n=3, or one, quorum or all, found r=0
-        line 2, column 19: expected w to be a number from 1 to n=3, or one, quorum or all, found w=4
-        line 2, column 7: expected w to be a number from 1 to n=2, or one, quorum or all, found w=3
-        line 2, column 7: expected nodes to be a number from 1 to 64, found nodes=65
-        line 2, column 7: expected engine to be memory, buffered or log, found engine=paper
-        line 2, column 7: expected versions to be dotted, clocks or lww, found versions=maybe
-        line 2, column 7: expected clock-pairs to be a number from 1 to 64, found clock-pairs=0
-        line 2, column 7: expected flush-every to be a duration from 1us to 3650d, such as 25ms, found flush-every=0s
-        line 2, column 7: expected nodes to be a number from 1 to 64, found nodes=0
-        line 2, column 15: expected nodes only once, found nodes=6
-        line 2, column 7: expected nodes to be a number from 1 to 64, found nodes=five
-        line 2, column 7: expected NAME=VALUE, where NAME is one of: nodes, n, r, w, mode, not-found, coordinator, driven, ring-poll-every, seed, names, scale, positions, key-positions, strategy, tokens, partitions, weights, zones, client-zones, latency, zone-latency, latencies, loss, duplicates, zone-delay, disk-write, disk-read, client-timeout, retries, replica-timeout, deadline, read-repair, detector, probe-every, hint-scan-every, anti-entropy, engine, flush-every, buffer-write, versions, clock-pairs, tombstone-life, foreground-target, health-window, background-slices, hinted-handoff, max-hint-window, gc-grace, gossip-every, transfer-retry, seeds, found colour
-        line 2, column 7: expected partitions to be a power of two from 2 to 1024, found partitions=100
-        line 2, column 7: expected exchange-every to be off or a duration from 100ms to 3650d, such as 5s, found exchange-every=10ms
-        line 2, column 16: expected partitions to be at least nodes=60, found partitions=32
-        line 2, column 7: expected latency to be a minimum that does not exceed the maximum, found latency=uniform-9ms-1ms
-        line 2, column 7: expected seed to be a number from 0 to 18446744073709551615, found seed=18446744073709551616
-        line 2, column 7: expected probe-every to be a duration from 1us to 3650d, such as 25ms, found probe-every=0s
-        line 2, column 7: expected strategy to be a number from 1 to 3, found strategy=4
-        line 2, column 7: expected tokens to be a number from 1 to 256, found tokens=0
-        line 2, column 27: expected tokens to be fewer: 49152 tokens of all nodes together, expected from 1 to 32768, found tokens=256
-        line 2, column 7: expected partitions to be at least 9, the sum of the weights, found partitions=8
-        line 2, column 7: expected weights to be nodes and their weights from 1 to 16, such as "n1: 2, n4-n6: 3", found weights=2
-        line 2, column 7: expected weights to be nodes and their weights from 1 to 16, such as "n1: 2, n4-n6: 3", found weights=n1: 17
-        line 2, column 7: expected weights to be n1 only once, found weights=n1: 2, n1: 3
-        line 2, column 7: expected weights to be nodes from n1 to n5, found weights=n6: 2
-        line 2, column 7: expected zones to be zones and their nodes, such as "east: n1-n3, west: n4 n5", found zones=east
-        line 2, column 7: expected zones to be every node from n1 to n5, found zones=east: n1-n3, west: n4
-        line 2, column 7: expected zones to be n3 only once, found zones=east: n1-n3, west: n3-n5
-        line 2, column 7: expected zones to be east only once, found zones=east: n1-n3, east: n4 n5
-        line 2, column 7: expected zones to be zones and their nodes, such as "east: n1-n3, west: n4 n5", found zones=9: n1-n5
-        line 2, column 7: expected zones to be zones and their nodes, such as "east: n1-n3, west: n4 n5", found zones=east: n3-n1
-        line 2, column 15: expected zones to be every node from n1 to n3, found zones=east: n1-n3, west: n4
-        line 2, column 7: expected zone-latency to be same or constant-5ms, uniform-1ms-9ms (minimum, maximum), lognormal-4ms-15ms (median, 99th percentile), exponential-6ms (mean) or pareto-1ms-2.5 (minimum, shape from 0.5 to 100), with durations from 1us to 60s; optionally a tail and its probability, as in pareto-235us-10+0.0878-exponential-602us, found zone-latency=far
-        line 2, column 7: expected latencies to be message types or links and their latencies, such as "write: exponential-6ms, n1 to n3: constant-40ms, read n1 to n2: constant-9ms", found latencies=shout: constant-1ms
-        line 2, column 7: expected latencies to be limited to nodes from n1 to n5, found latencies=n1 to n9: constant-1ms
-        line 2, column 7: expected latencies to be constant-5ms, uniform-1ms-9ms (minimum, maximum), lognormal-4ms-15ms (median, 99th percentile), exponential-6ms (mean) or pareto-1ms-2.5 (minimum, shape from 0.5 to 100), with durations from 1us to 60s; optionally a tail and its probability, as in pareto-235us-10+0.0878-exponential-602us, found latencies=write: constant"#]].assert_eq(&errors.join("\n"));
+        line 2, column 15: expected n to be a number from 1 to nodes=3, found n=4. Example: `setup nodes=5 n=3 r=2 w=2`
+        line 2, column 19: expected r to be a number from 1 to n=3, or one, quorum or all, found r=0. Example: `setup nodes=5 n=3 r=2 w=2`
+        line 2, column 19: expected w to be a number from 1 to n=3, or one, quorum or all, found w=4. Example: `setup nodes=5 n=3 r=2 w=2`
+        line 2, column 7: expected w to be a number from 1 to n=2, or one, quorum or all, found w=3. Example: `setup nodes=5 n=3 r=2 w=2`
+        line 2, column 7: expected nodes to be a number from 1 to 64, found nodes=65. Example: `setup nodes=5 n=3 r=2 w=2`
+        line 2, column 7: expected engine to be memory, buffered or log, found engine=paper. Example: `setup engine=log`
+        line 2, column 7: expected versions to be dotted, clocks or lww, found versions=maybe. Example: `setup versions=lww`
+        line 2, column 7: expected clock-pairs to be a number from 1 to 64, found clock-pairs=0. Example: `setup clock-pairs=3`
+        line 2, column 7: expected flush-every to be a duration from 1us to 3650d, such as 25ms, found flush-every=0s. Example: `setup flush-every=2s`
+        line 2, column 7: expected nodes to be a number from 1 to 64, found nodes=0. Example: `setup nodes=5 n=3 r=2 w=2`
+        line 2, column 15: expected nodes only once, found nodes=6. Example: `setup nodes=5 n=3 r=2 w=2`
+        line 2, column 7: expected nodes to be a number from 1 to 64, found nodes=five. Example: `setup nodes=5 n=3 r=2 w=2`
+        line 2, column 7: expected NAME=VALUE, such as nodes=5, n=3 or mode=strict, found colour. Example: `setup nodes=5 n=3 r=2 w=2`
+        line 2, column 7: expected partitions to be a power of two from 2 to 1024, found partitions=100. Example: `setup partitions=16`
+        line 2, column 7: expected exchange-every to be off or a duration from 100ms to 3650d, such as 5s, found exchange-every=10ms. Example: `setup anti-entropy=never`
+        line 2, column 16: expected partitions to be at least nodes=60, found partitions=32. Example: `setup partitions=16`
+        line 2, column 7: expected latency to be a minimum that does not exceed the maximum, found latency=uniform-9ms-1ms. Example: `setup latency=constant-5ms`
+        line 2, column 7: expected seed to be a number from 0 to 18446744073709551615, found seed=18446744073709551616. Example: `setup seed=7`
+        line 2, column 7: expected probe-every to be a duration from 1us to 3650d, such as 25ms, found probe-every=0s. Example: `setup probe-every=1s`
+        line 2, column 7: expected strategy to be a number from 1 to 3, found strategy=4. Example: `setup strategy=1`
+        line 2, column 7: expected tokens to be a number from 1 to 256, found tokens=0. Example: `setup tokens=4`
+        line 2, column 27: expected tokens to be fewer: 49152 tokens of all nodes together, expected from 1 to 32768, found tokens=256. Example: `setup tokens=4`
+        line 2, column 7: expected partitions to be at least 9, the sum of the weights, found partitions=8. Example: `setup partitions=16`
+        line 2, column 7: expected weights to be nodes and their weights from 1 to 16, such as "n1: 2, n4-n6: 3", found weights=2. Example: `setup weights="n1: 2, n3-n5: 3"`
+        line 2, column 7: expected weights to be nodes and their weights from 1 to 16, such as "n1: 2, n4-n6: 3", found weights=n1: 17. Example: `setup weights="n1: 2, n3-n5: 3"`
+        line 2, column 7: expected weights to be n1 only once, found weights=n1: 2, n1: 3. Example: `setup weights="n1: 2, n3-n5: 3"`
+        line 2, column 7: expected weights to be nodes from n1 to n5, found weights=n6: 2. Example: `setup weights="n1: 2, n3-n5: 3"`
+        line 2, column 7: expected zones to be zones and their nodes, such as "east: n1-n3, west: n4 n5", found zones=east. Example: `setup zones="East: n1-n3, West: n4 n5"`
+        line 2, column 7: expected zones to be every node from n1 to n5, found zones=east: n1-n3, west: n4. Example: `setup zones="East: n1-n3, West: n4 n5"`
+        line 2, column 7: expected zones to be n3 only once, found zones=east: n1-n3, west: n3-n5. Example: `setup zones="East: n1-n3, West: n4 n5"`
+        line 2, column 7: expected zones to be east only once, found zones=east: n1-n3, east: n4 n5. Example: `setup zones="East: n1-n3, West: n4 n5"`
+        line 2, column 7: expected zones to be zones and their nodes, such as "east: n1-n3, west: n4 n5", found zones=9: n1-n5. Example: `setup zones="East: n1-n3, West: n4 n5"`
+        line 2, column 7: expected zones to be zones and their nodes, such as "east: n1-n3, west: n4 n5", found zones=east: n3-n1. Example: `setup zones="East: n1-n3, West: n4 n5"`
+        line 2, column 15: expected zones to be every node from n1 to n3, found zones=east: n1-n3, west: n4. Example: `setup zones="East: n1-n3, West: n4 n5"`
+        line 2, column 7: expected zone-latency to be same or constant-5ms, uniform-1ms-9ms (minimum, maximum), lognormal-4ms-15ms (median, 99th percentile), exponential-6ms (mean) or pareto-1ms-2.5 (minimum, shape from 0.5 to 100), with durations from 1us to 60s; optionally a tail and its probability, as in pareto-235us-10+0.0878-exponential-602us, found zone-latency=far. Example: `setup zone-latency=constant-9ms`
+        line 2, column 7: expected latencies to be message types or links and their latencies, such as "write: exponential-6ms, n1 to n3: constant-40ms, read n1 to n2: constant-9ms", found latencies=shout: constant-1ms. Example: `setup latencies="write: constant-6ms"`
+        line 2, column 7: expected latencies to be limited to nodes from n1 to n5, found latencies=n1 to n9: constant-1ms. Example: `setup latencies="write: constant-6ms"`
+        line 2, column 7: expected latencies to be constant-5ms, uniform-1ms-9ms (minimum, maximum), lognormal-4ms-15ms (median, 99th percentile), exponential-6ms (mean) or pareto-1ms-2.5 (minimum, shape from 0.5 to 100), with durations from 1us to 60s; optionally a tail and its probability, as in pareto-235us-10+0.0878-exponential-602us, found latencies=write: constant. Example: `setup latencies="write: constant-6ms"`"#]].assert_eq(&errors.join("\n"));
 }
 
 #[test]
@@ -195,8 +195,8 @@ fn keys_and_values_that_are_too_long_are_refused_and_unicode_is_not() {
         with(&format!("at 1s c1 put k \"{}\"", "v".repeat(4097))),
     ];
     expect![[r#"
-        line 3, column 14: expected a key of at most 256 bytes, found kkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkk...
-        line 3, column 16: expected a value of at most 4096 bytes, found vvvvvvvvvvvvvvvvvvvvvvvvvvvvvvvvvvvvvvvv..."#]].assert_eq(&errors.join("\n"));
+        line 3, column 14: expected a key of at most 256 bytes, found kkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkk.... Example: `c1 put basket "milk and eggs" via n1 w=2`
+        line 3, column 16: expected a value of at most 4096 bytes, found vvvvvvvvvvvvvvvvvvvvvvvvvvvvvvvvvvvvvvvv.... Example: `c1 put basket "milk and eggs" via n1 w=2`"#]].assert_eq(&errors.join("\n"));
     assert_eq!(
         with("at 1s c1 put \"🛒 \\u00e9\\ud83d\\ude00\" \"<b>x</b> \\\"q\\\"\""),
         "no error"
@@ -207,7 +207,7 @@ fn keys_and_values_that_are_too_long_are_refused_and_unicode_is_not() {
 fn limits_on_text_and_commands_are_enforced() {
     let line = "at 1s heal\n";
     let many = format!("dynamo 1\nsetup nodes=5\n{}", line.repeat(10_001));
-    expect!["line 10003, column 1: expected at most 10000 commands, found at"]
+    expect!["line 10003, column 1: expected at most 10000 commands, found at. Example: `at 2s heal`"]
         .assert_eq(&error(&many));
     let long = format!("dynamo 1\nsetup nodes=5\n#{}\n", "x".repeat(1_000_000));
     expect!["line 1, column 1: expected a script of at most 1000000 bytes, found 1000025 bytes"]

@@ -26,8 +26,8 @@ The nodes are n1 to n5, the client is c1, and commands run 3s apart, unless you 
     at 20s join n7                         # at a fixed time
     decommission n4
     slow n2 10                             # ten times slower
-    set w=1 loss=1% latency=constant-3ms   # from now on
-    workload rate=100 length=5s            # random requests
+    set w=1 loss=1% latency=3ms            # from now on
+    workload rate=100 length=5s            # random requests, while the next lines run
     until 60s                              # default: 10s after the last command
     expect durability                      # last line: a check that `dynamo check` lists
 

@@ -180,7 +180,7 @@ impl FromStr for Model {
                 .ok_or_else(|| FORMS.to_string())
         };
         let model = match parts[..] {
-            ["constant", delay] => Model::Constant(length(delay)?),
+            ["constant", delay] | [delay] => Model::Constant(length(delay)?),
             ["uniform", low, high] => {
                 let (low, high) = (length(low)?, length(high)?);
                 if low > high {

@@ -35,6 +35,7 @@ mod parse;
 mod parse_command;
 mod parse_setup;
 mod print;
+mod roster;
 mod setting;
 mod setting_spec;
 mod setting_table;

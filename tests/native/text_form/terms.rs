@@ -118,7 +118,7 @@ fn durations_can_outlast_the_run() {
 fn an_unknown_word_gets_the_closest_candidates() {
     let errors = [
         with("at 1s stop n3"),
-        with("at 1s isolate n3"),
+        with("at 1s disconnect n3"),
         with("at 1s kil n3"),
         with("at 1s decomission n3"),
         with("at 1s set timeout=1s"),
@@ -134,21 +134,21 @@ fn an_unknown_word_gets_the_closest_candidates() {
         setup("antientropy=off"),
     ];
     expect![[r#"
-        line 3, column 7: stop is not recognized, did you mean `crash`, `pause` or `decommission`?
-        line 3, column 7: isolate is not recognized, did you mean `partition`, `hold` or `link`?
-        line 3, column 7: kil is not recognized, did you mean `kill`?
-        line 3, column 7: decomission is not recognized, did you mean `decommission`?
-        line 3, column 11: timeout is not recognized, did you mean `replica-timeout` or `client-timeout`?
-        line 3, column 12: writes-ack is not recognized, did you mean `write-ack`?
-        line 3, column 6: hint-replayed is not recognized, did you mean `hint-delivered` or `hint-sent`?
-        line 3, column 6: node-down is not recognized, did you mean `suspected`?
-        line 3, column 6: tombstone-deleted is not recognized, did you mean `tombstone-collected`, `tombstone-retained` or `hint-deleted`?
-        line 2, column 7: consistency is not recognized, did you mean `r`, `w` or `mode`?
-        line 2, column 7: gc_grace_seconds is not recognized, did you mean `gc-grace`?
-        line 2, column 7: max_hint_window_in_ms is not recognized, did you mean `max-hint-window`?
-        line 2, column 7: hinted_handoff_enabled is not recognized, did you mean `hinted-handoff`?
-        line 2, column 7: datacenters is not recognized, did you mean `zones`, `client-zones` or `zone-delay`?
-        line 2, column 7: antientropy is not recognized, did you mean `anti-entropy`?"#]].assert_eq(&errors.join("\n"));
+        line 3, column 7: stop is not recognized, did you mean `crash`, `pause` or `decommission`? Example: `crash n1 n2`
+        line 3, column 7: disconnect is not recognized, did you mean `partition`, `hold` or `link`? Example: `partition n1 n2 from n3 n4 n5`
+        line 3, column 7: kil is not recognized, did you mean `kill`? Example: `crash n1 n2`
+        line 3, column 7: decomission is not recognized, did you mean `decommission`? Example: `decommission n3`
+        line 3, column 11: timeout is not recognized, did you mean `replica-timeout` or `client-timeout`? Example: `set replica-timeout=50ms`
+        line 3, column 12: writes-ack is not recognized, did you mean `write-ack`? Example: `drop write c1.1 n1 n3`
+        line 3, column 6: hint-replayed is not recognized, did you mean `hint-delivered` or `hint-sent`? Example: `when hint-stored restart n3`
+        line 3, column 6: node-down is not recognized, did you mean `suspected`? Example: `when hint-stored restart n3`
+        line 3, column 6: tombstone-deleted is not recognized, did you mean `tombstone-collected`, `tombstone-retained` or `hint-deleted`? Example: `when hint-stored restart n3`
+        line 2, column 7: consistency is not recognized, did you mean `r`, `w` or `mode`? Example: `setup nodes=5 n=3 r=2 w=2`
+        line 2, column 7: gc_grace_seconds is not recognized, did you mean `gc-grace`? Example: `setup gc-grace=30s`
+        line 2, column 7: max_hint_window_in_ms is not recognized, did you mean `max-hint-window`? Example: `setup max-hint-window=30s`
+        line 2, column 7: hinted_handoff_enabled is not recognized, did you mean `hinted-handoff`? Example: `setup hinted-handoff=off`
+        line 2, column 7: datacenters is not recognized, did you mean `zones`, `client-zones` or `zone-delay`? Example: `setup zones="East: n1-n3, West: n4 n5"`
+        line 2, column 7: antientropy is not recognized, did you mean `anti-entropy`? Example: `setup anti-entropy=never`"#]].assert_eq(&errors.join("\n"));
 }
 
 #[test]
@@ -166,16 +166,16 @@ fn a_term_in_the_wrong_place_says_what_to_write() {
         with("at 1s replace n2 with N2"),
     ];
     expect![[r#"
-        line 2, column 7: expected rf to be a number from 1 to nodes=5, found rf=9
-        line 2, column 12: expected n only once, found n=2
-        line 2, column 7: expected r to be a number from 1 to n=3, or one, quorum or all, found r=most
-        line 2, column 7: expected r to be one, quorum or all (mode=local-quorum counts them within a zone), found r=LOCAL_QUORUM
-        line 2, column 7: expected max-hint-window to be unlimited or a duration from 1ms to 3650d, such as 3h, found max-hint-window=off
-        line 2, column 7: expected gc-grace to be off or a duration from 1ms to 3650d, such as 10d, found gc-grace=unlimited
-        line 2, column 7: expected a field of the setup (write this one as `at 0s set capacity=20`), found capacity=20
-        line 3, column 16: expected a node count of at least 1, or one, quorum or all, found r=most
-        line 3, column 22: expected a new name for the replacement (to rebuild B under its own name, use `wipe B`, `restart B` and `repair B`), found B
-        line 3, column 23: expected a new name for the replacement (to rebuild N2 under its own name, use `wipe N2`, `restart N2` and `repair N2`), found N2"#]].assert_eq(&errors.join("\n"));
+        line 2, column 7: expected rf to be a number from 1 to nodes=5, found rf=9. Example: `setup nodes=5 n=3 r=2 w=2`
+        line 2, column 12: expected n only once, found n=2. Example: `setup nodes=5 n=3 r=2 w=2`
+        line 2, column 7: expected r to be a number from 1 to n=3, or one, quorum or all, found r=most. Example: `setup nodes=5 n=3 r=2 w=2`
+        line 2, column 7: expected r to be one, quorum or all (mode=local-quorum counts them within a zone), found r=LOCAL_QUORUM. Example: `setup nodes=5 n=3 r=2 w=2`
+        line 2, column 7: expected max-hint-window to be unlimited or a duration from 1ms to 3650d, such as 3h, found max-hint-window=off. Example: `setup max-hint-window=30s`
+        line 2, column 7: expected gc-grace to be off or a duration from 1ms to 3650d, such as 10d, found gc-grace=unlimited. Example: `setup gc-grace=30s`
+        line 2, column 7: expected a field of the setup (write this one as `at 0s set capacity=20`), found capacity=20. Example: `set capacity=20`
+        line 3, column 16: expected a node count of at least 1, or one, quorum or all, found r=most. Example: `c1 get basket via n1 r=2`
+        line 3, column 22: expected a new name for the replacement (to rebuild B under its own name, use `wipe B`, `restart B` and `repair B`), found B. Example: `replace n3 with n6`
+        line 3, column 23: expected a new name for the replacement (to rebuild N2 under its own name, use `wipe N2`, `restart N2` and `repair N2`), found N2. Example: `replace n3 with n6`"#]].assert_eq(&errors.join("\n"));
 }
 
 #[test]

@@ -11,6 +11,8 @@ pub(super) const COMMANDS: Aliases = &[
     ("start", "restart"),
     ("recover", "restart"),
     ("bootstrap", "join"),
+    ("add", "join"),
+    ("skew", "clock"),
     ("decommission", "leave"),
     ("removenode", "remove"),
     ("rf", "replicas"),
@@ -27,6 +29,7 @@ pub(super) const SETTINGS: Aliases = &[
     ("anti-entropy", "exchange-every"),
     ("replica-timeout", "answer-within"),
     ("duplicates", "copies"),
+    ("conflict", "versions"),
 ];
 
 pub(super) const EVENTS: Aliases = &[
@@ -66,7 +69,8 @@ pub(super) const EVENTS: Aliases = &[
 ];
 
 /// Keywords that are standard terms although they have an alias.
-const STANDARD: [&str; 7] = ["crash", "restart", "join", "remove", "replicas", "n", "tokens"];
+const STANDARD: [&str; 9] =
+    ["crash", "restart", "join", "remove", "replicas", "clock", "n", "tokens", "versions"];
 
 /// The term that messages use for a keyword: `partition` for `cut`.
 pub(super) fn standard(keyword: &'static str, aliases: Aliases) -> &'static str {

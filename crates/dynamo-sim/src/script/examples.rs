@@ -97,6 +97,7 @@ impl Attempt {
         {
             return Some(example);
         }
+        let verb = if verb == "isolate" { "partition" } else { verb };
         let request = REQUEST_EXAMPLES.into_iter().find(|it| it.split(' ').nth(1) == Some(verb));
         request.or_else(|| CommandSpec::named(verb).map(CommandSpec::example)).map(String::from)
     }

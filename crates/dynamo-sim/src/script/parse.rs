@@ -19,6 +19,7 @@ use super::limits::{MAX_COMMANDS, MAX_TEXT_BYTES, MAX_TIME};
 use super::names::NODE_FIELDS;
 use super::pace::Pace;
 use super::parse_setup::read_setup;
+use super::roster::Roster;
 use super::setup::Setup;
 use super::source::{self, is_space};
 use super::token::Token;
@@ -38,6 +39,8 @@ fn pattern(words: &mut Words) -> Result<Pattern, ParseError> {
         let name = token.name();
         // Stored runs have unknown fields. They are kept, and the transcript names them.
         let value = match token.text.split_once('=') {
+            // In stored runs, these later aliases match no change.
+            Some(("change", value @ ("add" | "recover" | "skew"))) => value,
             Some(("change", value)) => aliases::aliased_command(value).unwrap_or(value),
             Some((_, value)) if name != "key" => value,
             _ => token.value(),
@@ -63,7 +66,8 @@ fn read_expectations(expect: &mut Vec<Expectation>, words: &mut Words) -> Result
         let (check, status) = token.text.split_once('=').unwrap_or((&token.text, "ok"));
         let known = ["ok", "not-yet-due", "counted", "excused", "violated"];
         if !known.contains(&status) {
-            return Err(words.error(&token, say::script::check(known.join(", "))));
+            let note = " (`expect` compares no values: the transcript shows what a get returned)";
+            return Err(words.error(&token, say::script::check(known.join(", ")) + note));
         }
         expect.push(Expectation { check: check.to_string(), status: status.to_string() });
     }
@@ -134,6 +138,7 @@ struct Reader {
     comments: Vec<String>,
     taken: Set<RequestId>,
     levels: Levels,
+    roster: Roster,
     pace: Pace,
 }
 
@@ -142,6 +147,7 @@ impl Reader {
         let setup = Setup::default();
         Reader {
             levels: Levels::of(&setup),
+            roster: Roster::of(&setup),
             script: Script::new(setup),
             part: Part::Version,
             has_header: false,
@@ -190,6 +196,7 @@ impl Reader {
                 self.has_settings = words.tokens.peek().is_some();
                 self.script.setup = read_setup(words)?;
                 self.levels = Levels::of(&self.script.setup);
+                self.roster = Roster::of(&self.script.setup);
             }
             Some("setup") => return Err(words.error(first, say::script::SETUP)),
             Some("expect") => {
@@ -224,6 +231,7 @@ impl Reader {
         if let Trigger::At(moment) = trigger {
             self.pace = Pace::after(moment);
         }
+        self.roster.expand(words);
         for command in commands(words, others)? {
             if self.script.lines.len() == MAX_COMMANDS {
                 return Err(words.error(first, say::script::at_most_commands(MAX_COMMANDS)));
@@ -235,6 +243,7 @@ impl Reader {
                 return Err(words.error_at(1, &request.to_string(), say::script::FREE_NUMBER));
             }
             self.levels.follow(&command);
+            self.roster.follow(&command, &self.script.setup);
             let comments = core::mem::take(&mut self.comments);
             self.script.lines.push(Line { comments, trigger: trigger.clone(), command });
         }

@@ -246,6 +246,10 @@ fn operation_as_written(
                     one_of(&NotFound::ALL, choice).map_err(|it| words.error(&token, it))?;
                 not_found = Some(choice);
             }
+            None if value.is_some() && operation.via.is_none() => {
+                let expected = "quotes around a value with spaces, or an option such as via n1";
+                return Err(words.unknown(&token, names, expected));
+            }
             _ => return Err(words.unknown(&token, names, expected)),
         }
     }

@@ -23,7 +23,7 @@ pub(crate) struct Token {
 }
 
 impl Token {
-    fn verbatim(text: String, start: usize) -> Self {
+    pub(super) fn verbatim(text: String, start: usize) -> Self {
         let (written, column) = (text.clone(), start + 1);
         Token { text, written, column, quoted_from: None, is_before_sign: false }
     }

@@ -221,6 +221,10 @@ impl Words {
     pub(crate) fn finish(&mut self) -> Result<(), ParseError> {
         match self.tokens.next() {
             None => Ok(()),
+            Some(token) if token.text == "for" => {
+                let note = " (to end a fault, add lines such as `wait 10s` and `restart n1`)";
+                Err(self.error(&token, [say::script::NOTHING_MORE, note].concat()))
+            }
             Some(token) => Err(self.error(&token, say::script::NOTHING_MORE)),
         }
     }
@@ -325,6 +329,9 @@ impl Words {
     }
 
     pub(super) fn slowness(&mut self) -> Result<u16, ParseError> {
+        if self.tokens.next_if(|token| token.text == "off").is_some() {
+            return Ok(1);
+        }
         let expected = say::script::slowness(MAX_SLOWNESS);
         let fits = |times: &u16| (1..=MAX_SLOWNESS).contains(times);
         self.read_as(&expected, |text| {

@@ -154,7 +154,7 @@ impl Workload {
             None if field == "off" => *self = Workload::off(),
             Some(("length", "unlimited")) => self.length = Workload::UNLIMITED,
             Some(("clients", text)) => self.clients = within(text, 1, MAX_CLIENTS)?,
-            Some(("rate", text)) => self.rate = within(text, 1, MAX_RATE)?,
+            Some(("rate", text)) => self.rate = within(text.trim_end_matches("/s"), 1, MAX_RATE)?,
             Some(("keys", text)) => self.keys = within(text, 1, MAX_KEYS)?,
             Some(("skew", text)) => self.skew = within(text, 0, 1)? as u8,
             Some(("reads", text)) => self.reads = Rate::share(text)?,
