@@ -91,7 +91,10 @@ fn a_put_whose_fallbacks_are_down_ends_without_a_hint() {
     let session = clicked(&["crash n3", "crash n4", "crash n5", "c1 put basket milk"]);
     let text = "n3, n4 and n5 were down: no fallback stored a hint for n3.";
     assert_eq!(caption(&session), text);
-    assert_says(&explanation(&session, "c1.1"), text);
+    assert_says(
+        &explanation(&session, "c1.1"),
+        "n3, n4 and n5 were down. No fallback stored a hint for n3.",
+    );
     assert!(!explanation(&session, "c1.1").contains("was sent to"));
 }
 
