@@ -7,6 +7,7 @@ import { DIST } from "./browser.mjs";
 import { bundle, packModule } from "./bundle.mjs";
 import { executable } from "./chrome.mjs";
 import { draw } from "./drawings.mjs";
+import { rehash } from "./hash-names.mjs";
 import { HEAD_SCRIPT } from "./head.mjs";
 import { buildManual } from "./manual.mjs";
 import { minifyScripts, numberImports } from "./minify.mjs";
@@ -45,12 +46,14 @@ for (const name of readdirSync(DIST).filter((name) => name.endsWith(".wasm"))) {
   insert("</title>", `$&<meta name="program-size" content="${statSync(join(DIST, name)).size}" />`);
 }
 numberImports(DIST);
+rehash(DIST, /\.wasm$/);
 // The module takes seconds, so it is compressed while the pictures are drawn.
 const compressed = compress(DIST, /\.wasm$/);
 const packed = packModule();
 joinFiles(/<link[^>]*stylesheet[^>]*>/g, "style-*.css", (name) => `<link rel="stylesheet" href="./${name}" />`);
 joinFiles(/<script[^>]* defer[^>]*><\/script>/g, "page-*.js", (name) => `<script defer src="./${name}"></script>`);
 await minifyScripts(DIST);
+rehash(DIST, /(?<!\.wasm)\.js$/);
 insert('<meta charset="?utf-8"?( /)?>', `$&<script id="policy">${HEAD_SCRIPT}</script>`);
 if (executable()) {
   const drawn = await draw();
