@@ -9,11 +9,13 @@ import globals from "globals";
 import stylelint from "stylelint";
 import baseline from "stylelint-plugin-use-baseline";
 import { DIST } from "../../../web/publish/browser.mjs";
+import { newerApiRules } from "../helpers/newer-apis.mjs";
 import { test } from "../suite.mjs";
 
 const read = (name) => readFileSync(new URL(`../../../${name}`, import.meta.url), "utf8");
 const QUERY = JSON.parse(read("package.json")).browserslist;
 const YEAR = Number(QUERY.match(/^baseline (\d+)$/)[1]);
+const oldest = (name) => Math.min(...browserslist(QUERY).filter((it) => it.startsWith(`${name} `)).map((it) => parseFloat(it.split(" ")[1])));
 
 // A browser that ignores these shows the same content, less polished. Anything else that is newer
 // belongs in an `@supports` block, beside its fallback.
@@ -37,15 +39,20 @@ async function newerStyles(code) {
   return warnings.map(({ text }) => text).filter((text) => !text.includes("is unnecessary"));
 }
 
-function newerScript(code) {
+// The page has a fallback for each of these.
+const DETECTED = ["checkVisibility", "CloseWatcher", "startViewTransition"];
+
+// Returns a function that lists what is too new in a script.
+function scriptLinter() {
+  const versions = Object.fromEntries(["chrome", "firefox", "safari"].map((name) => [name, oldest(name)]));
   const config = {
     plugins: { compat },
     languageOptions: { ecmaVersion: YEAR, globals: globals.browser },
     // Its two callers fall back to `getClientRects`.
     settings: { browsers: [QUERY], lintAllEsApis: true, polyfills: ["Element.checkVisibility"] },
-    rules: { "compat/compat": "error" },
+    rules: { "compat/compat": "error", ...newerApiRules(versions, DETECTED) },
   };
-  return new Linter().verify(code, config).map(({ message }) => message);
+  return (code) => new Linter().verify(code, config).map(({ message, line, column }) => `${message} ${code.split("\n")[line - 1].slice(column - 1, column + 40)}`);
 }
 
 const published = (extension) => readdirSync(DIST)
@@ -53,7 +60,6 @@ const published = (extension) => readdirSync(DIST)
   .map((name) => [name, readFileSync(join(DIST, name), "utf8")]);
 
 test("the page and the manual name the oldest browsers of the list", () => {
-  const oldest = (name) => Math.min(...browserslist(QUERY).filter((it) => it.startsWith(`${name} `)).map((it) => parseFloat(it.split(" ")[1])));
   assert.equal(oldest("edge"), oldest("chrome"));
   const sentence = `Chrome or Edge ${oldest("chrome")}, Firefox ${oldest("firefox")} or Safari ${oldest("safari")}, or a later version`;
   for (const name of ["README.md", "docs/accessibility.md", "index.html"]) assert.ok(read(name).includes(sentence), `${name} should say: ${sentence}`);
@@ -69,7 +75,16 @@ test("the published style sheet has a fallback for each newer feature", async ()
 });
 
 test("the published scripts use no newer syntax or API", () => {
-  for (const code of ["requestIdleCallback(f)", "/[a--b]/v"]) assert.equal(newerScript(code).length, 1, code);
+  const newerScript = scriptLinter();
+  assert.equal(newerScript("/[a--b]/v").length, 1);
+  const newer = [
+    "requestIdleCallback(f)", "Object.groupBy(a, f)", "Map.groupBy(a, f)", "Promise.withResolvers()", "Promise.try(f)",
+    "Array.fromAsync(a)", "RegExp.escape(s)", "URL.parse(s)", "AbortSignal.any(a)", "Uint8Array.fromBase64(s)", "new Float16Array()",
+    "new Intl.Segmenter()", "new URLPattern()", "a.union(b)", "a.values().toArray()", "a.showPopover()", "a.setHTMLUnsafe(s)", "a.bytes()",
+  ];
+  const found = newerScript(newer.join(";\n")).join("\n");
+  for (const code of newer) assert.ok(found.includes(code.match(/(\w+)\([^(]*$/)[1]), code);
+  assert.deepEqual(newerScript("JSON.parse(s).toSorted().findLast(f); Promise.any(a); structuredClone(a)"), []);
   const scripts = published(".js");
   assert.ok(scripts.length > 0);
   assert.deepEqual(scripts.flatMap(([name, code]) => newerScript(code).map((it) => `${name}: ${it}`)), []);
