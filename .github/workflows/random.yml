@@ -31,7 +31,7 @@ jobs:
         with:
           node-version: 24
       # The tests of embedding hosts install Quarto and others with it.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - run: cargo xtask test --full ${{ matrix.steps }}
         env:
           DYNAMO_SEED: ${{ inputs.seed || github.run_id }}
