@@ -16,7 +16,7 @@ const DOWNLOAD_BUDGET: u64 = 2_100_000;
 
 /// The verb `serve`.
 pub fn serve(args: &[String]) -> Outcome {
-    tools::ensure(&[Tool::Targets])?;
+    tools::ensure(&[Tool::PageTarget])?;
     thread::scope(|scope| {
         if !args.iter().any(|arg| arg.starts_with("--release") || arg == "--help") {
             scope.spawn(|| progress::watch("page", compile_ahead));
@@ -77,7 +77,7 @@ pub fn site(_: &[String]) -> Outcome {
 /// Returns the size of the uncompressed Wasm module.
 pub fn build() -> Outcome<u64> {
     tools::ensure(&[
-        Tool::Targets,
+        Tool::PageTarget,
         Tool::WasmBindgen,
         Tool::Trunk,
         Tool::MdBook,
@@ -111,7 +111,7 @@ pub fn dev_folder() -> PathBuf {
 
 /// Builds the page as `serve` does.
 pub fn build_for_tests() -> Outcome {
-    tools::ensure(&[Tool::Targets, Tool::WasmBindgen, Tool::Trunk])?;
+    tools::ensure(&[Tool::PageTarget, Tool::WasmBindgen, Tool::Trunk])?;
     capture(command("cargo").args(["fetch", "--locked"]))?.ok()?;
     let mut trunk = command("trunk");
     trunk.args(["build", "--locked", "--offline", "--dist"]).arg(dev_folder());

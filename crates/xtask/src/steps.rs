@@ -73,11 +73,11 @@ pub const GONE: &[(&str, &str)] = &[
 
 /// Later steps ask again for what they need, so that each can also run alone.
 fn install() -> Outcome {
-    use Tool::{Browser, NodePackages, Targets, Trunk, WasmBindgen};
+    use Tool::{Browser, NodePackages, PageTarget, Trunk, WasmBindgen};
     // The browser comes first, because only the user may be able to provide it.
     tools::ensure(&[Browser, NodePackages])?;
     browser::check_launch()?;
-    tools::ensure(&[Targets, WasmBindgen, Trunk])
+    tools::ensure(&[PageTarget, WasmBindgen, Trunk])
 }
 
 fn cargo(args: &str) -> Outcome {
@@ -111,7 +111,7 @@ fn docs() -> Outcome {
 
 /// This target has no standard library: a crate that reaches for it does not compile.
 fn no_std() -> Outcome {
-    tools::ensure(&[Tool::Targets])?;
+    tools::ensure(&[Tool::NoStdTarget])?;
     let packages = layers::no_std_packages()?.join(" --package ");
     cargo(&format!("check --locked --target wasm32v1-none --package {packages}"))
 }

@@ -15,8 +15,10 @@ pub use install::from_conda;
 /// Something that a verb needs.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Tool {
-    /// The standard library for the page and for the `no_std` proof.
-    Targets,
+    /// The standard library for the page.
+    PageTarget,
+    /// A target without `std`, for the lint `no-std`.
+    NoStdTarget,
     /// Builds and serves the page.
     Trunk,
     /// Writes the JavaScript around the wasm file.
@@ -39,9 +41,8 @@ pub enum Tool {
     Browser,
 }
 
+/// The version that is installed, and the oldest that `Trunk.toml` accepts.
 const TRUNK: &str = "0.21.14";
-/// Every later Trunk reads `Trunk.toml`, too.
-const TRUNK_SERIES: &str = "0.21.0";
 /// Exactly this one, because our template uses its scripts.
 const MDBOOK: &str = "0.5.2";
 const CARGO_DENY: &str = "0.20.2";
@@ -51,7 +52,8 @@ const CARGO_ABOUT: &str = "0.9.3";
 const CARGO_FUZZ: &str = "0.13.2";
 const CARGO_MUTANTS: &str = "27.1.0";
 const CARGO_SEMVER_CHECKS: &str = "0.51.0";
-const TARGETS: [&str; 2] = ["wasm32-unknown-unknown", "wasm32v1-none"];
+const PAGE_TARGET: &str = "wasm32-unknown-unknown";
+const NO_STD_TARGET: &str = "wasm32v1-none";
 
 /// Those of the tools that are not there in a usable version.
 fn missing(tools: &[Tool]) -> Outcome<Vec<Tool>> {
@@ -85,8 +87,9 @@ pub fn ensure(tools: &[Tool]) -> Outcome {
 impl Tool {
     fn is_present(self) -> Outcome<bool> {
         Ok(match self {
-            Tool::Targets => missing_targets()?.is_empty(),
-            Tool::Trunk => version("trunk").is_some_and(|found| at_least(&found, TRUNK_SERIES)),
+            Tool::PageTarget => has_target(PAGE_TARGET)?,
+            Tool::NoStdTarget => has_target(NO_STD_TARGET)?,
+            Tool::Trunk => version("trunk").is_some_and(|found| at_least(&found, TRUNK)),
             Tool::WasmBindgen => version("wasm-bindgen") == Some(wasm_bindgen()?),
             Tool::MdBook => version("mdbook").is_some_and(|found| found == MDBOOK),
             Tool::CargoDeny => {
@@ -109,7 +112,8 @@ impl Tool {
 
     fn name(self) -> Outcome<String> {
         Ok(match self {
-            Tool::Targets => format!("Rust targets {}", TARGETS.join(" ")),
+            Tool::PageTarget => format!("Rust target {PAGE_TARGET}"),
+            Tool::NoStdTarget => format!("Rust target {NO_STD_TARGET}"),
             Tool::Trunk => format!("trunk {TRUNK}"),
             Tool::WasmBindgen => format!("wasm-bindgen-cli {}", wasm_bindgen()?),
             Tool::MdBook => format!("mdbook {MDBOOK}"),
@@ -127,7 +131,8 @@ impl Tool {
         use install::{compile, from_makers};
         let cargo = |name, version, features| compile(name, name, version, features);
         match self {
-            Tool::Targets => add_targets(),
+            Tool::PageTarget => add_target(PAGE_TARGET),
+            Tool::NoStdTarget => add_target(NO_STD_TARGET),
             Tool::Trunk if from_makers("trunk", TRUNK) || from_conda("trunk", TRUNK) => Ok(()),
             // Its default features also ask for newer versions, which we never let it do.
             Tool::Trunk => cargo("trunk", TRUNK, "--no-default-features --features=rustls"),
@@ -184,29 +189,21 @@ fn at_least(found: &str, wanted: &str) -> bool {
     numbers(found) >= numbers(wanted)
 }
 
-fn missing_targets() -> Outcome<Vec<&'static str>> {
-    let mut missing = Vec::new();
-    for target in TARGETS {
-        let mut ask = command("rustc");
-        ask.args(["--print", "target-libdir", "--target", target]);
-        let dir = capture(&mut ask)?.ok()?.stdout;
-        if !Path::new(dir.trim()).is_dir() {
-            missing.push(target);
-        }
-    }
-    Ok(missing)
+fn has_target(target: &str) -> Outcome<bool> {
+    let mut rustc = command("rustc");
+    rustc.args(["--print", "target-libdir", "--target", target]);
+    let folder = capture(&mut rustc)?.ok()?.stdout;
+    Ok(Path::new(folder.trim()).is_dir())
 }
 
-fn add_targets() -> Outcome {
-    let missing = missing_targets()?;
+fn add_target(target: &str) -> Outcome {
     if find("rustup").is_none() {
         return Err(format!(
-            "The Rust standard library for {} is missing and there is no rustup to add it: \
-             install it the way Rust was installed, or use rustup.",
-            missing.join(" and ")
+            "The Rust standard library for {target} is missing and there is no rustup to add it: \
+             install it the way Rust was installed, or use rustup."
         ));
     }
-    shell::run(command("rustup").args(["target", "add"]).args(missing))
+    shell::run(command("rustup").args(["target", "add", target]))
 }
 
 /// The first of these programs that exists: the one an environment variable names, then by name.
@@ -217,7 +214,14 @@ pub fn locate(variable: &str, names: &[&str]) -> Option<PathBuf> {
 
 #[cfg(test)]
 mod tests {
-    use super::{at_least, locked_version};
+    use super::{TRUNK, at_least, locked_version};
+
+    #[test]
+    fn trunk_and_the_readme_ask_for_the_same_version() {
+        let requirement = format!("trunk-version = \">={TRUNK}\"");
+        assert!(include_str!("../../../Trunk.toml").contains(&requirement));
+        assert!(include_str!("../../../README.md").contains(&format!("{TRUNK} or newer")));
+    }
 
     #[test]
     fn versions_compare_by_number_not_by_letter() {

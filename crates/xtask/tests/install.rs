@@ -70,10 +70,21 @@ fn a_failed_download_is_explained_and_the_compiled_tool_goes_to_cargos_folder() 
 
 #[test]
 fn the_users_own_version_of_a_tool_is_kept() {
-    let machine = Machine::new("own", &[("cargo", WORKING_CARGO), ("trunk", "echo trunk 0.17.0")]);
+    let machine = Machine::new("own", &[("cargo", WORKING_CARGO), ("trunk", "echo trunk 0.21.13")]);
     let (success, output) = machine.run("serve");
     assert!(success && output.contains("trunk 0.21.14 serve"), "{output}");
-    assert!(fs::read_to_string(machine.0.join("bin/trunk")).expect("it").contains("0.17.0"));
+    assert!(fs::read_to_string(machine.0.join("bin/trunk")).expect("it").contains("0.21.13"));
+}
+
+#[test]
+fn without_rustup_only_the_lint_needs_its_target() {
+    let rustc = ("rustc", r#"[ "$4" = wasm32-unknown-unknown ] && echo / || echo /missing"#);
+    let trunk = ("trunk", r#"echo trunk 0.21.14 "$1""#);
+    let machine = Machine::new("one-target", &[rustc, trunk, ("cargo", "")]);
+    let (success, output) = machine.run("serve");
+    assert!(success && output.contains("trunk 0.21.14 serve"), "{output}");
+    let (success, output) = machine.run("lint no-std");
+    assert!(!success && output.contains("wasm32v1-none is missing"), "{output}");
 }
 
 #[test]

@@ -149,7 +149,7 @@ fn program(name: &str) -> String {
 
 /// Our loads as wasm, optimised, not yet bound to anything.
 fn wasm() -> Outcome {
-    tools::ensure(&[Tool::Targets, Tool::WasmBindgen])?;
+    tools::ensure(&[Tool::PageTarget, Tool::WasmBindgen])?;
     let mut build = command("cargo");
     build.args(["build", "--release", "--locked", "--quiet", "--package", "dynamo-speed"]);
     capture(build.args(["--lib", "--target", "wasm32-unknown-unknown"]))?.ok().map(drop)
