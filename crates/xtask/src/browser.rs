@@ -147,6 +147,7 @@ pub fn picture(_: &[String]) -> Outcome {
     tools::ensure(&[Tool::Browser])?;
     page::build()?;
     capture(node(&["--test", "publishing/picture.test.mjs"]).env("WRITE", "yes"))?.ok()?;
+    shell::run(&mut node(&["figures.mjs"]))?;
     shell::run(&mut node(&["screenshot.mjs"]))
 }
 
