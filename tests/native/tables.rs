@@ -165,7 +165,8 @@ fn every_page_is_in_the_table_of_contents() {
 
 #[test]
 fn links_anchors_and_source_paths_in_the_docs_resolve() {
-    for page in manual().into_iter().chain(["SECURITY.md", INDEX].map(|page| root().join(page))) {
+    let others = ["SECURITY.md", INDEX, "examples/cluster/README.md", "examples/redb/README.md"];
+    for page in manual().into_iter().chain(others.map(|page| root().join(page))) {
         let (text, name) = (read(&page), page.display());
         let links = text.split("](").skip(1).filter_map(|rest| rest.split(')').next());
         for link in links.filter(|link| !link.contains("://")) {

@@ -72,7 +72,15 @@ fn the_tutorial_works_as_written() {
     let script = fs::read_to_string(directory.join("stale.txt")).unwrap();
     fs::write(directory.join("strict.txt"), script.replace("setup", "setup mode=strict")).unwrap();
     let transcript = String::from_utf8(dynamo(directory, "run strict.txt").stdout).unwrap();
-    assert!(transcript.contains("c1.2 unknown"), "{transcript}");
+    assert!(transcript.contains("c2.2 unknown"), "{transcript}");
+}
+
+#[test]
+fn the_opening_examples_work_as_written() {
+    follow("checks", include_str!("../../../docs/checks.md"));
+    follow("choosing", include_str!("../../../docs/choosing.md"));
+    follow("formats", include_str!("../../../docs/formats.md"));
+    follow("laboratory", include_str!("../../../docs/laboratory.md"));
 }
 
 #[test]

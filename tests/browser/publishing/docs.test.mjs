@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { hostJourney, journey } from "../helpers/journey.mjs";
-import { rested } from "../helpers/page.mjs";
+import { rested, tool } from "../helpers/page.mjs";
 import { opened, openTab, serveText } from "../helpers/support.mjs";
 import { FREE, rendered } from "../helpers/views.mjs";
 
@@ -14,19 +14,33 @@ const read = (name) => readFileSync(join(ROOT, name), "utf8");
 const matches = (text, pattern) => [...text.matchAll(pattern)].map(([, match]) => match);
 
 // In a numbered step, bold marks a control to click and code marks words that the stage or the tour then shows.
-journey("each step of the tutorial has the result that it describes", { ...FREE, hash: "" }, async ({ page }) => {
-  const steps = matches(read("docs/tutorial.md"), /^\d\. (.*)$/gm);
+async function follow(page, file) {
+  const steps = matches(read(file), /^\d+\. (.*)$/gm);
   assert.ok(steps.length > 0);
   await rested(await rendered(page));
   for (const step of steps) {
     for (const name of matches(step, /\*\*(.+?)\*\*/g)) {
-      const button = page.getByRole("button").filter({ hasText: new RegExp(`^${name.replaceAll(" ", "\\s")}$`) }).first();
+      const byText = page.getByRole("button").filter({ hasText: new RegExp(`^${name.replaceAll(" ", "\\s")}$`) });
+      const button = byText.or(page.getByRole("button", { name, exact: true })).first();
       await button.or(page.getByRole("radio", { name })).or(page.getByRole("tab", { name })).click();
       await rested(await rendered(page));
     }
     const stage = await (await rendered(page)).locator(".stage-room :is(text, .caption), .tour-text").allTextContents();
     for (const words of matches(step, /`(.+?)`/g)) assert.ok(stage.some((it) => it.includes(words)), `${step}\n${stage}`);
   }
+}
+
+journey("each step of the tutorial has the result that it describes", { ...FREE, hash: "" }, ({ page }) => follow(page, "docs/tutorial.md"));
+
+journey("the manual's example of free play has the results that it describes", FREE, ({ page }) => follow(page, "docs/page.md"));
+
+const GRADES = read("docs/grades.md");
+journey("the manual's example of homework gives a package", { hash: GRADES.match(/#practice=[^)]+/)[0] }, async ({ page }) => {
+  const [share, name] = matches(GRADES, /\*\*(.+?)\*\*/g);
+  await page.getByText("1 of 3").first().waitFor();
+  await tool(page, share);
+  const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name }).click()]);
+  assert.match(file.suggestedFilename(), /\.zip$/);
 });
 
 journey("the README's iframe shows its run", async ({ browser, origin, url }) => {
@@ -44,7 +58,7 @@ journey("the README's iframe shows its run", async ({ browser, origin, url }) =>
 });
 
 hostJourney("the documented command serves the build from a clone", async ({ browser }) => {
-  const [script] = matches(read("docs/publishing.md"), /run `node (\S+)`/g);
+  const [script] = matches(read("docs/publishing.md"), /^node (\S+)/gm);
   const server = spawn(process.execPath, [script, "--no-open"], { cwd: ROOT });
   try {
     const [url] = String(await once(server.stdout, "data")).split("\n");

@@ -77,6 +77,17 @@ fn every_lesson_is_borne_out_by_its_run() {
 }
 
 #[test]
+fn the_manuals_lesson_is_complete_and_can_be_solved() {
+    let page = include_str!("../../../../docs/lessons.md");
+    let block = page.split("````").nth(1).and_then(|block| block.strip_prefix("markdown"));
+    let text = block.expect("an example").trim_start();
+    let lesson: Lesson = text.parse().expect("a lesson");
+    assert_eq!(problems(&lesson), []);
+    assert_eq!(dynamo_lessons::warnings(text), []);
+    assert_eq!(lesson.steps.len(), 2);
+}
+
+#[test]
 fn the_syllabus_has_every_lesson_once_under_its_title() {
     let entries: Vec<_> = syllabus().into_iter().flat_map(|chapter| chapter.lessons).collect();
     for entry in &entries {
