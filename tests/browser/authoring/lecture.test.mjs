@@ -1,14 +1,16 @@
 // A lesson on a projector and on paper. `crates/dynamo-session/tests/steps/lecture.rs` has the order of all slides.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { button, clean, fits, rested } from "../helpers/page.mjs";
-import { hosted } from "../helpers/released.mjs";
+import { button, clean, fits, moment, notice, rested, text } from "../helpers/page.mjs";
+import { hosted, spliceHost } from "../helpers/released.mjs";
 import { platform, recorded, responded } from "../helpers/scorm.mjs";
 import { teach } from "../helpers/step-list.mjs";
 import { opened } from "../helpers/support.mjs";
 import { FREE } from "../helpers/views.mjs";
+import { documents, yourWork } from "../helpers/work.mjs";
 
 const slide = (page) => page.locator(".slide");
 
@@ -17,9 +19,9 @@ async function press(page) {
   await rested(page);
 }
 
-async function pressUntil(page, text, check = async () => {}) {
-  for (let presses = 0; !text.test(await slide(page).textContent()); presses += 1) {
-    assert.ok(presses < 20, `no slide has ${text}`);
+async function pressUntil(page, wanted, check = async () => {}) {
+  for (let presses = 0; !wanted.test(await slide(page).textContent()); presses += 1) {
+    assert.ok(presses < 20, `no slide has ${wanted}`);
     await press(page);
     await check();
   }
@@ -27,6 +29,7 @@ async function pressUntil(page, text, check = async () => {}) {
 
 journey("a lesson made by clicking is presented and printed", FREE, async ({ page }) => {
   await teach(page);
+  await button(page, "Present").press("Home");
   await button(page, "Present").click();
   await expect(slide(page)).toContainText("Three replicas store the basket.");
   await pressUntil(page, /Question 1/);
@@ -40,6 +43,7 @@ journey("a lesson made by clicking is presented and printed", FREE, async ({ pag
   await press(page);
   await expect(slide(page)).toContainText("c2 gets basket through n3.");
   await button(page, "Exit").click();
+  await button(page, "Back to editing").click();
 
   await button(page.getByRole("banner"), "Share").click();
   await opened(page, await page.getByRole("link", { name: "Print all steps" }).getAttribute("href"));
@@ -47,10 +51,11 @@ journey("a lesson made by clicking is presented and printed", FREE, async ({ pag
   await expect(page.getByText("Three replicas store the basket.")).toHaveCount(1);
   await expect(page.getByText("Setting changed: R = 1.")).toHaveCount(1);
   await expect(page.locator(".paper-answers")).toContainText("c2 gets basket through n3.");
-  await expect(page.locator("article > .paper-step figure")).toHaveCount(3);
+  await expect(page.locator(".paper-part > :last-child figcaption")).toHaveText(["The starting state.", "The starting state."]);
+  await expect(page.locator(".paper-part").last()).toHaveCSS("break-before", "page");
   for (const step of await page.locator("section:has(> figure)").all()) await expect(step).toHaveCSS("break-inside", "avoid");
   const pages = (await page.pdf({ format: "A4" })).toString("latin1").match(/\/Type \/Page\b/g).length;
-  assert.ok(pages <= await page.locator("figure").count() / 2 + 1, `${pages} pages`);
+  assert.ok(pages <= await page.locator("figure").count() / 2 + 2, `${pages} pages`);
 });
 
 for (const [width, height] of [[1024, 768], [1920, 1080]]) {
@@ -82,9 +87,11 @@ journey("presenting shows no graded answer in SCORM, and all of them with `click
     await rested(frame);
     await expect(frame.locator(".lesson-place")).toHaveText(/\b5 of 5/);
     assert.deepEqual(await recorded(host), before);
+    await expect(frame.getByRole("link", { name: "Open in the playground" })).toHaveCount(0);
+    await button(frame, "Give me a tip").click();
+    await expect.poll(async () => (await recorded(host)).suspend_data).toContain('"step":5');
   });
   await opened(visit.page, visit.url.replace("#", "?embed&clicker#"));
-  await button(visit.page, "Present").click();
   await pressUntil(visit.page, /as a blind write/);
   await pressUntil(visit.page, /✓/);
 });
@@ -93,4 +100,99 @@ journey("a step about the health chart has it on its slide", { hash: "#lesson=a-
   await page.keyboard.press("p");
   await expect(slide(page)).toContainText("The day in one chart");
   await expect(page.locator(".health-chart text").first()).toBeInViewport();
+});
+
+const WORK = { hash: "#page=work" };
+const WEEK = "dynamo-session/tests/work/week-5.txt";
+const row = (page, number) => page.locator(".step-row").nth(number - 1);
+
+async function openFile(page, path) {
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), button(page, "Open a file").click()]);
+  await chooser.setFiles(fileURLToPath(new URL(`../../../crates/${path}`, import.meta.url)));
+}
+
+async function sharedLink(page) {
+  await button(page.getByRole("banner"), "Share").click();
+  const link = await page.locator("#share-link").inputValue();
+  await page.keyboard.press("Escape");
+  return link;
+}
+
+journey("a question from the hall and a branch leave the students' link as it is", WORK, async ({ page }) => {
+  await openFile(page, WEEK);
+  await row(page, 1).waitFor();
+  const link = await sharedLink(page);
+  await yourWork(page);
+  await button(documents(page), "Present").click();
+  for (let presses = 0; presses < 3; presses += 1) await press(page);
+  const [shown, now] = [await slide(page).textContent(), await moment(page)];
+  await page.keyboard.press("Escape");
+  await expect(button(page, "Resume slide 3")).toBeVisible();
+  assert.deepEqual(await moment(page), now);
+  assert.doesNotMatch(await text(page), /heal/);
+  await clean(page, "the bar", { part: ".interruption" });
+  await button(page, "Crash").click();
+  await page.keyboard.press("PageDown");
+  await expect(slide(page)).toHaveText(shown);
+  assert.deepEqual(await moment(page), now);
+  await button(page, "Exit").click();
+  await button(page, "Back to your work").click();
+
+  await button(documents(page).first(), "Open").click();
+  await row(page, 2).click();
+  await button(page, "Close").click();
+  await button(page, "Crash").click();
+  await button(page, "Edit steps").click();
+  await page.getByText("Check answer").click();
+  await button(page, "I have checked it").click();
+  await expect(button(page, "I have checked it")).toHaveCount(0);
+  await button(page, "Back to the original").click();
+  assert.equal(await sharedLink(page), link);
+});
+
+journey("Share exports the picture on screen, and a link to the first step", WORK, async ({ page }) => {
+  await openFile(page, WEEK);
+  await row(page, 6).click();
+  await button(page.getByRole("banner"), "Share").click();
+  const [file] = await Promise.all([page.waitForEvent("download"), button(page, "Image (SVG)").click()]);
+  const picture = readFileSync(await file.path(), "utf8");
+  assert.ok(picture.includes("books") && !picture.includes("Heal"));
+  await page.keyboard.press("Escape");
+  await button(page, "Try as a student").click();
+  await button(page, "See what happens").click();
+  await button(page, "Next").click();
+  await button(page.getByRole("banner"), "Share").click();
+  await expect(page.locator("#share-link")).toHaveValue(/&step=1$/);
+  await expect(page.locator("#share-embed")).not.toHaveValue(/step=2/);
+  await page.getByRole("switch", { name: "Open at the current step" }).check();
+  await expect(page.locator("#share-link")).toHaveValue(/&step=2$/);
+});
+
+journey("an author is warned of an unused block, and a student of a full storage", WORK, async ({ page }) => {
+  await openFile(page, "dynamo-lessons/tests/cases/slips/require-typo.md");
+  await expect(notice(page)).toContainText("Line 22");
+  await button(page, "Share").click();
+  await expect(page.getByRole("list", { name: "Warnings" })).toContainText("Mark it “dynamo-require”");
+  await page.keyboard.press("Escape");
+  await page.evaluate(() => {
+    Storage.prototype.setItem = () => { throw new DOMException("", "QuotaExceededError"); };
+  });
+  await button(page, "Get").click();
+  await expect(notice(page)).toContainText("Your progress is not saved");
+});
+
+journey("an exercise in a deck is solved on its slide and reported, without a score on screen", WORK, async (visit) => {
+  await openFile(visit.page, "dynamo-lessons/tests/cases/slips/until-first.md");
+  await button(visit.page, "Get").waitFor();
+  await hosted(visit, spliceHost((await sharedLink(visit.page)).replace("#", "?embed&clicker#")), async (host, frame) => {
+    await expect(slide(frame)).toContainText("Read it.");
+    await button(frame, "Get").press("Space");
+    await host.waitForFunction(() => globalThis.messages.some(({ score, completed }) => score === 1 && completed));
+    await host.evaluate(() => frames[0].postMessage({ subject: "dynamo.step" }, "*"));
+    await host.waitForFunction(() => globalThis.messages.some(({ subject }) => subject === "dynamo.end"));
+    await expect(slide(frame)).toBeVisible();
+    await button(frame, "Exit").click();
+    await button(frame, "Next").click();
+    await expect(frame.locator(".lesson")).not.toContainText(/score|point/);
+  });
 });

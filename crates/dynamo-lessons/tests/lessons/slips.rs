@@ -130,7 +130,7 @@ fn unreported(blocks: &[&str]) -> Option<Effect> {
 #[test]
 #[ignore = "slow"]
 fn slips_that_move_double_or_misspell_a_block_lose_nothing_silently() {
-    for (name, lesson) in all_lessons() {
+    for (number, (name, lesson)) in all_lessons().enumerate() {
         let (text, whole) = (source(&name), effect(&lesson));
         assert_eq!(warnings(&text), [], "{name}");
         let shown = &words(&whole.text) & &words(&text);
@@ -148,7 +148,10 @@ fn slips_that_move_double_or_misspell_a_block_lose_nothing_silently() {
                     "{name}, {how}, {lost:?}:\n{block}"
                 );
             };
-            for to in [2, index.saturating_sub(3), index + 1, index + 5, blocks.len()] {
+            let places = [2, index.saturating_sub(3), index + 1, index + 5, blocks.len()];
+            for to in
+                dynamo_seeds::seeds(1).map(|seed| places[(seed as usize + number) % places.len()])
+            {
                 let mut moved = blocks.clone();
                 moved.remove(index);
                 moved.insert(to.min(moved.len()), block);

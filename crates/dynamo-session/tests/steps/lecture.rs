@@ -105,7 +105,7 @@ fn a_lesson_made_by_clicking_is_presented_from_its_link_and_from_its_list() {
         "Exercise 1 | Your turn: Store a hint. | c2 puts “jam” in basket through n1 with W = 2.",
         "Exercise 1 | Your turn: Store a hint. | c2 puts “jam” in basket through n1 with W = 2. | n4 keeps it.",
         "Restart n3 | n3 starts.",
-        "Handoff | Handoff complete: n3 has C, and n4 deletes its hint.",
+        "Handoff | Handoff complete: n3 has B and C, and n4 deletes its hint.",
     ];
     let list = list();
     for start in [reading(&own(), 0), list.clone()] {
