@@ -131,7 +131,7 @@ journey("a question from the hall and a branch leave the students' link as it is
   assert.deepEqual(await moment(page), now);
   assert.doesNotMatch(await text(page), /heal/);
   await clean(page, "the bar", { part: ".interruption" });
-  await button(page, "Crash").click();
+  await button(page, "Crash a replica").click();
   await page.keyboard.press("PageDown");
   await expect(slide(page)).toHaveText(shown);
   assert.deepEqual(await moment(page), now);
@@ -141,7 +141,7 @@ journey("a question from the hall and a branch leave the students' link as it is
   await button(documents(page).first(), "Open").click();
   await row(page, 2).click();
   await button(page, "Close").click();
-  await button(page, "Crash").click();
+  await button(page, "Crash a replica").click();
   await button(page, "Edit steps").click();
   await page.getByText("Check answer").click();
   await button(page, "I have checked it").click();
