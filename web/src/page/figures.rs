@@ -47,11 +47,13 @@ pub fn Figure(FigureProps { session, caption }: &FigureProps) -> Html {
     sight.pick = sight.overlapped().map(Pick::Request);
     let view = shown.tab(session.selection.view);
     let caption = caption.clone().or_else(|| sight.caption(session.caption()).map(Html::from));
+    // A view that the question has not chosen could answer it.
+    let has_view = session.selection.view.is_some() || !session.awaits_prediction();
     let is_wide = session.selection.enlarged.unwrap_or(shown.step_view.takes_stage);
     html! {
         <figure class={classes!("paper-picture", is_wide.then_some("is-wide"))}>
             { still::picture(&sight, Size::new(400.0, 400.0)) }
-            <div class="paper-view" inert=true><b>{ view.label() }</b><Views shown={shown.clone()} {view} is_staged=false /></div>
+            if has_view { <div class="paper-view" inert=true><b>{ view.label() }</b><Views shown={shown.clone()} {view} is_staged=false /></div> }
             if let Some(report) = shown.report.clone() {
                 <div class="paper-health" inert=true><HealthPanel {report} now={shown.view.moment.time} /></div>
             }

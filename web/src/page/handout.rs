@@ -64,8 +64,8 @@ pub fn Handout(HandoutProps { study, is_open }: &HandoutProps) -> Html {
             <section class="paper-step">
                 <@{tag}>if !slide.label.is_empty() { <small>{ &slide.label }{ " " }</small> }{ inlines(&dispatch, &slide.heading) }</@>
                 <Text blocks={slide.text.clone()} />
-                if picture == Some(Picture::Start) { { figure(step, Picture::Start, Some("The starting state.".into())) } }
                 { choices(&dispatch, &slide.options, slide.is_answered) }
+                if picture == Some(Picture::Start) { { figure(step, Picture::Start, Some("The starting state.".into())) } }
                 { solution(&slide) }
                 if picture == Some(Picture::End) { { figure(step, Picture::End, caption.map(|blocks| html! { <Text {blocks} /> })) } }
                 <Text blocks={slide.after} />

@@ -1,12 +1,10 @@
 //! Divides a printed lesson between the pages for students and the key.
 
-use dynamo_lessons::{Act, Block, Inline, Step};
+use dynamo_lessons::{Act, Step};
 
 use super::slide::{Slide, kind};
 use super::study::Study;
 use crate::selection::step_view::StepView;
-
-const MOVED: &str = "The figure of this step is with the answers.";
 
 /// A step on paper.
 #[derive(Clone, Debug, PartialEq)]
@@ -60,17 +58,8 @@ impl Handout {
                     whole.text = Slide::automatic_text(study, index);
                 }
                 part.push(section(whole, None));
-            } else if !has_result || last_question.is_none_or(|last| index < last) {
+            } else if step.stop().is_none() || last_question.is_none_or(|last| index < last) {
                 part.push(section(whole, result));
-            } else if step.stop().is_none() {
-                key.push(section(
-                    Slide { heading: whole.heading.clone(), ..Slide::default() },
-                    result,
-                ));
-                whole.after.push(Block::Paragraph(vec![Inline::Emphasis(vec![Inline::Text(
-                    MOVED.into(),
-                )])]));
-                part.push(section(whole, None));
             } else {
                 // It continues from the last answer, and no question needs it.
                 key.push(section(whole, result));

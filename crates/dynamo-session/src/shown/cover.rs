@@ -76,7 +76,9 @@ pub fn of_step(session: &Session, step: usize) -> Session {
     let start = session.reduce(Action::Read(Reader::Turns(step)));
     let Some(study) = session.document.study() else { return start };
     if !matches!(study.lesson.steps[step].act, Act::Goal(_)) {
-        return start.reduce(Action::Seek(study.ends(step)));
+        // Views withhold their verdict until something is predicted.
+        let answered = start.reduce(Action::Read(Reader::Predicts(Vec::new())));
+        return answered.reduce(Action::Seek(study.ends(step)));
     }
     let solved = start.reduce(Action::Read(Reader::GivesUp));
     solved.reduce(Action::Seek(solved.player.stop().map_or(solved.playhead(), |it| it.end)))
