@@ -18,8 +18,10 @@ pub fn presented(session: &Session) -> Option<Html> {
     let (slide, study) = (session.slide()?, session.document.study()?);
     let (title, is_wide) = (study.lesson.title.clone(), session.is_text_slide());
     let is_solved = slide.is_answered && session.is_solvable_slide();
-    // In the other modes, the stage describes its state instead.
-    let has_caption = !slide.caption.is_empty() && session.mode() == Mode::Key;
+    // In the other modes, and after a click on the ring, the stage says something else.
+    let has_caption = !slide.caption.is_empty()
+        && session.mode() == Mode::Key
+        && session.document.lesson().is_some();
     Some(html! {
         <Projected {slide} {title} {is_wide} {has_caption} place={(study.step, study.question)}>
             { study.problem().map(statement) }

@@ -83,6 +83,7 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
             .map_or(0, |it| it + 1)
             .max(steps.over(now)),
         true => steps.over(now),
+        false if session.is_slide_copy() && !session.document.is_edited => steps.over(now),
         false => labels.len(),
     };
     let (max, value) = match *axis {

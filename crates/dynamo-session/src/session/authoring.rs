@@ -9,6 +9,9 @@ use crate::document::file::extensible;
 use crate::selection::tool::Tool;
 use crate::words;
 
+/// A notice has room for so many warnings.
+const MOST_WARNINGS: usize = 2;
+
 impl Session {
     /// The state in which a new document is open as a list of steps.
     pub fn with_new_lesson(&self) -> Session {
@@ -32,8 +35,8 @@ impl Session {
         let mut parts = Vec::from_iter(outdated::of_markdown(text));
         self.document_mut().identity_mut().has_source = true;
         let unused = self.unused_lines();
-        parts.extend(unused.first().cloned());
-        if unused.len() > 1 {
+        parts.extend(unused.iter().take(MOST_WARNINGS).cloned());
+        if unused.len() > MOST_WARNINGS {
             parts.push(format!("Share lists all {} warnings.", unused.len()));
         }
         if !parts.is_empty() {

@@ -115,6 +115,7 @@ impl Session {
         let start = self.open_questions(self.current_step().filter(|_| has_selection));
         if !self.document.is_lesson() {
             if !is_teacher || !self.document.has_own_text() {
+                self.notice = before.notice;
                 return;
             }
             self.copy_for_presenting();
