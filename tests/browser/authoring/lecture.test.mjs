@@ -85,7 +85,7 @@ journey("presenting shows no graded answer in SCORM, and all of them with `click
     // Outside the presentation, the same key does not skip the exercise either.
     await button(frame, "Present").press("PageDown");
     await rested(frame);
-    await expect(frame.locator(".lesson-place")).toHaveText(/\b5 of 5/);
+    await expect(frame.locator(".lesson-place")).toHaveText(/\b5 of 6/);
     assert.deepEqual(await recorded(host), before);
     await expect(frame.getByRole("link", { name: "Open in the playground" })).toHaveCount(0);
     await button(frame, "Give me a tip").click();

@@ -63,7 +63,7 @@ pub fn Load(PanelProps { shown }: &PanelProps) -> Html {
             { outage(view, &placement, &dispatch) }
             { loads(view, &placement, &dispatch) }
             { moves }
-            { tag::hint("Select a key to follow its versions, or a node to see its keys.") }
+            <p class="hint no-print">{ "Select a key to follow its versions, or a node to see its keys." }</p>
         </>
     }
 }
