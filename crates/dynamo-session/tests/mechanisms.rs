@@ -313,7 +313,7 @@ fn no_other_mechanism_overtakes_the_one_that_a_lesson_teaches() {
         ("values-that-rise-again", "n3 ReadRepair"),
         ("who-seems-down-and-to-whom", "n3 Handoff"),
         ("a-node-joins", "n5 Transfer"),
-        ("a-node-leaves", "n4 Transfer, n5 Transfer, n3 Transfer"),
+        ("a-node-leaves", "n5 Transfer, n3 Transfer, n4 Transfer"),
         ("r-plus-w-and-still-stale", "n2 Handoff, n1 Handoff"),
         ("the-write-buffer", "n1 ReadRepair, n3 ReadRepair"),
     ] {

@@ -356,8 +356,8 @@ fn play_leads_through_a_lesson_step_by_step_and_waits_at_its_questions() {
     let lesson = dynamo_lessons::named("a-write-while-a-node-is-dead").expect("a lesson");
     let study = Study::new(None, lesson.expect("no problem"));
     let mut page = Session::default().reduce(Action::Study(Box::new(study.clone()), 0));
-    // The third step asks for a prediction, the fourth only tells, in the fifth the reader acts.
-    for (step, plays) in [(0, true), (1, true), (2, false), (2, true), (3, false), (4, false)] {
+    // The third step asks for a prediction, and in the fifth the reader acts.
+    for (step, plays) in [(0, true), (1, true), (2, false), (2, true), (3, true), (4, false)] {
         page = page.reduce(Action::Toggle);
         assert_eq!(
             (page.document.study().map(|it| it.step), page.player.is_playing()),

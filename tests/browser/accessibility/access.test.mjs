@@ -64,12 +64,12 @@ journey("the end of an action is not announced before its render has finished", 
 
 journey("a lesson announces the verdict, and a new step focuses its heading", lesson(3), async ({ page }) => {
   const says = await speaking(page);
-  await says("No, it returns an error", /^Incorrect\. Rejecting[^.]*\. The answer: Yes, without waiting for n3\.$/);
-  await says("See what happens", /^Put succeeded.*Next: go to the next step\.$/);
+  await says("Once n3 has timed out", /^Incorrect\. Waiting[^.]*\..* The answer: Without waiting for n3\./);
   await says("Next", /^A put goes to N = 3 .* the write quorum\./);
   await expect(page.getByRole("heading", { name: "The write quorum" })).toBeFocused();
   await expect(page).toHaveTitle(/^The write quorum · Write availability/);
-  await says("Next", /^Leave the settings unchanged/);
+  await says("See what happens", /stands in as a fallback.*Next: go to the next step\.$/);
+  await says("Next", /^Crash as few nodes/);
   await expect(page.locator(":is(.lesson, .lesson *):is([aria-live], [role=status])")).toHaveCount(0);
 
   // The skip links lead to the ring and back.

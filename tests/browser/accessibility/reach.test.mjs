@@ -57,6 +57,7 @@ journey("a whole lesson is played without the focus leaving it", { hash: "#lesso
     if (await prediction.count() > 0) {
       await press(prediction);
       assert.match(await focused(page), /^(See what happens|Next)$/);
+      await seek(page, END);
     }
     while (await button(page, "Give me a tip").count() > 0) await press(button(page, "Give me a tip"));
     const play = page.getByRole("button", { name: /^(See what happens|Show me)$/ });
@@ -68,7 +69,7 @@ journey("a whole lesson is played without the focus leaving it", { hash: "#lesso
     await press(button(page, "Next"));
   }
   await press(button(page, "Back"));
-  await press(button(page, "Try it yourself"));
+  await press(button(page, "Leave for free play"));
   await press(page.getByRole("button", { name: /^Back to the lesson/ }));
   for (const name of ["See what happens", "Give me a tip", "Show me"]) assert.ok(pressed.has(name), name);
 });

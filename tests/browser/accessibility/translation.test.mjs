@@ -22,7 +22,7 @@ function press([number, wanted]) {
 const WALKS = [
   ["the tour", "#chapter=conflicts", 8, [".merge .is-main", ".next"]],
   ["free play", "#free", 15, []],
-  ["a lesson in an embed", "?embed#lesson=the-hint-that-comes-home", 12, [".lesson .is-main"]],
+  ["a lesson in an embed", "?embed#lesson=the-hint-that-comes-home", 12, [".lesson .is-main", "button.lesson-answer:enabled"]],
   ["a practice set", "#practice=preference-list:2&seed=7", 7, [".problem fieldset:not(:has(:checked)) input", ".lesson .is-main"]],
 ];
 for (const [index, [name, hash, presses, wanted]] of WALKS.entries()) {

@@ -116,8 +116,6 @@ journey("a lesson with named nodes is applied and played", FREE, async ({ page }
   for (const name of ["A", "C"]) await lesson(page).getByRole("checkbox", { name, exact: true }).check();
   await button(page, "Submit").click();
   await lesson(page).getByText("Incorrect: you need all right options and no others.").waitFor();
-  await button(page, "See what happens").click();
-  await seek(page, END);
   await button(page, "Next").click();
   await step(page);
   await page.getByRole("heading", { name: "Review questions" }).waitFor();

@@ -70,6 +70,43 @@ journey("a merge that was being typed is there again after a reload", { hash: "#
   await page.waitForFunction((merge) => merge.value === "milk, eggs,\nbread = 2 %", await merge.elementHandle());
 });
 
+// A discarded tab gets no event after it was hidden, and only its navigation entry tells its return from a visit.
+async function discard(page) {
+  const stored = await page.evaluate(() => {
+    Object.defineProperty(document, "hidden", { value: true });
+    document.dispatchEvent(new Event("visibilitychange", { bubbles: true }));
+    return { ...sessionStorage };
+  });
+  const [address, again] = [page.url(), await page.context().newPage()];
+  await page.close();
+  await again.addInitScript((stored) => {
+    Object.assign(sessionStorage, stored);
+    Object.defineProperty(PerformanceNavigationTiming.prototype, "type", { value: "back_forward" });
+  }, stored);
+  await opened(again, address);
+  return again;
+}
+
+journey("a discarded tab keeps its place in a chapter, and the text of a merge", { hash: "#chapter=handoff" }, async ({ page }) => {
+  await page.getByRole("button", { name: "Crash n2 and n3" }).click();
+  const tab = await discard(page);
+  await expect(tab.locator(".next")).toHaveText("It succeeds");
+  await tab.getByRole("button", { name: "Free play" }).click();
+  await conflict(tab);
+  await tab.getByRole("button", { name: "Merge siblings" }).click();
+  await tab.getByRole("button", { name: "Edit as text" }).click();
+  await tab.locator("#merge-text").fill("half typed");
+  await expect((await discard(tab)).locator("#merge-text")).toHaveValue("half typed");
+});
+
+journey("a discarded tab keeps an edited document open", { hash: "#free" }, async ({ page }) => {
+  await tool(page, "Script");
+  await page.getByLabel("Script of this run").fill("dynamo 1\n# Week 3\nat 0s c1 put basket milk\n");
+  await page.getByRole("button", { name: "Apply" }).click();
+  await expect(page.locator(".editing")).toContainText("Week 3");
+  await expect((await discard(page)).locator(".editing")).toContainText("Week 3");
+});
+
 journey("a reader is at the same step of a lesson after a reload", { hash: "#lesson=a-write-while-a-node-is-dead" }, async ({ page }) => {
   await page.getByRole("button", { name: "See what happens" }).click();
   await page.getByRole("button", { name: "Next", exact: true }).click();

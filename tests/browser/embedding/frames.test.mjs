@@ -229,7 +229,7 @@ hostJourney("a slide that comes before the program is there plays its run", asyn
 
 // Goes through a lesson to its questions.
 async function study(frame) {
-  const steps = Number((await frame.locator(".lesson-place").innerText()).match(/of (\d+)$/)[1]);
+  const steps = Number((await frame.locator(".lesson-place").innerText()).match(/of (\d+)$/)[1]) - 1;
   for (let count = 0; count < steps; count += 1) await step(frame);
   await frame.getByRole("heading", { name: "Review questions" }).waitFor();
 }

@@ -171,6 +171,7 @@ export async function step(page) {
   const prediction = page.getByRole("list", { name: "What do you think?" });
   if (await prediction.count() > 0) {
     await prediction.getByRole("button").first().click();
+    await page.evaluate((end) => dynamo.seek(end), END);
     await prediction.getByText(/^(Correct|Incorrect)$/).first().waitFor();
   }
   const next = button(page, "Next");

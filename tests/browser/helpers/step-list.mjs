@@ -49,7 +49,7 @@ export async function reachExercise(page) {
   while (!await page.getByText("Read the basket without tea.").isVisible()) {
     const option = page.getByRole("button", { name: /No, two replicas/ });
     if (await option.count() > 0) await option.click();
-    await button(page, "See what happens").click();
+    else await button(page, "See what happens").click();
     await button(page, "Next").click();
     await rendered(page);
   }

@@ -50,7 +50,7 @@ const ACTIVITIES = {
     fragment: `#lesson=${LESSON}&step=4`,
     tasks: 2,
     async answer(frame, isRight) {
-      if (await has(frame.getByText(" · 4 of 5"))) await step(frame);
+      if (await has(frame.getByText(" · 4 of 6"))) await step(frame);
       await settled(frame);
       if (await has(button(frame, "Next"))) {
         await next(frame);

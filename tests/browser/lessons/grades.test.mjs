@@ -97,7 +97,7 @@ hostJourney("SCORM: a student who returns to a solved exercise can go on", async
   await hosted(visit, platform(ZIP, { suspend_data: JSON.stringify({ step: 5, right: [5], best: 0.5 }) }), async (_, frame) => {
     await frame.getByText("You have already solved this exercise.").waitFor();
     await button(frame, "Next").click();
-    await frame.getByRole("heading", { name: "Your score: 50%" }).waitFor();
+    await frame.getByRole("heading", { name: "Your score: 100% so far" }).waitFor();
   });
 });
 

@@ -16,7 +16,7 @@ test("there are lessons", () => assert.ok(NAMES.length >= 24, `${NAMES.length}`)
 
 for (const name of NAMES) {
   journey(`“${name}” is played to its questions`, { hash: `#lesson=${name}` }, async ({ page }) => {
-    const steps = Number((await lesson(page).locator(".lesson-place").innerText()).match(/of (\d+)$/)[1]);
+    const steps = Number((await lesson(page).locator(".lesson-place").innerText()).match(/of (\d+)$/)[1]) - 1;
     for (let count = 0; count < steps; count += 1) await step(page);
     await page.getByRole("heading", { name: "Review questions" }).waitFor();
     await page.locator("summary", { hasText: /^Answer/ }).first().click();
@@ -27,10 +27,10 @@ journey("every lesson turns back from its questions to its first step", { hash: 
   for (const name of NAMES) {
     await page.evaluate((hash) => { location.hash = hash; }, `lesson=${name}&step=99`);
     await page.getByRole("heading", { name: "Review questions" }).waitFor();
-    const steps = Number((await lesson(page).locator(".lesson-place").innerText()).match(/\d+$/)[0]);
-    for (let count = steps; count > 0; count -= 1) {
+    const pages = Number((await lesson(page).locator(".lesson-place").innerText()).match(/\d+$/)[0]);
+    for (let count = pages - 1; count > 0; count -= 1) {
       await button(page, "Back").click();
-      await page.getByText(` · ${count} of ${steps}`).waitFor();
+      await page.getByText(` · ${count} of ${pages}`).waitFor();
     }
     await button(page, "Back").waitFor({ state: "detached" });
   }
@@ -54,7 +54,7 @@ journey("a reader of the first lesson can go on to free play", { hash: "#lesson=
 
 journey("a reader tries something in between, and comes back to the step", { hash: "#lesson=a-write-while-a-node-is-dead&step=2" }, async ({ page }) => {
   await page.getByRole("heading", { name: "A node crashes" }).waitFor();
-  await button(page, "Try it yourself").click();
+  await button(page, "Leave for free play").click();
   await ask(page, "Put", { value: "tea" });
   await answer(page).getByText(/^Put succeeded in/).waitFor();
   await button(page, "Back to the lesson, step 2").click();
@@ -107,7 +107,7 @@ journey("on a phone the next thing to read is in sight", { hash: "#lesson=a-writ
     return it.contains(seen);
   });
   await button(page, "See what happens").tap();
-  for (const heading of ["A node crashes", "Does the next write succeed?"]) {
+  for (const heading of ["A node crashes", "When does the next write succeed?"]) {
     await button(page, "Next").waitFor();
     assert.ok(await inSight(button(page, "Next")), `Next, before ${heading}`);
     await button(page, "Next").tap();
@@ -125,7 +125,7 @@ journey("a link to a lesson leads to its step", { hash: "#lesson=gossip&step=2" 
 journey("a handout shows the values of its versions, and keeps the answers for its last page", { hash: "?print#lesson=a-write-while-a-node-is-dead" }, async ({ page }) => {
   const text = await page.getByRole("article").innerText();
   const [questions, answers] = text.split(/^Answers$/m);
-  for (const answer of ["after 20 ms", "Four of five", "Rejecting the put", "Nothing at all"]) {
+  for (const answer of ["after 20 ms", "Four of five", "Waiting for a timeout", "Nothing at all"]) {
     assert.ok(!questions.includes(answer) && answers.includes(answer), answer);
   }
   assert.ok((await page.locator("figure").first().locator("text.value").allTextContents()).includes("milk"));
@@ -184,7 +184,6 @@ journey("a wrong attempt is explained, and Start over keeps the hints", { hash: 
 journey("the tokens that a lesson speaks of are on the ring", { hash: "#lesson=three-ways-to-cut-a-ring" }, async ({ page }) => {
   const ticks = page.locator(".stage .pointer");
   await page.getByRole("list", { name: "What do you think?" }).getByRole("button").first().click();
-  await button(page, "See what happens").click();
   await button(page, "Next").waitFor();
   assert.deepEqual([await ticks.count(), await ticks.and(page.locator(".joining")).count()], [15, 3]);
   await page.evaluate(() => { location.hash = "lesson=a-node-joins"; });

@@ -65,7 +65,7 @@ hostJourney("the iframe lines that Share of 43bc9ec produced show their run, tim
       await frame.locator("#tab-replicas[aria-selected=true]").waitFor();
     },
     comparison: (frame) => frame.locator(".twin-side").nth(1).waitFor(),
-    lesson: (frame) => frame.locator(".lesson-place").getByText(/\b3 of 5/).waitFor(),
+    lesson: (frame) => frame.locator(".lesson-place").getByText(/\b3 of 6/).waitFor(),
     practice: async (frame) => assert.match(await statement(frame), /\[n\d:\d/),
   };
   const samples = lines("43bc9ec/browser/iframes.txt").map((line) => line.split(/ (.*)/));

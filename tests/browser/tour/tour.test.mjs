@@ -7,7 +7,7 @@ import { button, rested, text, tool } from "../helpers/page.mjs";
 import { begun } from "../helpers/support.mjs";
 
 journey("a chapter continues after a reload at its last step, and after a lesson", { hash: "#chapter=repair", frame: FAST }, async ({ page }) => {
-  for (const label of ["Wipe", "Nothing", "Find"]) {
+  for (const label of ["Wipe", "Nobody", "Find"]) {
     await expect(page.locator(".next")).toContainText(label);
     await page.keyboard.press("PageDown");
   }

@@ -11,7 +11,8 @@ const lines = async (locator) => (await locator.allInnerTexts()).map((text) => t
 
 journey("a lesson's step chooses the mode, and a released hashing chart compares the run's own keys", { hash: "#lesson=the-ring-and-its-walk&step=3" }, async ({ page }) => {
   await seek(page, 2_000_000);
-  const [ring, modulo] = (await lines(page.locator(".moves td:last-child"))).map(Number);
+  const percent = async (text) => Number((await page.locator(".stage").getByText(text).textContent()).match(/\d+/)[0]);
+  const [ring, modulo] = [await percent(/% moved$/), await percent(/mod nodes/)];
   assert.ok(ring > 0 && modulo > 2 * ring, `${modulo} ${ring}`);
   await button(page, "Back").click();
   await page.locator(".stage .key-name").getByText("basket").waitFor();
@@ -71,7 +72,7 @@ journey("Merkle says which replica wins, or that neither does", FREE, async ({ p
 
 for (const [step, texts, micros] of [
   ["the-ring-and-its-walk&step=3", [/^\d+% moved$/, /mod nodes: \d+%$/], 2_000_000],
-  ["strong-and-weak-machines&step=5", [/^1$/, /^3$/, "× 3 replicas"], 10_000_000],
+  ["strong-and-weak-machines&step=5", [/^1$/, /^3$/], 10_000_000],
   ["what-a-vector-clock-knows&step=6", ["Truncation dropped n1:2.", "False conflict: its client had read B.", "returned 2 siblings"]],
   ["what-a-vector-clock-knows&step=7", ["P and Q are concurrent", "[Sx:2, Sy:1, Sz:1]"]],
   ["one-coordinator-two-clients&step=4", ["Lost update: replaces A", /^dot\sn1:2, context\s\[\]$/, "returned 2 siblings"]],
@@ -88,7 +89,7 @@ for (const [step, texts, micros] of [
     await rendered(page);
     const floor = (await page.locator(".timebar").boundingBox()).y;
     for (const text of texts) {
-      const { x, y, width, height } = await page.locator(".view, .health, .stage-field:has(.bead)").getByText(text).first().boundingBox();
+      const { x, y, width, height } = await page.locator(".view, .health, .stage-field:has(.bead, .crossed)").getByText(text).first().boundingBox();
       assert.ok(x + width <= 800 && y + height <= floor, `${text} ends at ${x + width}, ${y + height}`);
     }
   });

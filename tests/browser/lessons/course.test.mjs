@@ -1,0 +1,85 @@
+// The tour, the lessons and the drills as one course.
+import assert from "node:assert/strict";
+import { expect } from "../helpers/expect.mjs";
+import { journey } from "../helpers/journey.mjs";
+import { button, clean, END, rested, seek, tool, useSecondFallback } from "../helpers/page.mjs";
+import { opened } from "../helpers/support.mjs";
+
+const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
+const WHOLE = { ratio: 0.99 };
+
+async function go(page, fragment) {
+  await page.evaluate((hash) => new Promise((heard) => {
+    addEventListener("hashchange", heard, { once: true });
+    location.hash = hash;
+  }), fragment);
+}
+
+async function finishFirstChapter(page) {
+  for (const name of ["Crash n2 and n3", "It succeeds", "Put with a strict quorum", "Restart n2 and n3"]) {
+    await button(page, name).click();
+    await rested(page);
+  }
+}
+
+journey("the contents remember chapters and scores, and lead to drills", { hash: "", viewport: { width: 1366, height: 641 } }, async ({ page, url }) => {
+  await rested(page);
+  assert.equal(await page.evaluate(() => localStorage.getItem("dynamo.chapters")), null);
+  await finishFirstChapter(page);
+  await opened(page, url);
+  await expect(page.locator(".tour-chapters [aria-current]")).toContainText("N, R and W");
+  await expect(page.getByText("Nobody is in charge")).toBeInViewport(WHOLE);
+  await tool(page, "Lessons");
+  await expect(page.locator(".topic-link").first()).toContainText("done");
+  await expect(page.getByRole("link", { name: /Dynamo paper/ })).toHaveAttribute("href", /\.pdf$/);
+  await button(page, "Continue: Chapter 2, N, R and W").waitFor();
+
+  await go(page, "lesson=the-hint-that-comes-home&step=5");
+  await useSecondFallback(page);
+  await page.getByText("Your score is 100% so far, with 1 graded task left.").waitFor();
+  await button(page, "Next").click();
+  await tool(page, "Lessons");
+  await expect(page.getByRole("button", { name: /^2\. / })).toContainText("score 100% so far");
+  await button(page, "Continue: Hinted handoff").waitFor();
+  await clean(page, "the contents", { part: ".gallery-head, .topic-link" });
+  await page.getByRole("button", { name: /^Practice, .* Keys that move$/ }).click();
+  await expect(page.locator(".problem-ring")).toBeInViewport(WHOLE);
+  await go(page, "lesson=strong-and-weak-machines&step=6");
+  await button(page, "Practise this").click();
+  await page.getByRole("heading", { name: "Preference list" }).waitFor();
+  await expect(page.locator(".problem-ring")).toBeInViewport(WHOLE);
+});
+
+journey("no answer comes before its run or its prediction, and an embed stores no progress", { hash: "?embed#chapter=handoff" }, async ({ page }) => {
+  await finishFirstChapter(page);
+  await go(page, "lesson=what-a-vector-clock-knows&step=4");
+  await expect(page.getByLabel("Clock P")).toHaveValue("[n1:2, n3:1]");
+  await expect(page.locator(".clock-comparison")).toHaveCount(0);
+  await button(page, "It is an ancestor").click();
+  await expect(page.locator(".clock-comparison")).toContainText("P and Q are concurrent");
+
+  await go(page, "lesson=the-hint-that-comes-home&step=3");
+  await button(page, "c1 repeats its put").evaluate((option) => {
+    globalThis.heldFrames = [];
+    option.click();
+  });
+  await button(page, "Pause").waitFor();
+  await expect(page.locator(".lesson-answer b")).toHaveCount(0);
+  await seek(page, END);
+  await expect(page.locator(".lesson-answer b")).toHaveText(["Incorrect", "Correct"]);
+  assert.equal(await page.evaluate(() => localStorage.length + sessionStorage.length), 0);
+});
+
+journey("a phone shows a task with its controls, both shares of a chart, and the review alone", { hash: "#free", ...PHONE }, async ({ page }) => {
+  for (const step of ["a-node-joins&step=6", "one-coordinator-two-clients&step=5", "when-the-last-write-wins&step=5", "a-busy-friday&step=4"]) {
+    await go(page, `lesson=${step}`);
+    await rested(page);
+    for (const part of [".lesson h2", ".exercise", ".stage-field"]) await expect(page.locator(part), step).toBeInViewport(WHOLE);
+  }
+  await go(page, "lesson=r-plus-w-and-still-stale&step=6");
+  await expect(page.locator(".health").getByText(/% stale$/)).toHaveCount(2);
+  await button(page, "Next").click();
+  await page.getByText(" · 7 of 7").waitFor();
+  await expect(page.locator(".stage, .timebar")).toHaveCount(0);
+  await expect(button(page, "Submit")).toBeInViewport(WHOLE);
+});
