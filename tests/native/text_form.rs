@@ -207,8 +207,10 @@ fn keys_and_values_that_are_too_long_are_refused_and_unicode_is_not() {
 fn limits_on_text_and_commands_are_enforced() {
     let line = "at 1s heal\n";
     let many = format!("dynamo 1\nsetup nodes=5\n{}", line.repeat(10_001));
-    expect!["line 10003, column 1: expected at most 10000 commands, found at. Example: `at 2s heal`"]
-        .assert_eq(&error(&many));
+    expect![
+        "line 10003, column 1: expected at most 10000 commands, found at. Example: `at 2s heal`"
+    ]
+    .assert_eq(&error(&many));
     let long = format!("dynamo 1\nsetup nodes=5\n#{}\n", "x".repeat(1_000_000));
     expect!["line 1, column 1: expected a script of at most 1000000 bytes, found 1000025 bytes"]
         .assert_eq(&error(&long));

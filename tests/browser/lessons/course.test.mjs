@@ -76,6 +76,9 @@ journey("a phone shows a task with its controls, both shares of a chart, and the
     await rested(page);
     for (const part of [".lesson h2", ".exercise", ".stage-field"]) await expect(page.locator(part), step).toBeInViewport(WHOLE);
   }
+  await go(page, "lesson=the-write-buffer");
+  await button(page, "Zero").tap();
+  await expect(page.locator(".lesson-answers p")).toBeInViewport(WHOLE);
   await go(page, "lesson=r-plus-w-and-still-stale&step=6");
   await expect(page.locator(".health").getByText(/% stale$/)).toHaveCount(2);
   await button(page, "Next").click();

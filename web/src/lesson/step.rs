@@ -9,21 +9,18 @@ use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::session::Action;
 use dynamo_session::shown::exercise::has_blind_write;
 use dynamo_words as say;
-use web_sys::Element;
 
 use super::ending::ending;
 use super::options::Options;
 use super::problem::{self, ProblemForm};
+use super::reading::{use_reading_place, use_task_height};
 use super::score::{self, Credit};
-use crate::kit::pane::{pane, rewind};
+use crate::kit::pane::pane;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::text::{Text, inlines};
 use crate::platform::{location, progress, skip};
 use crate::state::store::{Dispatch, use_dispatch};
-
-/// The space between the text and its buttons, in pixels.
-const GAP: f64 = 16.0;
 
 /// The props of [`LessonStep`].
 #[derive(Clone, PartialEq, Properties)]
@@ -82,6 +79,7 @@ pub fn LessonStep(props: &StepProps) -> Html {
             study.hints,
         ),
     );
+    use_task_height(&text, (study.is_at_exercise() && !is_aside).then(|| place.clone()));
     let reader = |reader: Reader| dispatch.callback::<MouseEvent>(Action::Read(reader));
     if *is_aside {
         return tag::button(
@@ -181,33 +179,6 @@ pub fn LessonStep(props: &StepProps) -> Html {
         body,
         html! { <>{ back.unwrap_or_default() }{ help.unwrap_or_default() }{ next }{ exit }</> },
     )
-}
-
-/// Keeps in sight what is to be read: a new step from its heading on, and what has appeared in it down
-/// to the button that leads on. `now` is the lesson, its step and whether its problem is answered, whether it is
-/// over, whether a prediction was made, and the number of hints.
-#[hook]
-fn use_reading_place(text: &NodeRef, now: ((Rc<str>, usize, bool), bool, bool, usize)) {
-    let before = use_mut_ref(|| None);
-    use_effect_with(now, {
-        let text = text.clone();
-        move |(step, ..)| {
-            let is_new = before.replace(Some(step.clone())).as_ref() != Some(step);
-            let part = |selector| text.cast::<Element>()?.query_selector(selector).ok()?;
-            if is_new {
-                rewind(&text);
-            } else if let Some((body, end)) = part(".lesson-body").zip(part(".lesson-end")) {
-                let bottom = |it: &Element| it.get_bounding_client_rect().bottom();
-                let top = |element: &Element| element.get_bounding_client_rect().top();
-                let hidden = (bottom(&end) + GAP - bottom(&body)).max(0.0);
-                // A verdict is read from its start, even if what follows it has no room.
-                let verdict = part(".lesson-answer:is(.is-chosen, .is-right), .lesson-reached");
-                let verdict = verdict.filter(|_| part(".lesson-goal").is_none());
-                let most = verdict.map_or(hidden, |verdict| top(&verdict) - top(&body) - GAP / 2.0);
-                body.set_scroll_top(body.scroll_top() + hidden.min(most).ceil() as i32);
-            }
-        }
-    });
 }
 
 /// The button that leads on: to the event of the step, or to the next step.

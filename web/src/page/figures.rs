@@ -45,6 +45,7 @@ pub fn Figure(FigureProps { session, caption }: &FigureProps) -> Html {
     }
     let mut sight = Sight::new(&shown.run, shown.view.clone(), shown.events, &session.selection);
     sight.pick = sight.overlapped().map(Pick::Request);
+    sight.quorums = shown.quorums();
     let view = shown.tab(session.selection.view);
     let caption = caption.clone().or_else(|| sight.caption(session.caption()).map(Html::from));
     // A view that the question has not chosen could answer it.

@@ -164,7 +164,8 @@ impl Regions {
             (Room::Compact, None) => match staged {
                 Some(stage) => {
                     let is_diagram = matches!(wanted.view, Some(Tab::Messages | Tab::Merkle));
-                    let is_tight = is_diagram || shown.report.is_some();
+                    let is_tight =
+                        is_diagram || shown.report.is_some() || shown.step_view.takes_stage;
                     let inset = Some(if is_tight { Part::Caption } else { Part::Ring });
                     Regions { stage, inset, panel: card.or(views.and(desk)), ..ring }
                 }

@@ -10,8 +10,8 @@ fn kind(lesson: &str) -> Option<Kind> {
     Some(match lesson {
         "strong-and-weak-machines" => Kind::PreferenceList,
         "what-a-vector-clock-knows" => Kind::Clocks,
-        "two-writers-two-values" | "one-coordinator-two-clients" => Kind::History,
-        "the-ring-and-its-walk" | "a-node-joins" | "a-node-leaves" => Kind::Membership,
+        "one-coordinator-two-clients" => Kind::History,
+        "a-node-joins" | "a-node-leaves" => Kind::Membership,
         "r-plus-w-and-still-stale" => Kind::Quorum,
         _ => return None,
     })
