@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { unzipSync } from "fflate";
 import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { END, answer, button, card, clean, more, notice, seek, step, tool, useSecondFallback } from "../helpers/page.mjs";
+import { answer, button, card, clean, more, notice, step, tool, useSecondFallback } from "../helpers/page.mjs";
 import { hosted } from "../helpers/released.mjs";
 import { platform, recorded } from "../helpers/scorm.mjs";
 import { BASE, opened } from "../helpers/support.mjs";
