@@ -1,7 +1,6 @@
 //! What two commands must share to count as the same result. Stored goals are graded by it, so it
 //! must not change.
 
-use std::collections::BTreeSet;
 use std::mem::{Discriminant, discriminant};
 
 use dynamo_core::{Change, Endpoint, MessageKind, NodeId, Zone};
@@ -21,7 +20,7 @@ pub enum CommandKey {
     Fixed(Command),
     /// Any command of this kind.
     Kind(Discriminant<Command>),
-    Partition(BTreeSet<BTreeSet<Endpoint>>),
+    Partition(Vec<Vec<Endpoint>>),
     MessageTo(Endpoint, Discriminant<MessageFault>),
     MessageOf(MessageKind, Discriminant<MessageFault>),
     BlockedLink,
@@ -37,7 +36,7 @@ impl CommandKey {
         match &mut fixed {
             Command::Workload(_) => return CommandKey::Kind(discriminant(command)),
             Command::Cut(Cut::Groups(groups)) => {
-                return CommandKey::Partition(groups.iter().map(|it| side(it)).collect());
+                return CommandKey::Partition(set(groups.iter().map(|it| side(it)).collect()));
             }
             Command::Message(message, fault) => {
                 return CommandKey::MessageTo(message.to, discriminant(fault));
@@ -94,10 +93,17 @@ impl CommandKey {
 }
 
 /// The nodes on one side of a partition. Clients matter only if it has no node.
-fn side(group: &[Endpoint]) -> BTreeSet<Endpoint> {
+pub(super) fn side(group: &[Endpoint]) -> Vec<Endpoint> {
     let is_node = |it: &Endpoint| matches!(it, Endpoint::Node(_));
     let has_node = group.iter().any(is_node);
-    group.iter().copied().filter(|it| is_node(it) || !has_node).collect()
+    set(group.iter().copied().filter(|it| is_node(it) || !has_node).collect())
+}
+
+/// The distinct items in ascending order.
+pub(super) fn set<T: Ord>(items: Vec<T>) -> Vec<T> {
+    let mut items = dynamo_core::collections::sorted(items);
+    items.dedup();
+    items
 }
 
 #[cfg(test)]

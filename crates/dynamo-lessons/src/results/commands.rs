@@ -6,6 +6,8 @@ use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::{Cut, MessageFault, Setting};
 use dynamo_sim::{Command, Setup};
 
+use super::command_key::{set, side};
+
 pub const NAME: &str = "command";
 pub const LIKE: &str = "command-like";
 
@@ -85,16 +87,9 @@ fn phrase_with(command: &Command, setup: &Setup, name: fn(NodeId, &Setup) -> Str
         Command::Set(setting) => setting.to_string().replacen('=', " is set to ", 1),
         Command::Cut(Cut::Groups(groups)) => {
             // Clients, and the order of sides and nodes, do not matter.
-            let mut sides = std::collections::BTreeSet::new();
-            for group in groups {
-                let nodes = group.iter().filter(|it| matches!(it, Endpoint::Node(_)));
-                let mut side: std::collections::BTreeSet<_> = nodes.map(endpoint).collect();
-                if side.is_empty() {
-                    side.extend(group.iter().map(endpoint));
-                }
-                sides.insert(Vec::from_iter(side).join(", "));
-            }
-            format!("a partition separates {}", Vec::from_iter(sides).join(" from "))
+            let names = |group: &Vec<_>| set(side(group).iter().map(endpoint).collect()).join(", ");
+            let sides = set(groups.iter().map(names).collect());
+            format!("a partition separates {}", sides.join(" from "))
         }
         Command::Message(message, fault) => {
             format!("a message to {} is {}", endpoint(&message.to), participle(fault))
