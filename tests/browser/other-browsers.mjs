@@ -21,6 +21,9 @@ const prefs = {
   "network.dns.disabled": true,
   "toolkit.telemetry.enabled": false,
 };
+// On x86-64 Linux, WebKit's switch of compilers within a Wasm loop can cause random memory faults:
+// https://bugs.webkit.org/show_bug.cgi?id=289009
+const env = { ...process.env, JSC_useWasmOSR: "0" };
 const BROWSERS = {
   Firefox: [["geckodriver"], { browserName: "firefox", "moz:firefoxOptions": { args: ["-headless"], prefs } }],
   WebKit: [["xvfb-run", "--auto-servernum", "--server-args=-screen 0 1400x1000x24", "WebKitWebDriver"], { browserName: "MiniBrowser" }],
@@ -35,7 +38,7 @@ function describeBrowser([name, [[program, ...args], capabilities]]) {
     before(async () => {
       site = await serve();
       const port = await findFreePort("127.0.0.1");
-      server = spawn(program, [...args, `--port=${port}`], { detached: true, stdio: "ignore" });
+      server = spawn(program, [...args, `--port=${port}`], { env, detached: true, stdio: "ignore" });
       await waitForServer(`http://127.0.0.1:${port}`, PATIENCE);
       driver = await new Builder().disableEnvironmentOverrides().usingServer(`http://127.0.0.1:${port}`).withCapabilities(capabilities).build();
       await driver.manage().window().setRect({ width: 1280, height: 900 });
@@ -48,8 +51,9 @@ function describeBrowser([name, [[program, ...args], capabilities]]) {
 
     // WebDriver's own timeout says neither what is missing nor what is there.
     const wait = (condition, what) => driver.wait(condition, PATIENCE).catch(async (cause) => {
-      const state = await driver.executeScript(() => [location.href, window.dynamo?.text(), document.body.innerText].join(" | ")).catch(String);
-      throw new Error(`Waiting for ${what} failed (${cause.message}). The page: ${state}`.replace(/\s+/g, " "), { cause });
+      const state = await driver.executeScript(() => [location.href, window.firstError, document.body.innerText].join(" | ")).catch(String);
+      const script = await driver.executeScript(() => window.dynamo?.text()).catch(String);
+      throw new Error(`Waiting for ${what} failed (${cause.message}). The page: ${state} | ${script}`.replace(/\s+/g, " "), { cause });
     });
     const find = (locator) => wait(until.elementLocated(locator), locator);
     const control = (label) => find(By.xpath(`//*[self::button or self::label][normalize-space()="${label}" or @aria-label="${label}"]`));
@@ -73,7 +77,12 @@ function describeBrowser([name, [[program, ...args], capabilities]]) {
       await find(By.xpath(`//main[contains(., "${text}")]`));
       await control("Play");
     };
-    const hasStarted = () => driver.executeScript(() => Boolean(window.dynamo));
+    const hasStarted = () => driver.executeScript(() => {
+      for (const type of ["error", "unhandledrejection"]) {
+        addEventListener(type, ({ reason, error = reason }) => { window.firstError ??= `${error} ${error?.stack}`; });
+      }
+      return Boolean(window.dynamo);
+    });
     const visit = async (fragment) => {
       await driver.get("about:blank");
       await driver.get(site.url + fragment);
