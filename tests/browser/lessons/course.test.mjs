@@ -74,7 +74,7 @@ journey("a phone shows a task with its controls, both shares of a chart, and the
   for (const step of ["a-node-joins&step=6", "one-coordinator-two-clients&step=5", "when-the-last-write-wins&step=5", "a-busy-friday&step=4"]) {
     await go(page, `lesson=${step}`);
     await rested(page);
-    for (const part of [".lesson h2", ".exercise", ".stage-field"]) await expect(page.locator(part), step).toBeInViewport(WHOLE);
+    for (const part of [".lesson-body > h2", ".exercise", ".stage-field"]) await expect(page.locator(part), step).toBeInViewport(WHOLE);
   }
   await go(page, "lesson=the-write-buffer");
   await button(page, "Zero").tap();
