@@ -42,6 +42,25 @@
 //!   checksum or framing. No other serde format is supported. In particular, messages do not
 //!   round-trip through JSON.
 //!
+//! # Adding a node
+//!
+//! Start the new node, then pass [`Input::Told`] with a [`Change::Join`] to one running member.
+//! There is no reply, so watch that member's facts:
+//!
+//! - [`Fact::ChangeHeard`]: the join is on its disk. If the member restarts before this, the order
+//!   may be lost, so repeat it. A member that already knows the join refuses the repetition with
+//!   [`BadChange::Member`], and the join continues.
+//! - [`Fact::ChangeAgreed`]: every member knows the join, and data is moving. Until then, the join
+//!   is lost if all nodes that know it are wiped or removed. In that case, tell another member.
+//! - [`Fact::ChangeInEffect`]: the join has succeeded. Each node reports this when it starts to use
+//!   the new ring.
+//! - [`Fact::ChangeRefused`]: the order has no effect. This comes at once, or later if a concurrent
+//!   change made the join impossible. After [`BadChange::RingUnknown`], wait for
+//!   [`Fact::RingFetched`] and repeat the order.
+//!
+//! A join has no timeout. It waits for earlier changes, for the new node and for every member. If
+//! one of those nodes is down, repeating the order does not help: restart or remove that node.
+//!
 //! # Clients
 //!
 //! - **Never reuse a [`RequestId`],** even after every process has restarted: stored versions keep
