@@ -167,8 +167,9 @@ fn kind(value: &dyn std::fmt::Debug) -> String {
 #[test]
 fn every_claim_is_proved_by_the_trace_and_nearly_every_failure_has_a_cause() {
     let mut audited = Audited::default();
-    // A corrupted reply confirms a get as if it were a put; a put is released to a paused node.
-    let random = dynamo_seeds::seeds_with(SEEDS, &[88_123_844, 5_401_092])
+    // A corrupted reply confirms a get as if it were a put; a put is released to a paused node;
+    // a put with a corrupted key loses by timestamp.
+    let random = dynamo_seeds::seeds_with(SEEDS, &[88_123_844, 5_401_092, 1_242])
         .map(|seed| (format!("script {seed}"), runs::random(seed)));
     for (name, script) in runs::cases().chain(random) {
         audited.verdicts.place = name;

@@ -185,6 +185,10 @@ impl Inquiry<'_> {
     fn lost_write(&mut self, flag: &Flag) {
         let (puts, put, known) = (&self.audit.oracle().puts, flag.write, self.known);
         self.events.extend([puts.began(put)].into_iter().chain(puts.acknowledged(put)));
+        if self.has_wrong_key(flag) {
+            self.blame_request(put, None);
+            return self.state(Ground::Corrupted(put));
+        }
         let taken = known.losses.taken(put, &known.oracle);
         let last = taken.iter().find(|(_, it)| it.at == flag.event);
         if last.is_none() && Evidence::model_loss(put, known).is_some() {
@@ -197,6 +201,17 @@ impl Inquiry<'_> {
         } else if !self.cite(put, Evidence::forgery(put, known)) && !self.lost_on_disks(put, None) {
             self.overwritten(put);
         }
+    }
+
+    /// Whether a flipped bit made a coordinator store a put under another key.
+    fn has_wrong_key(&self, flag: &Flag) -> bool {
+        let records = self.run.trace().iter_from(self.known.requests.began(flag.write).0 as usize);
+        self.account(flag.write).is_some_and(|account| account.is_corrupted())
+            && records.take_while(|(id, _)| *id < flag.event).any(|(_, record)| {
+                matches!(&record.event,
+                    TraceEvent::DiskAsked { operation: Operation::Update { request, slot, .. }, .. }
+                    if *request == flag.write && slot.key != flag.key)
+            })
     }
 
     /// States the last fault that took a put from a disk, or from one disk, if there is one.
