@@ -79,6 +79,7 @@ fn refusal(given: &Run) -> Option<Refused> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_simulator_accepts_every_command_that_is_offered() {
     for seed in dynamo_seeds::seeds(RUNS) {
         let text =

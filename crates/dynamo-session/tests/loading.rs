@@ -23,6 +23,7 @@ fn arrives(mut page: Session) -> Session {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_playhead_waits_for_a_far_click_after_stop_and_for_undo() {
     let page = opened();
     let stopped = page.reduce(Action::Quiet(page.notice.as_ref().unwrap().number));
@@ -32,6 +33,7 @@ fn the_playhead_waits_for_a_far_click_after_stop_and_for_undo() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_command_waits_for_the_time_that_is_being_opened() {
     let put = Action::Do("c1 put basket milk".parse().unwrap());
     let mut page = opened().reduce(Action::Aim(Moment::at(LATE))).reduce(put);

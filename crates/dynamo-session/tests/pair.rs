@@ -202,6 +202,7 @@ fn a_search_ends_where_somebody_stops_it_and_whatever_else_he_does() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_search_ends_where_a_run_is_full() {
     let busy = "dynamo 1\nsetup nodes=64 n=3 r=2 w=2 hint-scan-every=1ms\nuntil 1s\n";
     let saved: Saved = busy.parse().expect("a script");

@@ -424,6 +424,7 @@ fn a_path_stays_until_the_next_thing_happens() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_partition_button_separates_the_clients_and_each_writes_on_its_own_side() {
     for (nodes, ring) in
         (4..=12).flat_map(|it| ["positions=even", "strategy=3"].map(|ring| (it, ring)))

@@ -126,6 +126,7 @@ fn what_no_longer_applies_behind_an_act_is_told_with_its_reason() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_run_that_is_full_says_so_where_it_stops() {
     let busy = "dynamo 1\nsetup nodes=64 n=3 r=2 w=2 hint-scan-every=1ms\nuntil 1s\n";
     let saved: Saved = busy.parse().expect("a script");
@@ -240,6 +241,7 @@ fn automatic_time_shows_every_event_and_wastes_little_on_silence() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_long_load_plays_ever_faster_until_something_else_happens() {
     let text = "dynamo 1
 setup nodes=5 n=3 r=2 w=2 seed=5

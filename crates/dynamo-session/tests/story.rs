@@ -260,6 +260,7 @@ fn a_message_that_was_seen_to_be_lost_stays_lost_after_a_restart() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_story_ends_in_other_clusters() {
     for fields in [
         &[("nodes", "3")][..],

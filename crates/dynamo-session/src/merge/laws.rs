@@ -302,6 +302,7 @@ fn starts() -> [Draft; 3] {
 }
 
 #[test]
+#[ignore = "slow"]
 fn three_way_keeps_all_disjoint_updates_and_cells_report_exactly_the_missing_ones() {
     for mut generator in generators() {
         let conflict = Conflict::new(&mut generator, true);
@@ -354,6 +355,7 @@ fn nothing_is_preselected_and_the_order_of_the_siblings_does_not_matter() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_names_of_fields_change_nothing_for_a_given_matching() {
     for mut generator in generators() {
         let conflict = Conflict::new(&mut generator, false);

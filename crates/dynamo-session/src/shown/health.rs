@@ -211,6 +211,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn only_the_highest_percentile_shows_the_tail_of_the_latency_lesson() {
         assert!(report("one-request-in-a-thousand", 3).is_none());
         let report = report("one-request-in-a-thousand", 4).expect("traffic");

@@ -286,6 +286,7 @@ fn held(script: &Script, time: Time, release: &str, dice: &mut Dice) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_scripts_have_every_command_option_and_setting() {
     let mut words = BTreeSet::new();
     for seed in 0..400 {

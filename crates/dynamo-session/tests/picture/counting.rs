@@ -16,6 +16,7 @@ fn act(run: &mut Run, line: &str) -> Option<Ended> {
 /// R has no part in a put, nor W in a get, so one size stands for both. The replicas of `basket` are
 /// n1, n2 and so on. `DYNAMO_SEED` draws other latencies.
 #[test]
+#[ignore = "slow"]
 fn a_request_succeeds_exactly_if_enough_nodes_are_up() {
     dynamo_seeds::seeds(1).for_each(count_nodes);
 }

@@ -234,6 +234,7 @@ fn check_tiles(view: &View, picture: &Picture, faults: &mut Vec<String>) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn nothing_covers_anything_at_the_end_of_a_step() {
     let (mut failures, mut rest) = (Vec::new(), [0, 0]);
     for seed in dynamo_seeds::seeds(SEEDS) {

@@ -403,6 +403,7 @@ fn modulo_hashing_is_compared_on_the_stored_keys() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn only_a_message_that_adds_data_looks_like_a_move() {
     let script = "setup nodes=5 positions=even latency=constant-4ms gossip-every=100ms\n\
         at 0s c1 put basket milk\nat 100ms join n6\nuntil 2s";

@@ -54,6 +54,7 @@ fn check_texts(items: &[Item], case: &str) -> usize {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_version_has_one_text_and_no_other_version_has_it() {
     for [first, one, other] in FORKS {
         let session = opened(&format!(

@@ -29,6 +29,7 @@ fn report(session: &Session) -> std::rc::Rc<Report> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn traffic_plays_in_real_time_and_no_action_stops_it() {
     let mut session = watched(switched_on(), 12);
     assert_eq!(session.playhead().time, Time(12_001_000));

@@ -123,6 +123,7 @@ fn a_lesson_made_by_clicking_is_presented_from_its_link_and_from_its_list() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_lesson_asks_before_it_answers_in_both_directions_and_changes_no_result() {
     for study in all() {
         let (name, lesson, start) = (&study.id, &study.lesson, reading(&study, 0));

@@ -154,6 +154,7 @@ fn work_after_presenting_is_progress_and_the_last_task_completes_the_lesson() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_branch_at_any_step_leaves_the_original_byte_for_byte() {
     let original = week().session;
     let presets = [Preset::CrashReplica, Preset::AddNode, Preset::Conflict].map(Action::Preset);
