@@ -53,6 +53,17 @@ impl Session {
         self.interrupted.is_some() && matches!(self.document.activity, Activity::Opened)
     }
 
+    /// The state in which stored work opens, which must not pass for the copy of a slide.
+    pub(crate) fn without_interruption(&self) -> Session {
+        Session { interrupted: None, ..self.clone() }
+    }
+
+    /// The state that a reload returns to: the document, and not its copy for presenting.
+    pub(crate) fn behind_copy(&self) -> &Session {
+        let lecture = self.lecture.as_ref().filter(|_| self.document.identity.is_presented);
+        lecture.map_or(self, |lecture| &lecture.before)
+    }
+
     /// The document that was open when that presentation was started.
     pub(super) fn lecture_source(&self) -> Option<Handle> {
         Some(self.interrupted.as_ref()?.lecture.as_ref()?.before.handle())

@@ -159,6 +159,7 @@ impl Workspace {
     /// Notes what a reload returns to.
     fn note(&mut self, session: &Session) {
         self.last = Some((session.document.clone(), session.own()));
+        let session = session.behind_copy();
         let handles = [session.own(), session.handle()];
         let [own, open] = handles.map(|it| self.id(it).unwrap_or_default());
         let editing = handles.map(|it| self.editing(it).and(self.id(it)).unwrap_or_default());
@@ -197,6 +198,7 @@ impl Workspace {
 
     /// The state in which the latest version of a document is open.
     pub fn open(&mut self, session: &Session, id: &str) -> Session {
+        let session = &session.without_interruption();
         let Some(entry) = self.library.get(id) else {
             return session.reduce(Action::Fail(DELETED.into()));
         };
@@ -222,6 +224,7 @@ impl Workspace {
 
     /// The state in which a document is presented. It gets no binding, and so cannot be written.
     pub fn present(&self, session: &Session, id: &str) -> Session {
+        let session = &session.without_interruption();
         let Some(entry) = self.library.get(id) else {
             return session.reduce(Action::Fail(DELETED.into()));
         };

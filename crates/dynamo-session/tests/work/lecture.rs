@@ -105,6 +105,23 @@ fn a_fault_in_a_presented_run_is_not_stored() {
 }
 
 #[test]
+fn a_reload_while_presenting_returns_to_the_document() {
+    let mut tab = Tab::first();
+    tab.command(super::PUT).title("Week").act(PRESENT).reload(super::Arrival::Reload);
+    let stored = kept(tab.command("crash n2"));
+    assert!(matches!(&stored[..], [only] if only.contains("crash n2")), "{stored:?}");
+}
+
+#[test]
+fn a_stored_run_does_not_pass_for_the_copy_of_a_slide() {
+    let mut tab = week();
+    tab.act(PRESENT).act(Action::LeaveSlide).command("crash n2");
+    let experiment = tab.list().into_iter().find(|listed| !listed.entry.is_kept).expect("a run");
+    tab.act(Action::ResumeLecture).act(Action::LeaveSlide);
+    assert!(!tab.open(&experiment.id).session.is_slide_copy());
+}
+
+#[test]
 fn a_solution_takes_a_press_for_each_step() {
     let editor = week().session;
     let mut slide = editor.reduce(PRESENT);

@@ -65,6 +65,7 @@ fn is_new_play(session: &Session) -> bool {
 impl Workspace {
     /// Notes what the page shows when it closes.
     pub fn close(&self, session: &Session, hash: &str) {
+        let session = session.behind_copy();
         // Without its lesson, a lesson's script is of no use behind a gallery.
         let is_lesson = session.document.lesson().is_some_and(|it| it.text.is_none());
         let is_covered = session.selection.tool.is_some_and(|it| it.is_full_width());
