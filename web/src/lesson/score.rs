@@ -101,8 +101,8 @@ pub fn summary(study: &Study, results: &Results, credit: Credit) -> Html {
                 } else {
                     { format!(
                         "Each exercise and graded question is worth 1 point. A question can be \
-                         answered once. In an exercise, asking for a tip costs {HINT_COST}, and the \
-                         solution its point. Predictions are not graded."
+                         answered once. In an exercise, asking for a tip costs {HINT_COST}, and \
+                         seeing the solution costs the whole point. Predictions are not graded."
                     ) }
                 }
                 if credit == Credit::Reported && standing.open > 0 { { " Your course counts a task as 0 until you answer it." } }

@@ -12,7 +12,6 @@ use super::bar::bar;
 use super::outage::outage;
 use super::summary::summary;
 use crate::kit::prelude::*;
-use crate::kit::tag;
 use crate::parts::node;
 use crate::state::shown::PanelProps;
 use crate::state::store::{Dispatch, use_dispatch};

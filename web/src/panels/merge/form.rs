@@ -135,7 +135,7 @@ pub fn MergeTable(MergeTableProps { shown, merging }: &MergeTableProps) -> Html 
             let value = match merged {
                 Some(Some(value)) => wrapped(&value),
                 Some(None) => say::merge::DELETES.into(),
-                None => "The merged value appears once no row is open.".into(),
+                None => "The merged value appears once you have decided every row.".into(),
             };
             let value = html! { <span class="merge-value" data-say={error.is_none().then_some("text")} data-say-as="Merged version">{ new }{ " " }{ value }</span> };
             // A row that is not about a part has the whole values already.
