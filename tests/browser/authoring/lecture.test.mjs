@@ -103,7 +103,7 @@ journey("a step about the health chart has it on its slide", { hash: "#lesson=a-
 });
 
 const WORK = { hash: "#page=work" };
-const WEEK = "dynamo-session/tests/work/week-5.txt";
+const WEEK = "dynamo-session/tests/driver/week-5.txt";
 const row = (page, number) => page.locator(".step-row").nth(number - 1);
 
 async function openFile(page, path) {

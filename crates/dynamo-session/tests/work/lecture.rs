@@ -21,7 +21,7 @@ const SOLUTION: [&str; 3] = ["heal", "c2 get ledger", "c2 put ledger \"rent, boo
 /// The editor with ten steps: the sixth is predicted, and the last four are an exercise.
 fn week() -> Tab {
     let mut tab = Tab::first();
-    tab.open_file(include_str!("week-5.txt"));
+    tab.open_file(include_str!("../driver/week-5.txt"));
     tab
 }
 
