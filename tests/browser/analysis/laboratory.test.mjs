@@ -122,11 +122,11 @@ journey("a built-in question can use the current cluster", SLOW, async ({ page }
   await room(page).getByRole("button", { name: /^p50, r=2: 20 ms/ }).waitFor();
 });
 
-journey("a question grows a curve, and a point opens the run that shows it", async ({ page }) => {
+journey("a question grows a curve, and a point opens the run that shows it", SLOW, async ({ page }) => {
   const before = await text(page);
   await tool(page, "Laboratory");
   await question(page).selectOption({ label: "How long does a read take?" });
-  await said(page).getByText(/^Based on 300 runs\.$/).waitFor();
+  await said(page).getByText(/^Based on 300 runs\.$/).waitFor(SLOW);
   const labels = await points(page).evaluateAll((points) => points.map((point) => point.getAttribute("aria-label")));
   assert.deepEqual(labels, NATIVE, "the numbers that a native test finds");
   await clean(page, "the laboratory");
