@@ -13,7 +13,7 @@ const FORK = "at 0s c1 put cart a via n1\nat 100ms c2 get cart\nat 200ms c1 put 
 
 journey("Replicas answers the textbook question of the manual, with display names", async ({ page }) => {
   await view(page, "Replicas");
-  const [, script] = read("../../../docs/formats.md").match(/### Textbook rings[^`]*```dynamo\s*dynamo 1([^`]*)/);
+  const [, script] = read("../../../docs/formats.md").match(/### Textbook rings[^#]*?```dynamo\s*dynamo 1([^`]*)/);
   const nodes = async () => (await rows(page)).map((row) => row[0]);
   await openAt(page, script, 500_000);
   assert.deepEqual(await nodes(), ["C", "A"]);
