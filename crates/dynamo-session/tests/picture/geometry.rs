@@ -127,6 +127,10 @@ fn ends(sight: &Sight, item: &Item) -> Option<[String; 2]> {
     let (parts, run) = (item.id.split('.').collect::<Vec<_>>(), sight.run.get());
     let mut ends = match parts[..] {
         [_, "link", from, to, ..] | ["transfer", from, to] => [from, to].map(String::from),
+        ["wait", peer, ..] => {
+            let wait = sight.run.index().steps.wait(sight.view.moment)?;
+            [wait.node.to_string(), peer.into()]
+        }
         _ => {
             let (name, ..) = run.trace().message(EventId(parts.get(1)?.parse().ok()?))?;
             [name.from, name.to].map(|it| it.to_string())
@@ -189,9 +193,9 @@ fn faults(sight: &Sight, picture: &Picture) -> Vec<String> {
             fault(arrow, "does not start at", "its tile");
         }
         let others = messages.iter().filter(|it| ends(sight, it) != own);
-        // The buttons of a held message are part of it.
-        let apart =
-            labels.iter().filter(|it| !it.id.starts_with("held.") || ends(sight, it) != own);
+        // The buttons of a held message are part of it, and so is the timer of an unanswered one.
+        let is_part = |label: &Item| label.id.starts_with("held.") || label.id.starts_with("wait.");
+        let apart = labels.iter().filter(|it| !is_part(it) || ends(sight, it) != own);
         for label in apart.chain(others) {
             let area = bounds(label);
             if points.iter().any(|at| area.distance(*at) == 0.0) {
