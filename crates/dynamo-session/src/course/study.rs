@@ -191,8 +191,8 @@ impl Study {
         self.places.get(step).map_or(Moment::default(), |(moment, _)| *moment)
     }
 
-    /// The key of a step: that of the last request before its time or in its solution, or else that
-    /// of its goal.
+    /// The key of a step: that of the last request before its time, of the first one in its
+    /// solution, or else of its goal.
     pub(crate) fn key(&self, step: usize) -> Option<Key> {
         let key = |line: &Line| match &line.command {
             Command::Operation(it) => Some(it.key.clone()),
@@ -204,7 +204,7 @@ impl Study {
             return self.lesson.script.lines.iter().rev().filter(is_past).find_map(key);
         }
         let Act::Goal(goal) = &step.act else { return None };
-        let requested = goal.solution.iter().rev().find_map(key);
+        let requested = goal.solution.iter().find_map(key);
         let Target::Event(Event::Fact(awaited)) = &goal.target else { return requested };
         requested.or_else(|| Key::new(&*awaited.fields.iter().find(|it| it.0 == "key")?.1).ok())
     }
