@@ -108,6 +108,11 @@ impl Shown {
         chosen.unwrap_or(if is_watched { Tab::Traffic } else { Tab::of(self.mode)[0] })
     }
 
+    /// The report for the health chart. A step can add traffic for its view alone.
+    pub fn chart(&self) -> Option<Rc<Report>> {
+        self.report.clone().filter(|it| !(it.is_added && self.step_view.hides_health))
+    }
+
     /// The zones, if there are several.
     pub fn zones(&self) -> Vec<Zone> {
         let mut zones: Vec<Zone> = Vec::new();

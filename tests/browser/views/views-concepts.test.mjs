@@ -80,7 +80,7 @@ for (const [step, texts, micros] of [
   ["r-plus-w-and-still-stale&step=6", [/^strict quorum$/, /^[1-9]\d% stale$/, /^[1-9]\d% failed$/]],
   ["one-request-in-a-thousand&step=3", [/^n3 responded$/, /^23 ms$/, /^4\.3 ms$/]],
   ["two-writers-two-values&step=4", [/^context: A$/, /^c3 has the context/]],
-  ["one-request-in-a-thousand&step=4", [/^p99\.9 \d\d ms$/, /^median 4/, /^n3 slow$/]],
+  ["one-request-in-a-thousand&step=4", [/^p99\.9 \d\d ms$/, /^median 4/, /^Mean 4/]],
   ["a-busy-friday&step=9", [/^n3 slow$/, /^Convergence$/]],
 ]) {
   journey(`an 800 px embed shows ${step} without scrolling`, { ...FREE, viewport: { width: 800, height: 560 } }, async ({ page, url }) => {
@@ -95,8 +95,8 @@ for (const [step, texts, micros] of [
   });
 }
 
-journey("a chart that appears with its step is as wide as the slider", { hash: "#lesson=one-request-in-a-thousand&step=3", viewport: { width: 360, height: 780 } }, async ({ page }) => {
-  await page.evaluate(() => { location.hash = "lesson=one-request-in-a-thousand&step=4"; });
+journey("a chart that appears with its step is as wide as the slider", { hash: "#lesson=r-plus-w-and-still-stale&step=5", viewport: { width: 360, height: 780 } }, async ({ page }) => {
+  await page.evaluate(() => { location.hash = "lesson=r-plus-w-and-still-stale&step=6"; });
   await page.locator(".health .chart-grid").first().waitFor({ state: "attached" });
   await rendered(page);
   const [chart, slider] = await Promise.all([".health .chart-grid", ".timebar .range"].map((it) => page.locator(it).first().boundingBox()));

@@ -106,7 +106,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
     remote::use_results(&dispatch, is_printing);
     host::use_height(
         &node,
-        (shown.report.is_some(), study.filter(|_| is_text_only).map(|it| it.step)),
+        (shown.chart().is_some(), study.filter(|_| is_text_only).map(|it| it.step)),
     );
     // After a problem is submitted, its verdict comes first.
     use_stage_in_view(is_playing && study.is_none_or(|it| it.practice.is_none()));
@@ -119,7 +119,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
     let (has_fields, is_open) = use_more(session, shown);
     let on_open = use_callback(open.setter(), |what: Open, open| open.set(Some(what)));
 
-    let report = shown.report.clone().filter(|_| is_timed && !is_text_only);
+    let report = shown.chart().filter(|_| is_timed && !is_text_only);
     let totals = report.clone().map(|report| html! { <Totals {report} /> });
     let (totals, totals_in_view) =
         if use_media(HAS_TOTALS) { (totals, None) } else { (None, totals) };
@@ -248,7 +248,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
         tools: html! { if is_all { <Tools tool={wanted.tool} shown={shown.clone()} now={tools::now(session)} {theme} {on_open} /> } },
         card: html! { if wanted.has_card { <Card shown={shown.clone()} tool={wanted.tool} /> } },
         time: html! {
-            if is_timed && !is_text_only { <TimeBar session={session.clone()} chart_end={shown.report.as_ref().map(|it| it.end)} /> }
+            if is_timed && !is_text_only { <TimeBar session={session.clone()} chart_end={shown.chart().map(|it| it.end)} /> }
         },
         overlays: dialog(session, open, &dispatch),
         ..Parts::default()

@@ -55,7 +55,7 @@ pub fn Figure(FigureProps { session, caption }: &FigureProps) -> Html {
         <figure class={classes!("paper-picture", is_wide.then_some("is-wide"))}>
             { still::picture(&sight, Size::new(400.0, 400.0)) }
             if has_view { <div class="paper-view" inert=true><b>{ view.label() }</b><Views shown={shown.clone()} {view} is_staged=false /></div> }
-            if let Some(report) = shown.report.clone() {
+            if let Some(report) = shown.chart() {
                 <div class="paper-health" inert=true><HealthPanel {report} now={shown.view.moment.time} /></div>
             }
             <figcaption>{ caption }</figcaption>

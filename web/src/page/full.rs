@@ -107,13 +107,12 @@ pub fn Page(props: &PageProps) -> Html {
         notice: notes.unwrap_or_default(),
         views: views.or(totals.map(|it| pane("", it, Html::default()))).unwrap_or_default(),
         chart: shown
-            .report
-            .clone()
+            .chart()
             .map(|report| html! { <HealthPanel {report} now={session.playhead().time} /> }),
         tools: html! { <Tools {tool} {is_staged} shown={shown.clone()} now={tools::now(session)} {theme} {on_open} /> },
         card: html! { if wanted.has_card { <Card shown={shown.clone()} {tool} /> } },
         time: html! {
-            if regions.is_timed() { <TimeBar session={session.clone()} chart_end={shown.report.as_ref().map(|it| it.end)} /> }
+            if regions.is_timed() { <TimeBar session={session.clone()} chart_end={shown.chart().map(|it| it.end)} /> }
         },
         overlays: html! {
             <>
