@@ -76,9 +76,17 @@ journey("a phone shows a task with its controls, both shares of a chart, and the
     await rested(page);
     for (const part of [".lesson-body > h2", ".exercise", ".stage-field"]) await expect(page.locator(part), step).toBeInViewport(WHOLE);
   }
-  await go(page, "lesson=the-write-buffer");
-  await button(page, "Zero").tap();
-  await expect(page.locator(".lesson-answers p")).toBeInViewport(WHOLE);
+  const cost = (name) => button(page, name).evaluate((it) => getComputedStyle(it, "::after").content);
+  assert.match(await cost("Give me a tip"), /−0\.25 points/);
+  for (let tip = 0; tip < 2; tip += 1) await button(page, "Give me a tip").tap();
+  assert.match(await cost("Show me"), /−0\.5 points/);
+  await go(page, "lesson=the-hint-that-comes-home&step=3");
+  await button(page, "c1 repeats its put").tap();
+  for (const verdict of [".is-wrong", ".is-right"]) await expect(page.locator(`.lesson-answers > li:has(${verdict})`)).toBeInViewport(WHOLE);
+  await go(page, "lesson=one-difference-among-many-keys&step=6");
+  await expect(page.locator(".stage-field")).toContainText(/key\s*basket/);
+  await go(page, "lesson=one-request-in-a-thousand&step=4");
+  await expect(page.locator(".histogram")).toBeInViewport(WHOLE);
   await go(page, "lesson=r-plus-w-and-still-stale&step=6");
   await expect(page.locator(".health").getByText(/% stale$/)).toHaveCount(2);
   await button(page, "Next").click();

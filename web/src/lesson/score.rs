@@ -76,6 +76,17 @@ pub fn points(study: &Study, results: &Results) -> Html {
     html! { <p class="hint lesson-points" data-say="text">{ text }</p> }
 }
 
+/// What the next tip costs, or the solution after the last tip. `None` if it is free.
+pub fn help_cost(study: &Study, results: &Results, is_tip: bool) -> Option<String> {
+    let (task, mut after) = (study.step + 1, results.clone());
+    match is_tip {
+        true => after.note_hints(task, study.hints + 1),
+        false => after.note(task, false, None),
+    }
+    let cost = results.worth(task) - after.worth(task);
+    (cost > 0.0).then(|| format!("−{cost} {}", if cost < 1.0 { "points" } else { "point" }))
+}
+
 /// The score, the points of each task, and the rule.
 pub fn summary(study: &Study, results: &Results, credit: Credit) -> Html {
     if study.tasks.is_empty() {

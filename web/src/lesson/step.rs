@@ -170,9 +170,14 @@ pub fn LessonStep(props: &StepProps) -> Html {
             }
         </>
     };
-    let help = (is_goal && !is_over).then(|| match study.hints < step.hints.len() {
-        true => tag::button("button", say::lesson::HINT, reader(Reader::AsksForHint)),
-        false => tag::button("button", say::lesson::SHOW, reader(Reader::GivesUp)),
+    let help = (is_goal && !is_over).then(|| {
+        let is_tip = study.hints < step.hints.len();
+        let (name, request) = match is_tip {
+            true => (say::lesson::HINT, Reader::AsksForHint),
+            false => (say::lesson::SHOW, Reader::GivesUp),
+        };
+        let cost = score::help_cost(study, results, is_tip).filter(|_| has_points);
+        html! { <button type="button" class="button" data-cost={cost} onclick={reader(request)}>{ name }</button> }
     });
     let next = on(&dispatch, step, study, is_passed, *is_playing);
     framed(
