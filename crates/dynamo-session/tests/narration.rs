@@ -274,8 +274,12 @@ fn after_a_wipe_and_restart_a_get_comes_before_anti_entropy() {
                 &cluster(&format!("nodes=5 seed={seed} read-repair=off")),
                 &[PUT, "wipe n3"],
             );
-            let restarted = watched(&watched(&wiped, between), &["restart n3"]);
-            assert!(!stores_basket(&restarted, 3), "{seed}: {}", caption(&restarted));
+            let down = watched(&wiped, between);
+            // If n3 acknowledged the put too late, a fallback has a hint for it.
+            let has_hint =
+                view(&down).nodes.values().any(|it| it.hints().any(|hint| hint.0 == NodeId(3)));
+            let restarted = watched(&down, &["restart n3"]);
+            assert_eq!(stores_basket(&restarted, 3), has_hint, "{seed}: {}", caption(&restarted));
         }
     }
     let lines = [PUT, "wipe n3", "restart n3", "c1 get basket via n5"];
