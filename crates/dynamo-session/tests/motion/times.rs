@@ -83,9 +83,11 @@ fn faults(recording: &Recording, events: &Events, is_new: bool) -> Vec<String> {
     if recording.millis() > limit.min(either(15_000, 6_000)) {
         faults.push(format!("it takes {} ms", recording.millis()));
     }
+    // With so many timers, a conflict plays faster to stay within the limit of any action.
+    let haste = if events.requests > 2 && events.timers.len() > 2 { 2 } else { 1 };
     for (what, all, least) in [
-        ("a message", &events.featured, either(800, 400)),
-        ("a timer", &events.timers, either(1_000, 400)),
+        ("a message", &events.featured, either(800, 400) / haste),
+        ("a timer", &events.timers, either(1_000, 400) / haste),
     ] {
         let shortest = all.iter().map(|span| recording.millis_between(span.start, span.end)).min();
         faults.extend(
