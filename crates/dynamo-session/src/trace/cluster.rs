@@ -16,6 +16,13 @@ pub fn is_changing(view: &View) -> bool {
     newest.ring.members().iter().any(|it| is_running(view, it.node) && lags(it.node))
 }
 
+/// Whether a membership change lacks some nodes, and gossip has told all the others.
+pub(crate) fn is_stalled(view: &View) -> bool {
+    let (newest, missing) = (view.newest(), unreachable(view));
+    let knows = |node: NodeId| view.membership(node).history.len() >= newest.history.len();
+    !missing.is_empty() && newest.participants().iter().all(|it| missing.contains(it) || knows(*it))
+}
+
 /// The nodes that a membership change needs, but that are down, paused or partitioned off.
 pub fn unreachable(view: &View) -> Vec<NodeId> {
     let newest = view.newest();

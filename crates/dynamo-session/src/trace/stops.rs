@@ -50,8 +50,6 @@ impl Stop {
     /// The awaited results after `from`. Simulates as far as needed.
     pub fn result(run: &mut SharedRun, from: Moment, awaited: Awaited) -> Stop {
         let (response, mut end) = follow_requests(run, from, &awaited.requests);
-        let only_requests =
-            !awaited.recovery && awaited.changes.is_none() && awaited.repair.is_none();
         let early = match awaited.release {
             true => written(run, from),
             false => in_race(run, from, response).or_else(|| {
@@ -60,7 +58,7 @@ impl Stop {
                     .filter(|_| response > from)
             }),
         };
-        if let Some(end) = early.filter(|_| only_requests) {
+        if let Some(end) = early.filter(|_| awaited.is_only_requests()) {
             return Stop { awaited, response, end, pace: 1.0 };
         }
         if let Some(node) = awaited.repair {
@@ -75,8 +73,7 @@ impl Stop {
         if let Some(changes) = awaited.changes {
             let is_over = |view: &View| {
                 let is_complete = !cluster::is_changing(view) && !cluster::has_moved_keys(view);
-                view.newest().history.len() >= changes
-                    && (is_complete || !cluster::unreachable(view).is_empty())
+                view.newest().history.len() >= changes && (is_complete || cluster::is_stalled(view))
             };
             end = end.max(first(run, from, LONGEST, &is_over));
         }

@@ -63,6 +63,11 @@ impl Awaited {
         all
     }
 
+    /// Whether there is nothing but requests to wait for.
+    pub(crate) fn is_only_requests(&self) -> bool {
+        !self.recovery && self.changes.is_none() && self.repair.is_none()
+    }
+
     /// Whether there is nothing to wait for.
     pub fn is_empty(&self) -> bool {
         *self == Awaited::default()
