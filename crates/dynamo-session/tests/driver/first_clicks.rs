@@ -52,7 +52,7 @@ impl Click {
     }
 
     /// What it does, unless it is disabled.
-    fn action(self, session: &Session, view: &View) -> Option<Action> {
+    pub fn action(self, session: &Session, view: &View) -> Option<Action> {
         let key = key();
         let preset = |preset| {
             let obstacle = obstacle(&session.document.run, view, &key, preset);

@@ -2,14 +2,14 @@
 
 use std::ops::Range;
 
-use dynamo_core::{Fact, Message, Store, Subject, TaskKind};
+use dynamo_core::{Fact, Message, NodeId, Store, Subject, TaskKind};
 use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Session};
 use dynamo_sim::trace::Access;
 use dynamo_sim::{Time, TraceEvent, View};
 
 use super::recording::{Recording, TICK};
-use crate::integration::driver::{first_clicks, view};
+use crate::integration::driver::{after, first_clicks, view};
 
 /// What happened during an action.
 #[derive(Default)]
@@ -114,6 +114,26 @@ fn faults(recording: &Recording, events: &Events, is_new: bool) -> Vec<String> {
         }
     }
     faults
+}
+
+#[test]
+fn the_times_hold_with_two_faults_and_with_last_write_wins() {
+    use first_clicks::Click::{AddNode, Conflict, Crash, LastWriteWins, Put, Slow};
+    for (earlier, last) in [
+        (&[Crash(NodeId(2)), Crash(NodeId(4))][..], AddNode),
+        (&[Crash(NodeId(1)), LastWriteWins(true)], Conflict),
+        (&[Slow, Put(1), Crash(NodeId(1))], Put(1)),
+    ] {
+        let action = |click: first_clicks::Click, session: &Session| {
+            click.action(session, &view(session)).expect("an enabled control")
+        };
+        let before = (earlier.iter())
+            .fold(Session::default(), |session, click| after(&session, action(*click, &session)));
+        let newcomer = Session::default().with_stored(before.saved(), true);
+        let recording = Recording::of(&newcomer, action(last, &before));
+        let faults = faults(&recording, &events(&newcomer, &recording.rest), true);
+        assert!(faults.is_empty(), "{earlier:?}, {last:?}: {faults:?}");
+    }
 }
 
 #[test]

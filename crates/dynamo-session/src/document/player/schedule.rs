@@ -37,8 +37,10 @@ const HURRIED: Times = Times { new: 2_800.0, known: 2_800.0 };
 const MARGIN: f64 = 40.0;
 /// The part of the shorter limit that messages take at most, unless a caption slows them.
 const MOTION_SHARE: f64 = 0.75;
-/// The part of a limit that is kept for each later stage of an action.
+/// The part of a limit that is kept for a later stage of an action. The last one is a get, and
+/// those before it are puts, which can have timers and hints.
 const STAGE_SHARE: f64 = 0.16;
+const PUT_SHARE: f64 = 0.42;
 
 /// What a viewer can have seen, whichever nodes and versions it involved.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -63,6 +65,8 @@ pub(super) struct Showing<'a> {
     pub pace: f64,
     /// Whether it is the result of one click. A script instead pauses on the result of each step.
     pub is_action: bool,
+    /// Whether that click is a request, whatever else the cluster is busy with.
+    pub is_request: bool,
     /// How many stages of the action follow.
     pub later_stages: usize,
     /// In free play, how the action was asked for.
@@ -111,7 +115,7 @@ impl Showing<'_> {
         if !self.is_action || self.later_stages > 0 || click.spent > 0.0 {
             return Some(LONGEST);
         }
-        let base = if motions.is_healthy { HEALTHY } else { EVENTFUL };
+        let base = if self.is_request && motions.is_healthy { HEALTHY } else { EVENTFUL };
         let detours = motions.detours as f64;
         Some(Times {
             new: (base.new + detours * DETOUR.new).min(LONGEST.new),
@@ -124,11 +128,13 @@ impl Showing<'_> {
         let mut topics = beats.iter().flat_map(|beat| &beat.topics);
         let limit =
             if topics.all(|topic| self.seen.contains(topic)) { limits.known } else { limits.new };
-        let spent = self.click.map_or(0.0, |click| click.spent);
-        let share = (1.0 - spent - STAGE_SHARE * self.later_stages as f64).max(STAGE_SHARE);
+        let left = 1.0 - self.click.map_or(0.0, |click| click.spent);
+        let puts = self.later_stages.saturating_sub(1) as f64;
+        let most = (left - STAGE_SHARE * self.later_stages as f64).max(STAGE_SHARE);
+        let share = (most - (PUT_SHARE - STAGE_SHARE) * puts).max(STAGE_SHARE);
         let motion: f64 = beats.iter().map(Beat::motion).sum();
         hasten(beats, (MOTION_SHARE * share * limits.known / motion).min(1.0), 1.0);
-        fit(beats, share * limit - MARGIN);
+        fit(beats, share * limit - MARGIN, most * limit - MARGIN);
         (length(beats) + MARGIN) / limit
     }
 }
@@ -167,8 +173,9 @@ fn drop_caption(beats: &mut Vec<Beat>, index: usize) {
     }
 }
 
-/// Meets a limit with fewer captions, and only then with faster motion.
-fn fit(beats: &mut Vec<Beat>, limit: f64) {
+/// Meets a limit with fewer captions, and only then with faster motion. Hints and timers keep
+/// their time up to a length of `most`.
+fn fit(beats: &mut Vec<Beat>, limit: f64, most: f64) {
     const FASTER: f64 = 0.9;
     const ROUNDS: usize = 12;
     for round in 0..4 * ROUNDS {
@@ -181,7 +188,7 @@ fn fit(beats: &mut Vec<Beat>, limit: f64) {
             let Some(index) = costly.min_by_key(|index| beats[*index].rank) else { break };
             drop_caption(beats, index);
         }
-        if length(beats) <= limit {
+        if length(beats) <= if round < ROUNDS { limit } else { most } {
             return;
         }
         // Hints and timers keep their time for as long as other messages can give way.

@@ -112,6 +112,7 @@ impl Player {
             seen: self.click.and_then(|click| self.seen.get(..click.known)).unwrap_or_default(),
             pace: self.stop().map_or(1.0, |stop| stop.pace),
             is_action,
+            is_request: self.stop().is_some_and(|stop| stop.awaited.is_only_requests()),
             later_stages: self.course().map_or(0, |course| course.queue.len()),
             click: self.click,
         };

@@ -52,7 +52,7 @@ pub struct Span {
 
 pub struct Motions {
     pub all: Vec<Motion>,
-    /// Whether they are only the messages of requests that meet no fault.
+    /// Whether they include no timer and no featured message.
     pub is_healthy: bool,
     /// The timers after the first, and one more if a request is forwarded.
     pub detours: usize,
@@ -85,8 +85,10 @@ impl Motions {
                 motions.all.push(Motion { start: wait.start, end: wait.due, feature });
             }
         }
-        motions.detours += motions.all.iter().filter(|motion| motion.is_timer()).skip(1).count();
-        motions.is_healthy &= motions.all.iter().all(|motion| motion.feature.is_none());
+        // What is still under way at the end belongs to the next action.
+        let ended = || motions.all.iter().filter(|motion| motion.end <= showing.end.time);
+        motions.detours += ended().filter(|motion| motion.is_timer()).skip(1).count();
+        motions.is_healthy = ended().all(|motion| motion.feature.is_none());
         motions
     }
 
@@ -108,13 +110,12 @@ impl Motions {
         let last = played.view_at(showing.end);
         flights.extend(last.flights.iter().map(|(sent, flight)| (*sent, flight.due)));
         for (sent, end) in flights {
-            let Some((record, (name, message))) = trace.get(sent).zip(trace.message(sent)) else {
+            let Some((record, (_, message))) = trace.get(sent).zip(trace.message(sent)) else {
                 continue;
             };
             if hold::is_held(end) || !is_followed(steps, record.moment, message) {
                 continue;
             }
-            self.is_healthy &= matches!(name.subject, Subject::Request(_));
             // With last write wins, the puts of a conflict are stages of their own.
             let plot = steps.passage(record.moment).map(|passage| &passage.plot);
             let is_conflict = showing.later_stages > 0
