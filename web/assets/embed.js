@@ -166,7 +166,7 @@ if (globalThis.customElements && !customElements.get("dynamo-playground")) {
 
   /** @param {HTMLElement} code */
   const add = (code) => {
-    if (code.hidden || embeds.has(code) || code.parentNode.closest(blocks)) return;
+    if (code.hidden || !code.isConnected || embeds.has(code) || code.parentNode.closest(blocks)) return;
     // reveal.js first lays out its printed pages, so that their number does not depend on who loads first.
     if (/print-pdf/i.test(location.search) && code.closest(".reveal") && !code.closest(".pdf-page")) return;
     embeds.set(code, { block: code.closest("pre") ?? code, frame: new Playground() });

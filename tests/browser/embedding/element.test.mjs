@@ -135,6 +135,14 @@ hostJourney("an imported embed.js keeps a code block without a home, and draws o
   }
 });
 
+hostJourney("a code block that reveal.js has copied for its highlights becomes one embed, without an error", async (visit) => {
+  const copies = ["", "fragment", "fragment"].map((kind) => `<code class="dynamo ${kind}">crash n3</code>`);
+  await hosted(visit, { html: `${script(visit)}<pre>${copies.join("")}</pre>` }, async (page) => {
+    await expect(page.locator("iframe")).toHaveCount(1);
+    await expect(page.locator(".fragment")).toHaveCount(0);
+  });
+});
+
 test("the recipe for MkDocs is the configuration that is built", () => {
   assert.ok(readFileSync(join(ROOT, "tests", "hosts", "mkdocs", "mkdocs.yml"), "utf8").includes(DOCS.match(/```yaml\n([^`]+)/)[1]));
 });
