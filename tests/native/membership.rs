@@ -297,7 +297,7 @@ fn strict_world(seed: u64) -> String {
 #[ignore = "slow"]
 fn clients_read_their_own_strict_writes_while_members_come_and_go() {
     let (mut changes, mut reads) = (0, 0);
-    for seed in dynamo_seeds::seeds(60) {
+    for seed in dynamo_seeds::seeds_with(60, &[279]) {
         let run = Run::new(strict_world(seed).parse().expect("a script"));
         for finding in findings(&run) {
             let is_bad = matches!(finding.status, Status::Violated | Status::NotYetDue(_));

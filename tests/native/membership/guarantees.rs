@@ -221,3 +221,28 @@ fn requests_that_fail_for_lack_of_local_replicas_are_counted() {
         assert_says(&finding(&run, "liveness"), "counted", &["local quorum needs", "east has"]);
     }
 }
+
+/// n8 has not heard that n7 replaced n1 as a primary, so it forwards to n1, which cannot reach n2.
+#[test]
+fn a_joining_node_with_an_outdated_ring_fails_over_from_a_former_primary() {
+    for (n, request) in [(2, "get k3"), (2, "put k3 v"), (3, "get k3"), (3, "put k3 v")] {
+        // After this get, n1 suspects n2, and rejects the request instead of missing its quorum.
+        for earlier in ["", "at 5s c2 get k3 via n1"] {
+            let run = play(&format!(
+                "nodes=4 n={n} r={n} w={n} mode=strict seed=1 partitions=16 latency=constant-2ms;\
+                 at 0s join n7; at 5s cut n1 from n2; {earlier};\
+                 at 6s join n8; at 6001ms c1 {request} via n8; until 7s"
+            ));
+            let mut results = run.trace().iter().filter_map(|(_, record)| match &record.event {
+                TraceEvent::OperationEnded { ended, .. } => Some(ended),
+                _ => None,
+            });
+            let last = results.next_back().expect("a result");
+            assert!(
+                matches!(last, Ended::Stored | Ended::Found { .. }),
+                "{last:?}\n{}",
+                run.script()
+            );
+        }
+    }
+}

@@ -149,8 +149,20 @@ impl Node {
         }
     }
 
-    /// Forwards a request from outside the ring. This node's ring may be outdated, so if a quorum
-    /// seems impossible, any member that it can reach decides.
+    /// The same for a node outside the ring. Its ring may be outdated, so if a quorum seems
+    /// impossible, any member that it can reach decides.
+    fn next_member(&self, request: &Request, tried: &[NodeId]) -> Result<NodeId, Refusal> {
+        let (Request::Put(Put { strictness, .. }) | Request::Get(Get { strictness, .. })) = request;
+        let may_coordinate = |node: &NodeId| {
+            !tried.contains(node)
+                && !self.detector.seems_down(*node)
+                && (*strictness != Strictness::Local || self.is_local(*node))
+        };
+        let mut members = self.membership.ring.members().iter().map(|it| it.node);
+        self.next_replica(request, tried).or_else(|why| members.find(may_coordinate).ok_or(why))
+    }
+
+    /// Forwards a request from outside the ring.
     pub(super) fn forward_to_member(
         &mut self,
         request: Request,
@@ -158,15 +170,7 @@ impl Node {
         tried: &[NodeId],
         effects: &mut Effects,
     ) {
-        let (Request::Put(Put { strictness, .. }) | Request::Get(Get { strictness, .. })) = request;
-        let may_coordinate = |node: &NodeId| {
-            !tried.contains(node)
-                && !self.detector.seems_down(*node)
-                && (strictness != Strictness::Local || self.is_local(*node))
-        };
-        let mut members = self.membership.ring.members().iter().map(|it| it.node);
-        let to = self.next_replica(&request, tried);
-        match (to.or_else(|why| members.find(may_coordinate).ok_or(why)), request) {
+        match (self.next_member(&request, tried), request) {
             (Ok(to), request) => {
                 effects.note(Fact::HandsOn { request: request.id(), to });
                 self.forward(request, attempt, to, tried, effects);
@@ -260,14 +264,24 @@ impl Node {
     }
 
     /// Whether a coordinator that missed its quorum with this many answers may be the bad node. One
-    /// bad replica costs one answer, and none if a fallback can replace it.
-    pub(super) fn may_be_cut_off(&self, answers: u8, needed: u8, strictness: Strictness) -> bool {
+    /// bad replica costs one answer, and none if a fallback can replace it. A coordinator that is
+    /// no primary is always a suspect, because the primaries may still reach each other.
+    pub(super) fn may_be_cut_off(
+        &self,
+        key: &Key,
+        answers: u8,
+        needed: u8,
+        strictness: Strictness,
+    ) -> bool {
         let ring = &self.membership.ring;
         let n = ring.replicas(self.membership.n());
         let has_fallback = self.config.hinted_handoff
             && ring.members().len() > n.into()
             && strictness.primaries(needed) < n;
-        has_fallback || answers <= 1 || answers < n.saturating_sub(1)
+        has_fallback
+            || answers <= 1
+            || answers < n.saturating_sub(1)
+            || !self.membership.owners(key).contains(&self.id())
     }
 
     /// A coordinator has failed a request, so another tries. Returns the request if none does.
@@ -280,8 +294,14 @@ impl Node {
     ) -> Option<Forwarded> {
         let forwarded = self.take_back(request, from, effects)?;
         let Forwarded { request, to, .. } = &forwarded;
+        let is_first = to.len() == 1;
+        // An outdated ring justifies one more attempt. Trying every member would take too long.
+        let next = match is_first && !self.is_member() {
+            true => self.next_member(request, to),
+            false => self.next_replica(request, to),
+        };
         // A missed quorum costs a deadline, and a write gets another version, so it is retried once.
-        if (was_rejected || to.len() == 1) && self.next_replica(request, to).is_ok() {
+        if (was_rejected || is_first) && next.is_ok() {
             self.try_next(forwarded, effects);
             return None;
         }

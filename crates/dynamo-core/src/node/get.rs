@@ -330,7 +330,7 @@ impl Node {
         effects.note(Fact::QuorumMissed { request, answers, needed });
         let failed = GetOutcome::Failed(Refusal::TooFewAnswers { answers, needed });
         let Demand { needed, strictness, .. } = reading.round.demand();
-        let is_final = !self.may_be_cut_off(answers, needed, strictness);
+        let is_final = !self.may_be_cut_off(&reading.key, answers, needed, strictness);
         let hop = if is_final { Hop::Direct } else { reading.hop };
         Self::reply_get(request, reading.key, failed, hop, effects);
     }

@@ -372,7 +372,7 @@ impl Node {
         effects: &mut Effects,
     ) {
         let is_final = matches!(outcome, PutOutcome::Unknown { answers, .. }
-            if !self.may_be_cut_off(answers, put.needed, put.strictness));
+            if !self.may_be_cut_off(&put.key, answers, put.needed, put.strictness));
         let hop = if is_final { Hop::Direct } else { put.hop };
         Self::reply_put(put.request, put.key.clone(), outcome, hop, effects);
     }
