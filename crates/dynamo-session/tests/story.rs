@@ -78,6 +78,18 @@ fn last_request(view: &View) -> Option<&RequestView> {
     view.requests.values().max_by_key(|it| it.event).map(|it| &**it)
 }
 
+/// Whether a get that was answered before the step stored this hint, in its delayed read repair.
+fn is_hint_of_earlier_get(update: &Update, before: &Session, now: &Session) -> bool {
+    let (earlier, run) = (view(before), now.document.run.get());
+    let trace = run.trace();
+    let mut causes = std::iter::successors(trace.get(update.id), |it| trace.get(it.cause?));
+    update.cause == Cause::Hint
+        && causes.any(|it| {
+            matches!(&it.event, TraceEvent::TimerFired { timer: Timer::Stragglers(get), .. }
+                if earlier.requests.get(get).is_some_and(|it| it.ended.is_some()))
+        })
+}
+
 /// Whether the trace shows that a mechanism did its work between two states.
 fn has_acted(mechanism: Mechanism, before: &Session, now: &Session) -> bool {
     let (view, changes) = (view(now), changes(before, now));
@@ -96,7 +108,10 @@ fn has_acted(mechanism: Mechanism, before: &Session, now: &Session) -> bool {
             *ended == Ended::Stored && changes.iter().any(is_hint)
         }
         Mechanism::StrictQuorum => matches!(ended, Ended::Failed(_)) && changes.is_empty(),
-        Mechanism::HintedHandoff => only(Cause::Handoff),
+        Mechanism::HintedHandoff => {
+            let own = changes.iter().filter(|it| !is_hint_of_earlier_get(it, before, now));
+            own.map(|it| it.cause).dedup().eq([Cause::Handoff])
+        }
         Mechanism::StaleRead => {
             now.document.run.audit().flags().iter().any(|it| it.request == request && it.is_stale)
         }
@@ -229,7 +244,7 @@ fn follow(mut session: Session, seed: u64, mut detours: u32) -> BTreeSet<Mechani
 #[ignore = "slow"]
 fn every_promised_mechanism_acts_after_random_pauses_and_detours() {
     let mut counts = [0; 8];
-    for seed in dynamo_seeds::seeds_with(200, &[410_770_535]) {
+    for seed in dynamo_seeds::seeds_with(200, &[1_412, 410_770_535]) {
         let seen = follow(free_play(seed, &[]), seed, seed as u32 % 8);
         seen.into_iter().for_each(|it| counts[it as usize] += 1);
     }
