@@ -67,7 +67,10 @@ fn no_exercise_is_solved_by_random_presses() {
     let only = std::env::var("LESSON").ok();
     let mut failures = Vec::new();
     let entries = dynamo_lessons::syllabus().into_iter().flat_map(|it| it.lessons);
-    for name in entries.map(|it| it.name).filter(|it| only.as_ref().is_none_or(|only| only == it)) {
+    let mut names: Vec<_> = entries.map(|it| it.name).collect();
+    names.retain(|it| only.as_ref().is_none_or(|only| only == it));
+    assert!(!names.is_empty(), "Set LESSON to a listed lesson's file name, without `.md`.");
+    for name in names {
         // From the file, so that a writer needs no new build.
         let path = format!("{}/../dynamo-lessons/lessons/{name}.md", env!("CARGO_MANIFEST_DIR"));
         let lesson = std::fs::read_to_string(path).expect(&name).parse().expect(&name);

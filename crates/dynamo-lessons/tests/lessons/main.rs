@@ -43,6 +43,8 @@ fn run_with(script: &Script, actions: &str) -> Run {
 #[test]
 fn every_lesson_is_borne_out_by_its_run() {
     let only = std::env::var("LESSON").ok();
+    let exists = |name: &String| folder().join(format!("{name}.md")).is_file();
+    assert!(only.iter().all(exists), "Set LESSON to a lesson's file name, without `.md`.");
     let mut wrong = Vec::new();
     let glossary = fs::read_to_string(folder().join("glossary.md")).expect("a glossary");
     let known = read_glossary(&glossary).unwrap_or_else(|wrong| panic!("glossary.md:{wrong}"));
