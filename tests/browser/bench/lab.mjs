@@ -49,7 +49,8 @@ async function inChromium(site, selector, expected, question) {
       for (const kind of ["click", "change"]) addEventListener(kind, () => (begin = performance.now()), true);
       window.finished = new Promise((resolve) => new MutationObserver(() => {
         const status = document.querySelector(selector)?.textContent;
-        if (status) resolve({ status, seconds: (performance.now() - begin) / 1000 });
+        // A text with an ellipsis only reports progress.
+        if (status && !status.endsWith("…")) resolve({ status, seconds: (performance.now() - begin) / 1000 });
       }).observe(document.body, { childList: true, characterData: true, subtree: true }));
     }, selector);
     await (question ? page.getByLabel("Question").selectOption(question) : tool(page, "Laboratory"));
