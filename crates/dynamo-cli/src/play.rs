@@ -61,12 +61,18 @@ fn rejected_lines(run: &Run) -> Vec<String> {
     let (script, trace) = (run.script(), run.trace());
     let end = trace.count_until(Moment::end_of(script.horizon()));
     let (mut names, mut rejected) = (DotNames::default(), BTreeMap::new());
+    // Looking up a record unpacks its segment, and all segments together can take gigabytes.
+    let mut lookup = trace.clone();
     trace.show(0, end, |id, record| {
-        names.see(trace, record);
+        // These need a lookup and only name versions, which no reason mentions.
+        if !matches!(record.event, TraceEvent::DiskCompleted { .. }) {
+            names.see(&lookup, record);
+        }
         if let TraceEvent::CommandRefused { line, .. } = record.event {
             rejected.entry(line).or_insert_with(|| {
                 let line = script.setup.print_line(script.lines.get(line as usize)?);
-                Some(format!("“{line}” was {}.", row(trace, &names, id)?.note))
+                lookup.tidy();
+                Some(format!("“{line}” was {}.", row(&lookup, &names, id)?.note))
             });
         }
     });
