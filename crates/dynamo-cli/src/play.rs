@@ -64,7 +64,7 @@ fn rejected_lines(run: &Run) -> Vec<String> {
     // Looking up a record unpacks its segment, and all segments together can take gigabytes.
     let mut lookup = trace.clone();
     trace.show(0, end, |id, record| {
-        // These need a lookup and only name versions, which no reason mentions.
+        // Disk results would need a lookup. They only name versions, which no rejection mentions.
         if !matches!(record.event, TraceEvent::DiskCompleted { .. }) {
             names.see(&lookup, record);
         }

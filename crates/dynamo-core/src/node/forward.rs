@@ -265,7 +265,7 @@ impl Node {
 
     /// Whether a coordinator that missed its quorum with this many answers may be the bad node. One
     /// bad replica costs one answer, and none if a fallback can replace it. A coordinator that is
-    /// no primary is always a suspect, because the primaries may still reach each other.
+    /// not a primary may always be at fault, because the primaries may still reach each other.
     pub(super) fn may_be_cut_off(
         &self,
         key: &Key,
