@@ -6,7 +6,7 @@ import { unzipSync } from "fflate";
 import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
 import { answer, button, card, clean, more, notice, step, tool, useSecondFallback } from "../helpers/page.mjs";
-import { hosted } from "../helpers/released.mjs";
+import { hosted } from "../helpers/hosted.mjs";
 import { platform, recorded } from "../helpers/scorm.mjs";
 import { BASE, opened } from "../helpers/support.mjs";
 import { FREE, perform } from "../helpers/views.mjs";

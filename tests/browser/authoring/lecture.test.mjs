@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
 import { button, clean, fits, moment, notice, rested, text } from "../helpers/page.mjs";
-import { hosted, spliceHost } from "../helpers/released.mjs";
+import { hosted, spliceHost } from "../helpers/hosted.mjs";
 import { platform, recorded, responded } from "../helpers/scorm.mjs";
 import { teach } from "../helpers/step-list.mjs";
 import { opened } from "../helpers/support.mjs";

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
 import { button, card, clean, fits, onRing, rested, seek, text, tool } from "../helpers/page.mjs";
-import { hosted } from "../helpers/released.mjs";
+import { hosted } from "../helpers/hosted.mjs";
 import { field, list, reachExercise, row, solve, teach } from "../helpers/step-list.mjs";
 import { opened } from "../helpers/support.mjs";
 import { FREE, openAt, perform } from "../helpers/views.mjs";

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { POLL } from "../helpers/hosts.mjs";
 import { journey } from "../helpers/journey.mjs";
 import { answer, ask, button, moment, onRing, rested, settled, text, until } from "../helpers/page.mjs";
-import { hosted } from "../helpers/released.mjs";
+import { hosted } from "../helpers/hosted.mjs";
 
 const field = (page, name) => page.getByRole("dialog").getByLabel(name, { exact: true });
 const code = (page) => field(page, "Embed code").inputValue();

@@ -4,7 +4,7 @@ import { expect } from "../helpers/expect.mjs";
 import { inside, POLL } from "../helpers/hosts.mjs";
 import { hostJourney } from "../helpers/journey.mjs";
 import { text } from "../helpers/page.mjs";
-import { hosted } from "../helpers/released.mjs";
+import { hosted } from "../helpers/hosted.mjs";
 
 const head = ({ url }) => `<script src="${url}embed.js"></script><script>
   var heard = [];

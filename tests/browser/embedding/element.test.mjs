@@ -9,7 +9,7 @@ import { inside, isDrawnUnseen, POLL } from "../helpers/hosts.mjs";
 import { hostJourney } from "../helpers/journey.mjs";
 import { step, text } from "../helpers/page.mjs";
 import { statement } from "../helpers/problems.mjs";
-import { hosted } from "../helpers/released.mjs";
+import { hosted } from "../helpers/hosted.mjs";
 import { responded } from "../helpers/scorm.mjs";
 import { test } from "../suite.mjs";
 import { BASE, DIST, openTab, serveText } from "../helpers/support.mjs";

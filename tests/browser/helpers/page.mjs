@@ -48,6 +48,14 @@ const rendered = (page) => (page.evaluate ? page : page.locator("html")).evaluat
   for (let turn = 0; turn < 2; turn += 1) await new Promise((resolve) => setTimeout(resolve, 4));
 });
 
+// Changes the fragment without loading the page again. It must differ from the current one.
+export async function go(page, fragment) {
+  await page.evaluate((hash) => new Promise((heard) => {
+    addEventListener("hashchange", () => heard(), { once: true });
+    location.hash = hash;
+  }), fragment);
+}
+
 // Until time stands still: what an act set off has come to rest.
 export async function rested(page) {
   await rendered(page);

@@ -1,31 +1,49 @@
-// Helpers for the samples in tests/released. None depends on the wording of the page.
+// Finds the samples in tests/released, and compares the page with them.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import { unzipSync } from "fflate";
-import { FAST, fixFrames } from "./frame-clock.mjs";
-import { BASE, DIST, begun, openTab, serveText } from "./support.mjs";
+import { readdirSync, readFileSync } from "node:fs";
+import { join, sep } from "node:path";
+import { checking } from "./checking.mjs";
+import { eventually, expect } from "./expect.mjs";
+import { seek, text } from "./page.mjs";
+import { begun } from "./support.mjs";
 
-export const sample = (path) => readFileSync(new URL(`../../released/${path}`, import.meta.url), "utf8");
+const FOLDER = join(import.meta.dirname, "..", "..", "released");
+const PATHS = readdirSync(FOLDER, { recursive: true }).map((path) => path.replaceAll(sep, "/")).sort();
+
+export const exists = (path) => PATHS.includes(path);
+export const sample = (path) => readFileSync(join(FOLDER, path), "utf8");
 export const lines = (path) => sample(path).trimEnd().split("\n");
 export const json = (path) => JSON.parse(sample(path));
+// Each line as its first word and the rest.
+export const namedLines = (path) => lines(path).map((line) => line.split(/ (.*)/));
 
-// Continues a tab that a release has left in this state, and returns that tab's session storage.
-export async function reloadInto(page, origin, path) {
-  const { hash, local, session } = json(path);
-  // Only a page that is visited again restores its tab, so the storage is replaced between two visits.
-  await page.goto(`${origin}${BASE}${hash}`);
-  await begun(page);
-  await page.goto(`${origin}${BASE}licenses.txt`);
-  await page.evaluate(([local, session]) => {
+// The samples of all releases that match a pattern such as `saved/*.txt`.
+export function samples(pattern) {
+  const matcher = new RegExp(`^[^/]+/${pattern.replaceAll(".", "\\.").replace("*", "[^/]+")}$`);
+  const paths = PATHS.filter((path) => matcher.test(path));
+  assert.ok(paths.length > 0, `No release has ${pattern}.`);
+  return paths.map((path) => ({ path, release: path.split("/")[0] }));
+}
+
+export async function eachSample(pattern, check) {
+  for (const { path, release } of samples(pattern)) await checking(path, () => check(path, release));
+}
+
+export const distinctLines = (pattern) => [...new Set(samples(pattern).flatMap(({ path }) => lines(path)))];
+
+// Reloads the tab with the storage that a release left. It is set late, because a page that unloads writes its own.
+export async function reloadInto(page, { local, session }) {
+  await page.addInitScript(([local, session]) => {
     sessionStorage.clear();
     Object.assign(sessionStorage, session);
     Object.assign(localStorage, local);
   }, [local, session]);
-  await page.goBack();
+  await page.reload();
   await begun(page);
-  return session;
 }
+
+// The saved file in a tab's session storage, where it follows the fragment.
+export const fileOfTab = (session) => (session["dynamo.shown"] ?? session["dynamo.run"]).replace(/^.*\n/, "");
 
 // Every field of a value with its type, such as `.open[]: string`.
 export function fields(value, path = "") {
@@ -35,56 +53,29 @@ export function fields(value, path = "") {
   return [...new Set(Object.entries(value).flatMap(inner))];
 }
 
-// The results of the `window.dynamo` functions that return something.
-const results = (saved) => {
-  dynamo.open(saved);
-  const names = ["text", "file", "link", "branches", "moment", "picture", "names", "trace", "transcript", "traceHash"];
-  return { ...Object.fromEntries(names.map((name) => [name, dynamo[name]()])), play: dynamo.play(dynamo.text()) };
-};
+export const missing = (wanted, present) => wanted.filter((item) => !present.includes(item));
+export const commands = (script) => script.match(/^(setup|at|when) .*/gm);
 
-// Their fields are listed in the page, because Playwright takes seconds to copy a long trace.
-export const resultFields = async (page, saved) => (await page.evaluateHandle(results, saved)).evaluate(fields);
+// A saved file without the line that names the version that wrote it.
+const content = (file) => file.split("----")[0];
 
-// Serves `html` from another origin, and calls `body` with that page and its innermost iframe.
-export async function hosted({ browser, origin }, { html, files, depth = 1 }, body) {
-  const host = await serveText(`<!doctype html><title>Host</title><body>${html}`, files);
-  const { context, page, problems } = await openTab(browser, [origin, host.origin]);
-  try {
-    await fixFrames(context, FAST);
-    await page.goto(host.origin);
-    let frame = page;
-    for (let level = 0; level < depth; level += 1) frame = await (await frame.waitForSelector("iframe")).contentFrame();
-    await frame.waitForFunction(() => globalThis.dynamo, null, { polling: 50 });
-    await body(page, frame);
-    assert.deepEqual(problems, []);
-  } finally {
-    await context.close();
-    host.stop();
+export const hasFile = (page, file) => eventually(async () => assert.equal(content(await page.evaluate(() => dynamo.file())), content(file)));
+export const hasMode = (page, mode) => expect(page.locator("[name=mode]:checked")).toHaveValue(mode);
+export const hasView = (page, view) => expect(page.locator(`#tab-${view}`)).toHaveAttribute("aria-selected", "true");
+export const hasNoError = async (page) => assert.deepEqual(await page.locator(".notice.is-error").allTextContents(), []);
+
+// This run also exists as links, stored tabs and an iframe line.
+export const CAPTIONED = { file: sample("045fec5/saved/captions.txt"), end: 1_070_873 };
+
+export async function hasCaptions(page) {
+  const captions = CAPTIONED.file.match(/(?<=^# ).*/gm);
+  for (const [index, micros] of [5_000, 1_000_000, CAPTIONED.end].entries()) {
+    await seek(page, micros);
+    await expect(page.locator(".caption")).toHaveText(captions[index]);
   }
 }
 
-// A SPLICE host that has `state` stored and collects what it receives in `messages`.
-export const spliceHost = (src, state = null) => ({
-  html: `<script>
-    var messages = [];
-    addEventListener("message", ({ source, data }) => {
-      messages.push(data);
-      const response = { subject: "SPLICE.getState.response", message_id: data.message_id, state: ${JSON.stringify(state)} };
-      if (data.subject === "SPLICE.getState") source.postMessage(response, "*");
-    });
-  </script><iframe src="${src}" width="900" height="700"></iframe>`,
-});
-
-// A SCORM platform that launches a lesson's package with `stored` values and collects updates in `written`.
-export const scormHost = (lesson, stored = {}) => ({
-  html: `<script>
-    var stored = ${JSON.stringify(stored)}, written = {};
-    var API = {
-      LMSInitialize: () => "true", LMSFinish: () => "true", LMSCommit: () => "true",
-      LMSGetValue: (name) => written[name] ?? stored[name] ?? "",
-      LMSSetValue: (name, value) => { written[name] = value; return "true"; },
-    };
-  </script><iframe src="index.html" width="900" height="700"></iframe>`,
-  files: unzipSync(readFileSync(join(DIST, "scorm", `${lesson}.zip`))),
-  depth: 2,
-});
+export async function continuesChapter(page, nextCommand) {
+  await page.locator("button.next").click();
+  await eventually(async () => assert.match(await text(page), nextCommand));
+}

@@ -2,18 +2,11 @@
 import assert from "node:assert/strict";
 import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { button, clean, END, rested, seek, tool, useSecondFallback } from "../helpers/page.mjs";
+import { button, clean, END, go, rested, seek, tool, useSecondFallback } from "../helpers/page.mjs";
 import { opened } from "../helpers/support.mjs";
 
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
 const WHOLE = { ratio: 0.99 };
-
-async function go(page, fragment) {
-  await page.evaluate((hash) => new Promise((heard) => {
-    addEventListener("hashchange", heard, { once: true });
-    location.hash = hash;
-  }), fragment);
-}
 
 async function finishFirstChapter(page) {
   for (const name of ["Crash n2 and n3", "It succeeds", "Put with a strict quorum", "Restart n2 and n3"]) {

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { hostJourney, journey } from "../helpers/journey.mjs";
 import { button, clean, END, seek, step, tool, useSecondFallback } from "../helpers/page.mjs";
-import { hosted } from "../helpers/released.mjs";
+import { hosted } from "../helpers/hosted.mjs";
 import { platform, recorded } from "../helpers/scorm.mjs";
 import { BASE, begun, DIST } from "../helpers/support.mjs";
 

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { journey } from "../helpers/journey.mjs";
 import { button, clean, fits, notice, onRing, text, tool } from "../helpers/page.mjs";
 import { solveClocks, statement } from "../helpers/problems.mjs";
-import { hosted, spliceHost } from "../helpers/released.mjs";
+import { hosted, spliceHost } from "../helpers/hosted.mjs";
 import { platform, recorded, responded } from "../helpers/scorm.mjs";
 import { BASE, opened } from "../helpers/support.mjs";
 

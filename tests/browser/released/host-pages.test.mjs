@@ -1,0 +1,163 @@
+// Sites that copied an iframe line, a script or a page from a released version work with today's page.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { checking } from "../helpers/checking.mjs";
+import { expect } from "../helpers/expect.mjs";
+import { hosted } from "../helpers/hosted.mjs";
+import { inside, POLL } from "../helpers/hosts.mjs";
+import { hostJourney } from "../helpers/journey.mjs";
+import { moment, rested, text } from "../helpers/page.mjs";
+import { statement } from "../helpers/problems.mjs";
+import { CAPTIONED, commands, eachSample, hasMode, hasNoError, hasView, json, lines, namedLines, sample } from "../helpers/released.mjs";
+import { DIST } from "../helpers/support.mjs";
+
+const post = (page, message) => page.evaluate((message) => frames[0].postMessage(message, "*"), message);
+const isResized = (page) => page.waitForFunction(() => document.querySelector("iframe").style.height !== "560px");
+
+// What each line has to show, by its name.
+const IFRAMES = {
+  "free-play": async (frame) => {
+    assert.match(await text(frame), /put list "nails & <glue>"/);
+    assert.deepEqual(await moment(frame), { micros: 24_942, after: 1 });
+    await frame.locator("#put-value").waitFor();
+  },
+  example: async (frame) => {
+    assert.equal((await moment(frame)).micros, 1_000_000);
+    await frame.getByRole("heading", { name: "Two halves of a cluster" }).waitFor();
+    await frame.locator("#tab-replicas[aria-selected=true]").waitFor();
+  },
+  comparison: (frame) => frame.locator(".twin-side").nth(1).waitFor(),
+  lesson: (frame) => frame.locator(".lesson-place").getByText(/\b3 of 6/).waitFor(),
+  practice: async (frame) => assert.match(await statement(frame), /\[n\d:\d/),
+  captions: async (frame) => {
+    await frame.getByRole("heading", { name: "Week 3: hints & more" }).waitFor();
+    await frame.getByText("Größe 100%").waitFor();
+    await hasMode(frame, "keys");
+    assert.equal((await moment(frame)).micros, CAPTIONED.end);
+  },
+  narrated: async (frame) => {
+    await hasView(frame, "messages");
+    assert.deepEqual(commands(await text(frame)), commands(sample("fc42db3/saved/narrated.txt")));
+  },
+};
+
+hostJourney("the iframe lines of Share show their run, time, view and controls", (visit) => eachSample("browser/iframes.txt", async (path) => {
+  for (const [name, line] of namedLines(path)) {
+    await checking(name, () => hosted(visit, { html: line.replace("https://HOST/", visit.url) }, async (_, frame) => {
+      await IFRAMES[name](frame);
+      await hasNoError(frame);
+    }));
+  }
+}));
+
+// Every version of the element has these attributes.
+const BASIC_ELEMENT = {
+  attributes: 'open="the-write-that-survives" t="1s" theme="dark"',
+  async check(page, frame) {
+    assert.equal((await moment(frame)).micros, 1_000_000);
+    await frame.locator("html[data-theme=dark]").waitFor();
+    await isResized(page);
+    for (const play of [{ subject: "dynamo.set", play: true }, "slide:start"]) {
+      await post(page, { subject: "dynamo.set", t: "2s", play: false });
+      await frame.waitForFunction(() => dynamo.moment().micros === 2_000_000, null, POLL);
+      await post(page, play);
+      await frame.waitForFunction(() => dynamo.moment().micros > 2_000_000, null, POLL);
+    }
+  },
+};
+
+// The attributes that a release added.
+const ELEMENTS = {
+  "678c2f7": {
+    attributes: `md="${new URLSearchParams(lines("678c2f7/lesson-link.txt")[0].slice(1)).get("md")}" step="4" view="merkle"`,
+    async check(page, frame) {
+      await frame.locator(".lesson").getByText("11:00, concurrent updates").first().waitFor();
+      await hasView(frame, "merkle");
+      await post(page, { subject: "dynamo.set", view: "gossip" });
+      await hasView(frame, "gossip");
+    },
+  },
+  "c7d3a3f": {
+    attributes: 'practice="clocks:1" seed="7"',
+    async check(_, frame) {
+      const [clock] = sample("c7d3a3f/practice/seed-7.txt").match(/\[n\d:\d.*?\]/);
+      await frame.locator(".problem-statement").getByText(clock).first().waitFor();
+    },
+  },
+  "43bc9ec": {
+    attributes: 'open="merkle-repair" t="3s" controls="all"',
+    async check(page, frame) {
+      assert.equal((await moment(frame)).micros, 3_000_000);
+      await frame.locator("#put-value").waitFor();
+      await isResized(page);
+    },
+  },
+  "045fec5": {
+    attributes: 'open="the-write-that-survives" controls="all" mode="keys"',
+    async check(page, frame) {
+      await hasMode(frame, "keys");
+      await isResized(page);
+      await page.locator("dynamo-playground").evaluate((it) => { it.mode = "gossip"; });
+      await hasMode(frame, "gossip");
+    },
+  },
+};
+
+hostJourney("a bundled embed.js shows, resizes and controls its element", (visit) => eachSample("browser/embed.js", async (path, release) => {
+  const { attributes, check } = ELEMENTS[release] ?? BASIC_ELEMENT;
+  const html = `<script src="embed.js"></script><dynamo-playground home="${visit.url}" ${attributes}></dynamo-playground>`;
+  await hosted(visit, { html, files: { "embed.js": sample(path) } }, check);
+}));
+
+hostJourney("a bundled slides.js shows the captions of a script step by step", (visit) => eachSample("browser/slides.js", async (path, release) => {
+  const script = sample(`${release}/saved/narrated.txt`).split("show at")[0].replaceAll("<", "&lt;");
+  const html = `<meta charset="utf-8"><script src="embed.js"></script><script src="slides.js"></script>
+    <section data-dynamo-clicker data-dynamo-home="${visit.url}"><pre><code class="dynamo">${script}</code></pre></section>
+    <script>
+      var turns = [];
+      DynamoSlides.init({
+        getCurrentSlide: () => document.querySelector("section"), isOverview: () => false, isPaused: () => false,
+        on() {}, next: () => turns.push("next"), prev: () => turns.push("prev"),
+      });
+    </script>`;
+  const files = { "embed.js": sample(`${release}/browser/embed.js`), "slides.js": sample(path) };
+  await hosted(visit, { html, files }, async (page, frame) => {
+    await isResized(page);
+    await page.keyboard.press("PageUp");
+    await page.waitForFunction(() => globalThis.turns.join() === "prev");
+    for (const { caption } of json(`${release}/narrated-steps.json`).slice(0, 2)) {
+      await page.keyboard.press("PageDown");
+      await expect(frame.locator(".caption")).toHaveText(caption);
+    }
+  });
+}));
+
+// A site either bundled the embed.js of its release, or links to the current one.
+async function withEitherScript(visit, release, source, check) {
+  const html = source.replaceAll('src="./?', `src="${visit.url}?`).replace("<body>", `<body data-dynamo-home="${visit.url}">`);
+  const scripts = { bundled: sample(`${release}/browser/embed.js`), current: readFileSync(join(DIST, "embed.js")) };
+  for (const [name, script] of Object.entries(scripts)) {
+    await checking(`${name} embed.js`, () => hosted(visit, { html, files: { "embed.js": script } }, check));
+  }
+}
+
+hostJourney("the buttons of the example chapter drive its figure", (visit) => eachSample("browser/chapter.html", async (path, release) => {
+  await withEitherScript(visit, release, sample(path), async (page) => {
+    const figure = await inside(page.locator("#quorum iframe"));
+    for (const result of ["c1 found milk in the basket.", "c1 could not read the basket."]) {
+      await page.locator("#crash").click();
+      await page.locator("#read").click();
+      await expect(page.locator("#result")).toHaveText(result);
+      await rested(figure);
+    }
+  });
+}));
+
+hostJourney("two calls of act still race", (visit) => eachSample("browser/race.html", async (path, release) => {
+  const { script, results } = json(`${release}/browser/race.json`);
+  await withEitherScript(visit, release, sample(path), async (page, frame) => {
+    await expect(page.locator("#results > li")).toHaveText(results);
+    assert.equal(await text(frame), script);
+  });
+}));

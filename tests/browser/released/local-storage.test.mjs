@@ -1,0 +1,66 @@
+// A new tab finds the progress, grades and runs that released versions left in local storage.
+import assert from "node:assert/strict";
+import { expect } from "../helpers/expect.mjs";
+import { hostJourney } from "../helpers/journey.mjs";
+import { tool } from "../helpers/page.mjs";
+import { CAPTIONED, hasFile, json, samples } from "../helpers/released.mjs";
+import { opened, openTab } from "../helpers/support.mjs";
+import { openLatest } from "../helpers/work.mjs";
+
+// What a visitor finds besides the theme and the last run, starting on the page without a fragment.
+const PROGRESS = {
+  "0.2.0": async ({ page, stored }) => {
+    await page.waitForURL(/#lesson=n-r-and-w&step=3/);
+    assert.equal(await page.evaluate(() => localStorage.getItem("dynamo.lessons")), stored["dynamo.lessons"]);
+  },
+  "c7d3a3f": async ({ page, visit }) => {
+    await visit("#practice=clocks:2&seed=7&step=1");
+    // Only a problem that has been answered shows a verdict.
+    await page.locator(".lesson-verdict").waitFor();
+  },
+  "43bc9ec": async ({ page, visit }) => {
+    await page.waitForURL(/#lesson=gossip&step=2/);
+    await visit("#lesson=the-hint-that-comes-home&step=6");
+    await page.getByRole("heading", { name: /88%/ }).waitFor();
+    await visit("#practice=clocks:2&seed=7&step=1");
+    await page.locator(".lesson-verdict").waitFor();
+    await page.locator(".lesson").getByText("[n1:3, n2:2, n3:2]").waitFor();
+    await visit("#free");
+  },
+  "55bf979": async ({ page }) => {
+    await expect(page.locator(".tour-chapters [aria-current]")).toHaveAttribute("data-link", "#chapter=conflicts");
+    await tool(page, "Lessons");
+    for (const index of [0, 1]) await expect(page.locator(".topic-link").filter({ hasText: `Chapter ${index + 1}` })).toContainText("done");
+  },
+};
+
+function withStorage(claim, stored, check) {
+  hostJourney(claim, async ({ browser, origin, url }) => {
+    const { page, problems } = await openTab(browser, origin);
+    await page.goto(`${url}licenses.txt`);
+    await page.evaluate((stored) => { Object.assign(localStorage, stored); }, stored);
+    const visit = async (fragment) => {
+      await page.goto("about:blank");
+      await opened(page, url + fragment);
+    };
+    await check({ page, visit, stored });
+    assert.deepEqual(problems, []);
+  });
+}
+
+for (const { path, release } of samples("browser/local-storage.json")) {
+  withStorage(`the theme, progress and last run of ${release} are restored`, json(path), async ({ page, visit, stored }) => {
+    await visit("");
+    await page.locator(`html[data-theme=${stored["dynamo.theme"]}]`).waitFor();
+    await PROGRESS[release]?.({ page, visit, stored });
+    if (!stored["dynamo.last-run"]) return;
+    await openLatest(page);
+    await hasFile(page, stored["dynamo.last-run"]);
+  });
+}
+
+withStorage("a captioned run is listed after its tab went on to an example", json("045fec5/browser/changed-example.json").local, async ({ page, visit }) => {
+  await visit("#free");
+  await openLatest(page);
+  await hasFile(page, CAPTIONED.file);
+});

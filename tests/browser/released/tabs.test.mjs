@@ -1,0 +1,76 @@
+// A tab of a released version continues when it reloads into today's page.
+import assert from "node:assert/strict";
+import { expect } from "../helpers/expect.mjs";
+import { journey } from "../helpers/journey.mjs";
+import { branches, button, text, tool } from "../helpers/page.mjs";
+import { CAPTIONED, continuesChapter, fileOfTab, hasFile, hasMode, json, reloadInto, sample, samples } from "../helpers/released.mjs";
+import { field } from "../helpers/step-list.mjs";
+import { documents, yourWork } from "../helpers/work.mjs";
+
+const withoutMoment = (file) => file.split("show at")[0];
+
+// What some tabs have to show besides their run and their documents.
+const TABS = {
+  "0.2.0/browser/session-storage.json": (page) => expect(page.locator("#put-value")).toHaveValue("half typed"),
+  "43bc9ec/browser/session-storage.json": async (page, session) => {
+    assert.deepEqual(await branches(page), ["join n6"]);
+    await expect(page.locator("#put-value")).toHaveValue("half typed");
+    await tool(page, "Script");
+    await page.waitForFunction((draft) => [...document.querySelectorAll("dialog textarea")].some((it) => it.value === draft), session["dynamo.draft"]);
+  },
+  "045fec5/browser/own-run.json": async (page) => {
+    await hasMode(page, "keys");
+    await expect(page.locator("#put-value")).toHaveValue('{"name":"Zoë","plan":"pro"}');
+  },
+  "045fec5/browser/changed-example.json": async (page) => {
+    await button(page.getByRole("banner"), "Free play").click();
+    await hasFile(page, CAPTIONED.file);
+  },
+  "045fec5/browser/chapter.json": async (page) => {
+    await hasFile(page, sample("045fec5/saved/chapter.txt"));
+    await continuesChapter(page, /c2\.1 get basket/);
+  },
+  "fc42db3/browser/chapter.json": (page) => continuesChapter(page, /wipe n3\nat /),
+  "fc42db3/browser/comparison.json": (page) => expect(page.locator(".totals select")).toHaveValue(/R = 1.*W = 1/),
+  "2c5835c/browser/lesson.json": async (page, session) => {
+    await expect(field(page, "Title")).toHaveValue("Week 7: when is a read stale?");
+    await button(page, "Edit as Markdown").click();
+    await expect(page.locator("dialog textarea")).toHaveValue(session["dynamo.draft"]);
+  },
+  "2c5835c/browser/changed-example.json": async (page) => {
+    await button(page, "Free play").click();
+    assert.equal(await text(page), withoutMoment(fileOfTab(json("2c5835c/browser/lesson.json").session)));
+  },
+  "d9ca3ba/browser/documents.json": async (page) => {
+    await yourWork(page);
+    await expect(documents(page)).toHaveCount(3);
+  },
+  "55bf979/browser/clicked-branch.json": async (page) => assert.deepEqual(await branches(page), ["crash n2"]),
+};
+
+async function opensDocuments(page, local) {
+  for (const [, entry] of Object.entries(local).filter(([name]) => name.startsWith("dynamo.document."))) {
+    const title = entry.split("\t")[5];
+    await yourWork(page);
+    await button(documents(page).filter({ hasText: title }), "Open").click();
+    assert.equal(withoutMoment(await page.evaluate(() => dynamo.file())), withoutMoment(entry.replace(/^.*\n/, "")), title);
+  }
+}
+
+// The early samples hold only the session storage.
+function tabOf(path) {
+  const stored = json(path);
+  return path.endsWith("/session-storage.json") ? { hash: stored["dynamo.run"].split("\n")[0], local: {}, session: stored } : stored;
+}
+
+for (const { path } of samples("browser/*.json")) {
+  const tab = tabOf(path);
+  // Merge drafts have their own test.
+  if (!tab.session || path.endsWith("/merge.json")) continue;
+  journey(`${path} keeps its run, typed text and documents`, { hash: tab.hash }, async ({ page }) => {
+    await reloadInto(page, tab);
+    await hasFile(page, fileOfTab(tab.session));
+    await TABS[path]?.(page, tab.session);
+    await opensDocuments(page, tab.local);
+  });
+}
