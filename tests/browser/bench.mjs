@@ -41,10 +41,10 @@ const browser = await launch();
 try {
   print(`median of ${rounds} (min to max)`, "baseline", "candidate", "ratio (budget)");
   for (const name of names) {
-    const samples = await alternate(sites, rounds, (site) => MEASURES[name]({ browser, site, isBaseline: site === sites[0] }));
+    const samples = await alternate(sites, rounds, (site) => MEASURES[name]({ browser, site }));
     for (const { label, baseline, candidate, ratio, budget, passes } of compare(...samples)) {
       const verdict = budget === Infinity ? "" : `(${budget.toFixed(2)}) ${passes ? "ok" : "OVER BUDGET"}`;
-      print(label, baseline ? spread(baseline) : "none", spread(candidate), `${ratio.toFixed(2)} ${verdict}`);
+      print(label, spread(baseline), spread(candidate), `${ratio.toFixed(2)} ${verdict}`);
       if (!passes) process.exitCode = 1;
     }
   }

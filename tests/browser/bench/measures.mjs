@@ -109,7 +109,7 @@ export const click = (build) => inTab(build, IDLE, async ({ page, throttle }) =>
   return { "click to first feedback, ms": feedback, "click to result, ms": result };
 });
 
-// A visit and a click with 200 titled documents in storage. A build without Your work keeps only the last.
+// A visit and a click with 200 titled documents in storage.
 export const documents = (build) => inTab(build, IDLE, async ({ page, throttle }) => {
   const count = await page.evaluate((idle) => {
     const steps = Array.from({ length: 8 }, (_, step) => `# ${"A caption. ".repeat(15)}\nat ${step}ms c1 put k${step} v\n`);
@@ -119,7 +119,7 @@ export const documents = (build) => inTab(build, IDLE, async ({ page, throttle }
     }
     return Object.keys(localStorage).filter((it) => it.startsWith("dynamo.document.")).length;
   }, IDLE);
-  assert.ok(build.isBaseline || count === 200, `${count} documents are stored.`);
+  assert.equal(count, 200, `${count} documents are stored.`);
   await page.goto("about:blank");
   await throttle();
   const start = await untilItResponds(page, `${build.site.url}#free`);
@@ -130,8 +130,6 @@ export const documents = (build) => inTab(build, IDLE, async ({ page, throttle }
 
 // "What can go wrong?", as a multiple of the first feedback of a click in the same tab.
 export const risks = (build) => inTab(build, IDLE, async ({ page, throttle }) => {
-  const opener = page.getByRole("button", { name: "What can go wrong?" });
-  if (build.isBaseline && await opener.count() === 0) return {};
   await throttle();
   const { feedback } = await puts(page);
   await page.evaluate(() => dynamo.seek(16e6));

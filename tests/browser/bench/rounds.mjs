@@ -38,13 +38,11 @@ export async function alternate(builds, rounds, measure) {
 }
 
 // Takes the samples of the baseline and the candidate, `{ label: figure }` per round, and returns a row per label.
-// A baseline without the feature may lack a figure that has a budget of its own.
 export function compare(...sides) {
   return Object.keys({ ...sides[0][0], ...sides[1][0] }).map((label) => {
     const name = label.split(",")[0];
     const isOwn = Object.hasOwn(OWN_BUDGETS, name);
-    const [baseline, candidate] = sides.map((samples, side) => {
-      if (isOwn && side === 0 && !(label in samples[0])) return null;
+    const [baseline, candidate] = sides.map((samples) => {
       const figures = samples.map((sample) => sample[label]);
       if (!figures.every((figure) => figure > 0)) throw new Error(`A round measured nothing for "${label}": ${figures}`);
       return { median: quantile(figures, 0.5), min: Math.min(...figures), max: Math.max(...figures) };

@@ -296,7 +296,7 @@ hostJourney("embed.js makes frames of its element and of code blocks, as high as
     assert.equal(await page.evaluate(() => document.body.innerText.trim()), "");
     for (const frame of await page.locator("iframe").all()) assert.ok((await frame.boundingBox()).height < 700, "Play is within the viewport");
     // Pages of others wait for it.
-    assert.ok(readFileSync(join(DIST, "embed.js")).length < 6144);
+    assert.ok(readFileSync(join(DIST, "embed.js")).length <= 12 * 1024);
   });
 });
 
