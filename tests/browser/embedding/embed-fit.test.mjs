@@ -74,10 +74,12 @@ async function walk([fragments, end]) {
       for (await rendered(); named("Give me a tip"); await rendered()) named("Give me a tip").click();
       const play = named("See what happens") ?? named("Show me");
       if (play) {
+        const isExercise = play.textContent === "Show me";
         play.click();
         await check(`${name}, during step ${step}`);
         dynamo.seek(end);
         await until(`${name}, step ${step}`, () => named("Next"));
+        if (isExercise) await until(`${name}, step ${step}`, () => document.body.innerText.includes("Goal reached."));
         await check(`${name}, after step ${step}`);
       }
       (await until(`${name}, step ${step}`, () => named("Next"))).click();

@@ -1,70 +1,8 @@
-// An exercise has only the controls that it needs, and the clicks of its last tip solve it.
+// An exercise that a teacher wrote has the controls that its solution needs.
 import assert from "node:assert/strict";
-import { readFileSync, readdirSync } from "node:fs";
-import { join } from "node:path";
+import { controlNames, follow, row } from "../helpers/exercises.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { button, clean, rested, tool } from "../helpers/page.mjs";
-
-const FOLDER = join(import.meta.dirname, "..", "..", "..", "crates", "dynamo-lessons", "lessons");
-const row = (page) => page.getByRole("region", { name: "Exercise", exact: true });
-const names = (page) => row(page).locator("select, textarea, button").evaluateAll((all) => all.map((it) => it.ariaLabel ?? it.textContent));
-
-// A name is quoted, or else one word.
-const NAME = String.raw`("[^"]+"|\w+)`;
-const CLICKS = new RegExp([
-  String.raw`choose (node|client) (\w+)`,
-  String.raw`(?:set|and) ${NAME} to (\w+)`,
-  String.raw`enter "([^"]+)"( as the key)?`,
-  String.raw`turn (on|off) "([^"]+)"`,
-  String.raw`click ${NAME}`,
-  String.raw`do the same with ([^.]+)`,
-].join("|"), "gi");
-
-// Does what a tip says, and nothing else.
-async function follow(page, hint) {
-  const field = (name) => row(page).getByLabel(name.replaceAll('"', ""), { exact: true });
-  let last;
-  const click = async (name) => {
-    await button(row(page), name).click();
-    await rested(page);
-    last = name;
-  };
-  for (const match of hint.replaceAll("`", "").matchAll(CLICKS)) {
-    const [, kind, chosen, list, option, text, isKey, state, toggle, name, others] = match;
-    if (kind) await field(kind === "node" ? "Node" : "Client").selectOption(chosen);
-    if (list) {
-      const options = await field(list).locator("option").allTextContents();
-      await field(list).selectOption(options.find((it) => it.split(" ")[0] === option) ?? option);
-    }
-    if (text) await field(isKey ? "Key" : "Value").fill(text);
-    if (toggle) await row(page).getByRole("switch", { name: toggle, checked: state === "off" }).click();
-    if (name) await click(name.replaceAll('"', ""));
-    for (const node of others?.match(/n\d+/g) ?? []) {
-      await field("Node").selectOption(node);
-      await click(last);
-    }
-  }
-}
-
-const EXERCISES = readdirSync(FOLDER).flatMap((file) => readFileSync(join(FOLDER, file), "utf8").split("\n## ")
-  .flatMap((text, step) => (/^goal /m.test(text) ? [{ hash: `lesson=${file.replace(".md", "")}&step=${step}`, title: text.split("\n")[0], hint: text.match(/^> .*/gm).at(-1) }] : [])));
-
-journey("every exercise is solved at the first attempt by the clicks of its last tip", { hash: "#free" }, async ({ page }) => {
-  assert.ok(EXERCISES.length >= 29, `${EXERCISES.length}`);
-  for (const { hash, title, hint } of EXERCISES) {
-    await page.evaluate((hash) => { location.hash = hash; }, hash);
-    await page.getByRole("heading", { name: title.replaceAll("`", "") }).waitFor();
-    const shown = await names(page);
-    assert.ok(shown.length <= 6, `${hash}: ${shown}`);
-    assert.equal(await page.getByRole("article").locator("input, select, textarea").count(), await row(page).locator("select, textarea").count(), hash);
-    try {
-      await follow(page, hint);
-      await page.getByText("Goal reached.").waitFor();
-    } catch (cause) {
-      throw new Error(`${hash} with ${shown}: ${cause}`, { cause });
-    }
-  }
-});
+import { button, clean, tool } from "../helpers/page.mjs";
 
 // A teacher's clicks, the result that they produce, the controls, and a student's clicks.
 const OWN = [
@@ -94,7 +32,7 @@ journey("a teacher's exercise has controls for the clicks of its solution", { ha
   for (const [index, [, , controls, clicks, more]] of OWN.entries()) {
     await page.getByRole("heading", { name: `Task ${index}`, level: 2 }).waitFor();
     await row(page).waitFor();
-    assert.equal(String(await names(page)), controls);
+    assert.equal(String(await controlNames(page)), controls);
     if (index === 0) await clean(page, "an exercise", { part: ".exercise" });
     await follow(page, clicks);
     await more?.(page);

@@ -1,40 +1,10 @@
-// Lessons on the page: played to their end, left and taken up again, explained, printed, brought
-// along by a reader.
+// Lessons on the page: left and resumed, explained, printed, and opened from a file.
 import assert from "node:assert/strict";
-import { readFileSync, readdirSync } from "node:fs";
-import { join } from "node:path";
-import { test } from "../suite.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { answer, ask, button, card, END, onRing, step, tool } from "../helpers/page.mjs";
+import { markdown, NAMES } from "../helpers/lessons.mjs";
+import { answer, ask, button, card, END, onRing, tool } from "../helpers/page.mjs";
 
-const FOLDER = join(import.meta.dirname, "..", "..", "..", "crates", "dynamo-lessons", "lessons");
-const NAMES = readdirSync(FOLDER).map((file) => file.replace(".md", ""))
-  .filter((name) => !["README", "glossary"].includes(name));
 const lesson = (page) => page.getByRole("article");
-
-test("there are lessons", () => assert.ok(NAMES.length >= 24, `${NAMES.length}`));
-
-for (const name of NAMES) {
-  journey(`“${name}” is played to its questions`, { hash: `#lesson=${name}` }, async ({ page }) => {
-    const steps = Number((await lesson(page).locator(".lesson-place").innerText()).match(/of (\d+)$/)[1]) - 1;
-    for (let count = 0; count < steps; count += 1) await step(page);
-    await page.getByRole("heading", { name: "Review questions" }).waitFor();
-    await page.locator("summary", { hasText: /^Answer/ }).first().click();
-  });
-}
-
-journey("every lesson turns back from its questions to its first step", { hash: "#free" }, async ({ page }) => {
-  for (const name of NAMES) {
-    await page.evaluate((hash) => { location.hash = hash; }, `lesson=${name}&step=99`);
-    await page.getByRole("heading", { name: "Review questions" }).waitFor();
-    const pages = Number((await lesson(page).locator(".lesson-place").innerText()).match(/\d+$/)[0]);
-    for (let count = pages - 1; count > 0; count -= 1) {
-      await button(page, "Back").click();
-      await page.getByText(` · ${count} of ${pages}`).waitFor();
-    }
-    await button(page, "Back").waitFor({ state: "detached" });
-  }
-});
 
 journey("a reader of the first lesson can go on to free play", { hash: "#lesson=a-write-while-a-node-is-dead" }, async ({ page, url }) => {
   await page.getByRole("heading", { name: "A store that stays writeable when servers fail" }).waitFor();
@@ -80,7 +50,7 @@ journey("what a text speaks of is lit on the ring, and a term explains itself", 
 });
 
 journey("a lesson from a file is played, and markup in it stays text", { hash: "#free" }, async ({ page }) => {
-  const text = readFileSync(join(FOLDER, "gossip.md"), "utf8").replace("# Gossip", "# My own <img src=x onerror=alert(1)>");
+  const text = markdown("gossip").replace("# Gossip", "# My own <img src=x onerror=alert(1)>");
   await tool(page, "Script");
   await page.getByLabel("Script of this run").fill(text);
   await button(page, "Apply").click();
