@@ -7,10 +7,13 @@ import { after, before, describe, test } from "node:test";
 import { Builder, By, Key, until } from "selenium-webdriver";
 import { waitForServer } from "selenium-webdriver/http/util.js";
 import { findFreePort } from "selenium-webdriver/net/portprober.js";
+import { useFixedFrames } from "./helpers/frame-clock.mjs";
 import { serve, serveText } from "./helpers/support.mjs";
 
 // WebKit renders in software, which is slow on a busy machine.
 const PATIENCE = 120_000;
+// The playback time of a frame, in milliseconds. It is short enough to draw messages in flight.
+const FRAME = 300;
 const read = (path) => readFileSync(new URL(path, import.meta.url), "utf8");
 
 // Firefox must not contact its vendor's services.
@@ -29,7 +32,7 @@ const BROWSERS = {
   WebKit: [["xvfb-run", "--auto-servernum", "--server-args=-screen 0 1400x1000x24", "WebKitWebDriver"], { browserName: "MiniBrowser" }],
 };
 
-// Each browser spends much of its time waiting for animations.
+// Each browser spends much of its time waiting for its driver.
 describe("other browsers", { concurrency: true }, () => Object.entries(BROWSERS).forEach(describeBrowser));
 
 function describeBrowser([name, [[program, ...args], capabilities]]) {
@@ -113,8 +116,11 @@ function describeBrowser([name, [[program, ...args], capabilities]]) {
       }
       await find(By.css(".is-embed"));
     };
+    // In Firefox, a WebDriver script has a global object of its own.
+    const fixFrames = () => driver.executeScript(`const globalThis = window; (${useFixedFrames})(${FRAME});`);
 
     async function mainJob(toRestart = []) {
+      await fixFrames();
       await click("Put");
       await shows("Acknowledged by n1, n2. Later also by n3.");
       await click("Crash a replica");
@@ -135,7 +141,7 @@ function describeBrowser([name, [[program, ...args], capabilities]]) {
       await mainJob();
     });
 
-    test("the iframe line of the manual plays", async () => {
+    test("the iframe line of the manual plays in real time", async () => {
       await embed(read("../../docs/embedding.md").match(/<iframe.*/)[0].replace("https://HOST/", site.url));
       await click("Play");
       await find(By.css("text.quorum.met"));
@@ -145,6 +151,7 @@ function describeBrowser([name, [[program, ...args], capabilities]]) {
       await embed(await sharedLine("#free"));
       await mainJob(["More"]);
       await embed(await sharedLine("#lesson=the-hint-that-comes-home&step=5"));
+      await fixFrames();
       for (const node of ["n3", "n4"]) {
         await (await find(By.css(`.exercise option[value=${node}]`))).click();
         await click("Crash");

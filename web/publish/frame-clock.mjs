@@ -8,7 +8,13 @@ export const FAST = 1_000;
  * @param {import("playwright-core").BrowserContext} context
  * @param {number} step
  */
-export const fixFrames = (context, step) => context.addInitScript((step) => {
+export const fixFrames = (context, step) => context.addInitScript(useFixedFrames, step);
+
+/**
+ * Runs in the page.
+ * @param {number} step
+ */
+export function useFixedFrames(step) {
   // Playback accepts at most 100 ms at once, so a longer step takes several callbacks. Yew renders
   // only after the last of them.
   const parts = Math.ceil(step / 100);
@@ -38,4 +44,4 @@ export const fixFrames = (context, step) => context.addInitScript((step) => {
     waiting.set(lastId += 1, callback);
     return lastId;
   };
-}, step);
+}

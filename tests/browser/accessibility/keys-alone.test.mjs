@@ -1,6 +1,7 @@
 // Whatever can be touched, with the keyboard alone: faults, settings, load, time, branches, two runs,
 // why, and the search for a counterexample. Merging is in write.test.mjs.
 import assert from "node:assert/strict";
+import { throttleFrames } from "../helpers/frame-clock.mjs";
 import { journey } from "../helpers/journey.mjs";
 import { choose, leave, mark, openTool, push, reach, stepUntil, type } from "../helpers/keys.mjs";
 import { answer, branches, card, moment, text, trace } from "../helpers/page.mjs";
@@ -12,6 +13,7 @@ const ring = (page) => page.getByRole("group", { name: /^The ring/ });
 const WRITES = `dynamo.trace().some(({ event: { MessageSent: it } }) => it?.name.kind === "Write" && it.name.to.Node === 3)`;
 
 journey("with the keyboard alone: a message, a link, a node, the members, a cut", { frame: 0 }, async ({ page }) => {
+  await throttleFrames(page);
   await stepUntil(page, WRITES);
 
   // One message in flight: twice, at once; another one held, because its receiver is down.
@@ -79,6 +81,7 @@ journey("with the keyboard alone: a message, a link, a node, the members, a cut"
 });
 
 journey("with the keyboard alone: settings, a load of clients, and a new run from there", { frame: 0 }, async ({ page }) => {
+  await throttleFrames(page);
   await stepUntil(page, WRITES);
   await openTool(page, "Settings");
   await type(page, "N", "4", { enter: true });

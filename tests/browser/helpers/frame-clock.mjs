@@ -1,5 +1,5 @@
 // Measures playback in the fixed frames of `fixFrames`.
-export { FAST, fixFrames } from "../../../web/publish/frame-clock.mjs";
+export { FAST, fixFrames, useFixedFrames } from "../../../web/publish/frame-clock.mjs";
 
 // The milliseconds for which a page with fixed frames animates during `act`. `waitForFunction` also
 // requests frames, so `act` must wait in another way.
@@ -14,3 +14,20 @@ export async function animated(page, act) {
 export const frames = (page, count) => page.evaluate(async (count) => {
   for (let frame = 0; frame < count; frame += 1) await new Promise((next) => requestAnimationFrame(next));
 }, count);
+
+// Holds back the fixed frames during `look`, so that a test sees playback in progress without playing in real time.
+export async function whileHeld(page, look) {
+  await page.evaluate(() => { globalThis.heldFrames = []; });
+  await look();
+  await page.evaluate(() => {
+    const held = globalThis.heldFrames;
+    globalThis.heldFrames = null;
+    for (const frame of held) frame();
+  });
+}
+
+// Keeps playback in real time, but draws about twelve frames a second. Playback accepts up to 100 ms at once.
+export const throttleFrames = (page) => page.evaluate(() => {
+  globalThis.requestAnimationFrame = (callback) => setTimeout(() => callback(performance.now()), 80);
+  globalThis.cancelAnimationFrame = (id) => clearTimeout(id);
+});
