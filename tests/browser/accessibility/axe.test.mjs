@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { FAST } from "../helpers/frame-clock.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { answer, ask, clean, conflict, fits, menu, notice, onRing, tool } from "../helpers/page.mjs";
+import { answer, ask, clean, cleanInBothThemes, conflict, fits, menu, notice, onRing, tool } from "../helpers/page.mjs";
 
 const TOOLS = ["Faults and partitions", "Settings", "Traffic", "Log",
   "Checks", "Step and run until", "Branches", "Find a counterexample",
@@ -44,11 +44,8 @@ async function everywhere(page, look) {
   }
 }
 
-journey("axe finds nothing anywhere", ({ page }) =>
-  everywhere(page, (where, part) => clean(page, where, { part })));
-
-journey("everything is as easy to read in the dark", { colorScheme: "dark" }, ({ page }) =>
-  everywhere(page, (where, part) => clean(page, where, { part, rules: ["color-contrast"] })));
+journey("axe finds nothing anywhere, in both themes", ({ page }) =>
+  everywhere(page, (where, part) => cleanInBothThemes(page, where, { part })));
 
 journey("on a phone nothing hangs over the side", { ...PHONE, frame: FAST }, ({ page }) => everywhere(page, (where) => fits(page, where)));
 

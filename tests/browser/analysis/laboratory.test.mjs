@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { journey } from "../helpers/journey.mjs";
+import { hostJourney, journey } from "../helpers/journey.mjs";
 import { answer, ask, button, card, clean, fits, notice, seek, text, tool, trace } from "../helpers/page.mjs";
 import { begun, DIST, opened, openTab, serveText } from "../helpers/support.mjs";
 
@@ -205,8 +205,8 @@ journey("workers and time slices give identical results, also if a worker fails 
   assert.deepEqual(await download(second, "Data (CSV)"), fromWorkers);
 });
 
-journey("a sandboxed iframe and the single file use time slices", async ({ browser, origin, url }) => {
-  const host = await serveText(`<!doctype html><link rel="icon" href="data:,"><iframe src="${url}" sandbox="allow-scripts" width="1400" height="860"></iframe>`);
+hostJourney("a sandboxed iframe and the single file use time slices", async ({ browser, origin, url }) => {
+  const host = await serveText(`<!doctype html><link rel="icon" href="data:,"><iframe src="${url}#open=the-write-that-survives" sandbox="allow-scripts" width="1400" height="860"></iframe>`);
   const { context, page, problems } = await openTab(browser, [origin, host.origin, "null", "file://"]);
   try {
     await page.goto(host.origin);
@@ -251,39 +251,43 @@ function seriesColours(svg, background) {
   return { count: fills.size, contrast: Math.min(...ratios) };
 }
 
-for (const colorScheme of ["light", "dark"]) {
-  journey(`a chart has legible colours and is exported with its data, ${colorScheme}`, { colorScheme }, async ({ page, context }) => {
-    await page.evaluate((run) => dynamo.open(run), DELETES);
-    await tool(page, "Laboratory");
-    await question(page).selectOption({ label: "Experiment on the current run" });
-    await page.getByLabel("Parameters to vary").fill("w=2 clients=1..7");
-    await page.getByLabel("Metric").selectOption({ label: "Siblings per read" });
-    await room(page).getByRole("button", { name: "Run experiment" }).click();
-    await said(page).getByText(/^Based on 1\D?400 runs\.$/).waitFor(SLOW);
-    const onPage = await room(page).getByRole("group", { name: /^Chart/ }).evaluate(seriesColours);
-    assert.ok(onPage.count === 7 && onPage.contrast >= 3, JSON.stringify(onPage));
+journey("a chart has legible colours and is exported with its data, in both themes", async ({ page, context }) => {
+  await page.evaluate((run) => dynamo.open(run), DELETES);
+  await tool(page, "Laboratory");
+  await question(page).selectOption({ label: "Experiment on the current run" });
+  await page.getByLabel("Parameters to vary").fill("w=2 clients=1..7");
+  await page.getByLabel("Metric").selectOption({ label: "Siblings per read" });
+  await room(page).getByRole("button", { name: "Run experiment" }).click();
+  await said(page).getByText(/^Based on 1\D?400 runs\.$/).waitFor(SLOW);
 
-    const csv = await download(page, "Data (CSV)");
-    const [header, ...rows] = csv.text.trimEnd().split("\n").map((line) => line.split(","));
-    assert.deepEqual(header, ["w", "clients", "runs", "metric", "value", "ci_low", "ci_high", "unit", "example_seed"]);
-    assert.deepEqual(rows[6].slice(0, 4), ["2", "7", "200", "Siblings per read"]);
-    const shown = (await points(page).last().getAttribute("aria-label")).match(/: ([\d.]+) /)[1];
-    assert.ok(rows[6][4] > 1 && Math.abs(rows[6][4] - shown) <= 0.005, `${rows[6]} is not ${shown}`);
+  const csv = await download(page, "Data (CSV)");
+  const [header, ...rows] = csv.text.trimEnd().split("\n").map((line) => line.split(","));
+  assert.deepEqual(header, ["w", "clients", "runs", "metric", "value", "ci_low", "ci_high", "unit", "example_seed"]);
+  assert.deepEqual(rows[6].slice(0, 4), ["2", "7", "200", "Siblings per read"]);
+  const shown = (await points(page).last().getAttribute("aria-label")).match(/: ([\d.]+) /)[1];
+  assert.ok(rows[6][4] > 1 && Math.abs(rows[6][4] - shown) <= 0.005, `${rows[6]} is not ${shown}`);
+
+  for (const colorScheme of ["light", "dark"]) {
+    await page.emulateMedia({ colorScheme });
+    const onPage = await room(page).getByRole("group", { name: /^Chart/ }).evaluate(seriesColours);
+    assert.ok(onPage.count === 7 && onPage.contrast >= 3, JSON.stringify({ colorScheme, onPage }));
 
     const svg = await download(page, "Chart (SVG)");
     assert.equal(svg.name, csv.name.replace(/csv$/, "svg"));
     const viewer = await context.newPage();
+    await viewer.emulateMedia({ colorScheme });
     await viewer.goto(`data:image/svg+xml,${encodeURIComponent(svg.text)}`);
     assert.equal(await viewer.locator("script, style, parsererror").count(), 0);
     const texts = await viewer.locator("text").allTextContents();
     for (const it of ["=1+1 <script>alert(1)</script>", "clients=7", "Siblings per read"]) assert.ok(texts.includes(it), it);
     const inFile = await viewer.locator("svg").evaluate(seriesColours, "rect");
-    assert.ok(inFile.count === 7 && inFile.contrast >= 3, JSON.stringify(inFile));
+    assert.ok(inFile.count === 7 && inFile.contrast >= 3, JSON.stringify({ colorScheme, inFile }));
+    await viewer.close();
+  }
 
-    await page.getByLabel("Metric").selectOption({ label: "Keys moved per run" });
-    await room(page).getByText(/^The membership did not change\./).waitFor();
-  });
-}
+  await page.getByLabel("Metric").selectOption({ label: "Keys moved per run" });
+  await room(page).getByText(/^The membership did not change\./).waitFor();
+});
 
 journey("the run on the stage is a question, too, and wrong input is answered", async ({ page }) => {
   await page.evaluate(() => dynamo.open("dynamo 1\nsetup nodes=5\nat 0s c1 put cart milk\nat 1s c2 get cart\nuntil 2s\n"));

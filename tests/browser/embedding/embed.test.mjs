@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { eventually } from "../helpers/expect.mjs";
-import { frames } from "../helpers/frame-clock.mjs";
+import { frames, whileHeld } from "../helpers/frame-clock.mjs";
 import { hostJourney, journey } from "../helpers/journey.mjs";
-import { button, clean, fits, menu, moment, notice, rested } from "../helpers/page.mjs";
+import { button, cleanInBothThemes, fits, menu, moment, notice, rested } from "../helpers/page.mjs";
 import { begun, openTab, serveText } from "../helpers/support.mjs";
 
 const EMBED = { hash: "?embed#open=the-write-that-survives", viewport: { width: 720, height: 560 } };
@@ -44,8 +44,25 @@ journey("a run needs no scrolling in a frame of 480 by 400 or 320 by 480", EMBED
   }
 });
 
+async function isPrintedAsShown(page) {
+  const places = () => page.evaluate(() => [...document.querySelectorAll(".region, .lesson-body > *, .stage, .vnode")].map((it) => {
+    const { x, y, width, height } = it.getBoundingClientRect();
+    return [x, y, width, height].map(Math.round).join(" ");
+  }));
+  // The ring is drawn for its size once that has been measured.
+  await page.waitForFunction(() => {
+    const field = document.querySelector(".stage-field");
+    return Math.abs(field.querySelector("svg").viewBox.baseVal.height - field.clientHeight) < 2;
+  });
+  const shown = await places();
+  await page.emulateMedia({ media: "print" });
+  assert.deepEqual(await places(), shown, "printing moves something");
+  await page.emulateMedia({ media: "screen" });
+}
+
 for (const [width, height] of [[320, 480], [480, 400], [700, 400]]) {
-  journey(`a lesson in a frame of ${width} by ${height} shows what it speaks of`, { frame: 0, hash: LESSON, viewport: { width, height } }, async ({ page }) => {
+  journey(`a lesson in a frame of ${width} by ${height} is printed as it is shown, and shows what it speaks of`, { hash: LESSON, viewport: { width, height } }, async ({ page }) => {
+    await isPrintedAsShown(page);
     // What share of it can be seen: the time bar hides what is behind it.
     const seen = (target) => target.evaluate((it) => {
       const [box, bar] = [it, document.querySelector(".timebar")].map((it) => it.getBoundingClientRect());
@@ -53,9 +70,11 @@ for (const [width, height] of [[320, 480], [480, 400], [700, 400]]) {
     });
     const heading = page.locator(".lesson h2");
     assert.equal(await seen(heading), 1);
-    await button(page, "See what happens").click();
-    await button(page, "Pause").waitFor();
-    assert.ok(await seen(ring(page)) > 0.95);
+    await whileHeld(page, async () => {
+      await button(page, "See what happens").click();
+      await button(page, "Pause").waitFor();
+      assert.ok(await seen(ring(page)) > 0.95);
+    });
     await rested(page);
     assert.ok(await seen(ring(page)) > 0.5);
     assert.equal(await seen(button(page, "Next")), 1);
@@ -63,32 +82,15 @@ for (const [width, height] of [[320, 480], [480, 400], [700, 400]]) {
     await page.getByRole("heading", { name: "A node crashes" }).waitFor();
     assert.equal(await seen(heading), 1);
   });
-
-  journey(`a frame of ${width} by ${height} is printed as it is shown`, { hash: LESSON, viewport: { width, height } }, async ({ page }) => {
-    const places = () => page.evaluate(() => [...document.querySelectorAll(".region, .lesson-body > *, .stage, .vnode")].map((it) => {
-      const { x, y, width, height } = it.getBoundingClientRect();
-      return [x, y, width, height].map(Math.round).join(" ");
-    }));
-    // The ring is drawn for its size once that has been measured.
-    await page.waitForFunction(() => {
-      const field = document.querySelector(".stage-field");
-      return Math.abs(field.querySelector("svg").viewBox.baseVal.height - field.clientHeight) < 2;
-    });
-    const shown = await places();
-    await page.emulateMedia({ media: "print" });
-    assert.deepEqual(await places(), shown);
-  });
 }
 
 journey("a frame with a misspelt name says which one was meant", { hash: "?embed#lesson=a-write-while-a-node-is-ded" }, async ({ page }) => {
   await notice(page).getByText("Did you mean `a-write-while-a-node-is-dead`?").waitFor();
 });
 
-for (const colorScheme of ["light", "dark"]) {
-  journey(`axe finds nothing in a frame, ${colorScheme}`, { ...EMBED, colorScheme }, async ({ page }) => {
-    await clean(page);
-  });
-}
+journey("axe finds nothing in a frame, in both themes", EMBED, async ({ page }) => {
+  await cleanInBothThemes(page);
+});
 
 journey("in a frame there is no room for two runs", EMBED, async ({ page }) => {
   await page.getByRole("heading", { name: "The write that survives" }).click();

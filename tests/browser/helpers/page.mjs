@@ -124,6 +124,14 @@ export async function clean(page, where = "the page", { part = "html", rules } =
   assert.deepEqual(violations.map((it) => `${where}: ${it}`), []);
 }
 
+// A theme changes only colours, so the dark one needs only the rules about them.
+export async function cleanInBothThemes(page, where = "the page", { part } = {}) {
+  await clean(page, where, { part });
+  await page.emulateMedia({ colorScheme: "dark" });
+  await clean(page, `${where}, dark`, { part, rules: ["color-contrast", "link-in-text-block"] });
+  await page.emulateMedia({ colorScheme: "light" });
+}
+
 // A few clients are radio buttons on a wide screen, and otherwise a list.
 export async function chooseClient(page, client) {
   const control = page.getByRole("region", { name: /^(Write and read|Exercise)$/ }).getByLabel("Client", { exact: true });

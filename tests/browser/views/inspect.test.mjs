@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { journey } from "../helpers/journey.mjs";
-import { card, clean, fits, moment, onRing, seek, text, tool, trace } from "../helpers/page.mjs";
+import { card, cleanInBothThemes, fits, moment, onRing, seek, text, tool, trace } from "../helpers/page.mjs";
 
 const open = (page, text) => page.evaluate((text) => dynamo.open(text), text);
 
@@ -185,27 +185,25 @@ journey("a machine that is not well says so, and help says where things come fro
 });
 
 const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
-for (const colorScheme of ["light", "dark"]) {
-  journey(`on a phone axe finds nothing in a closer look, and nothing hangs over the side, ${colorScheme}`, { ...PHONE, colorScheme }, async ({ page }) => {
-    const isWell = async (where) => {
-      await clean(page, where);
-      await fits(page, where);
-      const wider = await card(page).evaluate((it) => it.scrollWidth - it.clientWidth);
-      assert.ok(wider <= 0, `${where} is ${wider} px too wide`);
-    };
-    await open(page, script("a-descent-finds-the-one-key-that-differs"));
-    await seek(page, 1_000_000);
-    await pick(page, "n1");
-    await card(page).getByRole("button", { name: "Show its local view" }).click();
-    await isWell("a node");
-    await seek(page, 1_800_000);
-    await isWell("anti-entropy");
-    await tool(page, "Log");
-    await page.getByRole("button", { name: /c1\.23 put fig/ }).first().click();
-    await card(page).getByRole("heading", { name: /^c1\.23 put/ }).waitFor();
-    await isWell("a request");
-    await card(page).locator(".facts").getByRole("button", { name: "fig" }).click();
-    await card(page).getByRole("heading", { name: "Key fig" }).waitFor();
-    await isWell("a key");
-  });
-}
+journey("on a phone axe finds nothing in a closer look, and nothing hangs over the side, in both themes", PHONE, async ({ page }) => {
+  const isWell = async (where) => {
+    await cleanInBothThemes(page, where);
+    await fits(page, where);
+    const wider = await card(page).evaluate((it) => it.scrollWidth - it.clientWidth);
+    assert.ok(wider <= 0, `${where} is ${wider} px too wide`);
+  };
+  await open(page, script("a-descent-finds-the-one-key-that-differs"));
+  await seek(page, 1_000_000);
+  await pick(page, "n1");
+  await card(page).getByRole("button", { name: "Show its local view" }).click();
+  await isWell("a node");
+  await seek(page, 1_800_000);
+  await isWell("anti-entropy");
+  await tool(page, "Log");
+  await page.getByRole("button", { name: /c1\.23 put fig/ }).first().click();
+  await card(page).getByRole("heading", { name: /^c1\.23 put/ }).waitFor();
+  await isWell("a request");
+  await card(page).locator(".facts").getByRole("button", { name: "fig" }).click();
+  await card(page).getByRole("heading", { name: "Key fig" }).waitFor();
+  await isWell("a key");
+});

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { journey } from "../helpers/journey.mjs";
-import { button, card, clean, facts, moment, notice, seek, trace } from "../helpers/page.mjs";
+import { button, card, clean, cleanInBothThemes, facts, moment, notice, seek, trace } from "../helpers/page.mjs";
 import { opened } from "../helpers/support.mjs";
 import { mode, openAt, rendered, rows, view } from "../helpers/views.mjs";
 
@@ -157,14 +157,12 @@ journey("a link, an embed, a lesson step and the keyboard select a view", { hash
   await notice(page).getByText(/“trees”.*versions, messages, replicas, merkle, gossip/).waitFor();
 });
 
-for (const colorScheme of ["light", "dark"]) {
-  journey(`every view is accessible and fits a phone, ${colorScheme}`, { colorScheme, viewport: { width: 360, height: 740 }, hasTouch: true }, async ({ page }) => {
-    await openAt(page, `setup nodes=5\nat 0s crash n4\n${FORK}\nat 400ms join n6`, 500_000);
-    for (const name of ["Replicas", "Versions", "Merkle", "Load", "Gossip"]) {
-      await mode(page, { Load: "All keys", Gossip: "Gossip" }[name] ?? "One key");
-      const panel = await view(page, name);
-      await clean(page, name, { part: ".views" });
-      assert.ok(await panel.evaluate((it) => it.scrollWidth <= it.clientWidth), name);
-    }
-  });
-}
+journey("every view is accessible and fits a phone, in both themes", { viewport: { width: 360, height: 740 }, hasTouch: true }, async ({ page }) => {
+  await openAt(page, `setup nodes=5\nat 0s crash n4\n${FORK}\nat 400ms join n6`, 500_000);
+  for (const name of ["Replicas", "Versions", "Merkle", "Load", "Gossip"]) {
+    await mode(page, { Load: "All keys", Gossip: "Gossip" }[name] ?? "One key");
+    const panel = await view(page, name);
+    await cleanInBothThemes(page, name, { part: ".views" });
+    assert.ok(await panel.evaluate((it) => it.scrollWidth <= it.clientWidth), name);
+  }
+});
