@@ -17,7 +17,7 @@ async function visit(page, url, address, width, height) {
   await settled(page);
 }
 
-journey("the ring has room on a laptop, on a phone and in the documented iframe", FREE, async ({ page, url }) => {
+journey("the ring has room on a laptop, on a phone and in the documented iframe", { blank: true }, async ({ page, url }) => {
   for (const [address, screen, least] of [
     ["#free", [1366, 768], [790, 590]],
     ["#lesson=two-writers-two-values", [1366, 768], [640, 590]],
@@ -91,7 +91,7 @@ for (const [width, height] of [[1366, 768], [390, 844]]) {
   });
 }
 
-journey("a lesson about a view opens it on the stage, with its main button in view", FREE, async ({ page, url }) => {
+journey("a lesson about a view opens it on the stage, with its main button in view", { blank: true }, async ({ page, url }) => {
   for (const [form, ...screen] of [["", 1366, 768], ["", 360, 740], ["?embed", 800, 400]]) {
     await visit(page, url, `${form}#lesson=one-difference-among-many-keys`, ...screen);
     assert.ok(await area(page, ".view:has(.trees)") > await area(page, ".stage-field"), `${screen}`);

@@ -221,7 +221,7 @@ hostJourney("a sandboxed iframe and the single file use time slices", async ({ b
   }
 });
 
-journey("a host whose policy forbids workers gets time slices", async ({ context, url }) => {
+journey("a host whose policy forbids workers gets time slices", { blank: true }, async ({ context, url }) => {
   const page = await context.newPage();
   await page.route(url.split("#")[0], async (route) => {
     const response = await route.fetch();

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { gzipSync } from "node:zlib";
 import { inside } from "../helpers/hosts.mjs";
-import { journey } from "../helpers/journey.mjs";
+import { hostJourney, journey } from "../helpers/journey.mjs";
 import { button, moment } from "../helpers/page.mjs";
 import { BASE, serveText } from "../helpers/support.mjs";
 
@@ -72,7 +72,7 @@ const below = (line) => `<p style="height: 1400px"></p>${line.replace("survives"
 const waiting = (page) => page.frameLocator("iframe").locator(".poster").waitFor({ state: "attached" });
 
 for (const [name, line] of [["documented", DOCUMENTED], ["stricter", DOCUMENTED.replace(" allow-same-origin", "")]]) {
-  journey(`the ${name} iframe starts after a redeploy, and after a reload of its host`, { hash: "#free" }, async (visit) => {
+  hostJourney(`the ${name} iframe starts after a redeploy, and after a reload of its host`, async (visit) => {
     await course(visit, below(line), async (page, site) => {
       await waiting(page);
       const entries = await page.evaluate(() => history.length);
@@ -85,7 +85,7 @@ for (const [name, line] of [["documented", DOCUMENTED], ["stricter", DOCUMENTED.
   });
 }
 
-journey("an embed retries once if any hashed file is missing, and then says that it could not start", { hash: "#free" }, async (visit) => {
+hostJourney("an embed retries once if any hashed file is missing, and then says that it could not start", async (visit) => {
   const documents = (site) => site.requests.filter((it) => it.includes("?embed")).length;
   await course(visit, "", async (page, site) => {
     const show = (query) => page.evaluate((html) => { document.body.innerHTML = html; }, DOCUMENTED.replace("https://HOST/?embed", `${site.url}?embed${query}`));

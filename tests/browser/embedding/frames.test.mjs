@@ -154,7 +154,7 @@ hostJourney("of ten frames only those that somebody looks at load the program", 
   });
 });
 
-journey("what is no option of a frame is named in the console, and an unknown run by what there is", { hash: RUN }, async ({ page, url, problems }) => {
+journey("what is no option of a frame is named in the console, and an unknown run by what there is", { hash: RUN, blank: true }, async ({ page, url, problems }) => {
   await page.goto(`${url.split("?")[0]}?embed&colour=red&controls=some#open=the-write-that-survivse`);
   await notice(page).getByText(/There is no example “the-write-that-survivse”. Available examples: .*the-write-that-survives, /).waitFor();
   const said = problems.splice(0);
@@ -308,7 +308,7 @@ hostJourney("embed.js works as a module, which has no address, if its element sa
   });
 });
 
-journey("the whole page is one file that opens from a disk", { hash: RUN }, async ({ browser }) => {
+hostJourney("the whole page is one file that opens from a disk", async ({ browser }) => {
   const context = await browser.newContext({ offline: true });
   const page = await context.newPage();
   const wrong = [];

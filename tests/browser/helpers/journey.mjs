@@ -27,14 +27,14 @@ after(async () => {
 // request to elsewhere; a body that provokes trouble takes it out of `problems`. `hash` is what
 // the address ends with, # included, and a famous run if nothing else is said; `timeout` limits the
 // test, and `frame` is the step of `fixFrames`, both in milliseconds; `frame: 0` plays in real time.
-// The other options go to `openTab`.
+// `blank: true` leaves it to the body to open `url`. The other options go to `openTab`.
 export function journey(claim, optionsOrBody, maybeBody) {
   const body = maybeBody ?? optionsOrBody;
-  const { hash = "#open=the-write-that-survives", timeout, frame = FAST, ...options } = maybeBody ? optionsOrBody : {};
+  const { hash = "#open=the-write-that-survives", timeout, frame = FAST, blank = false, ...options } = maybeBody ? optionsOrBody : {};
   hostJourney(claim, async ({ browser, origin, url }) => {
     const tab = await openTab(browser, origin, options);
     if (frame) await fixFrames(tab.context, frame);
-    await opened(tab.page, url + hash);
+    if (!blank) await opened(tab.page, url + hash);
     await body({ ...tab, url: url + hash, origin, browser });
     assert.deepEqual(tab.problems, []);
   }, timeout);

@@ -1,7 +1,7 @@
 // Generated problems: solving them, assigning them and printing them.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { journey } from "../helpers/journey.mjs";
+import { hostJourney, journey } from "../helpers/journey.mjs";
 import { button, clean, fits, notice, onRing, text, tool } from "../helpers/page.mjs";
 import { solveClocks, statement } from "../helpers/problems.mjs";
 import { hosted, spliceHost } from "../helpers/hosted.mjs";
@@ -148,7 +148,7 @@ journey("a SCORM package gives each attempt its own problems, and reports each a
   assert.equal(reported[0].student_response, reported[0].correct_responses[0].pattern);
 });
 
-journey("a SPLICE host without student IDs restores the same problems from its state", async (visit) => {
+hostJourney("a SPLICE host without student IDs restores the same problems from its state", async (visit) => {
   const src = `${visit.origin}${BASE}?embed#practice=clocks:2`;
   let [state, shown] = [null, ""];
   await hosted(visit, spliceHost(src), async (page, frame) => {

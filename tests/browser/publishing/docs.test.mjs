@@ -43,9 +43,9 @@ journey("the manual's example of homework gives a package", { hash: GRADES.match
   assert.match(file.suggestedFilename(), /\.zip$/);
 });
 
-journey("the README's iframe shows its run", async ({ browser, origin, url }) => {
+hostJourney("the README's iframe shows its run", async ({ browser, origin, url }) => {
   const [iframe] = read("README.md").match(/<iframe.*/);
-  const host = await serveText(`<!doctype html>${iframe.replace("https://HOST/", url.split("#")[0])}`);
+  const host = await serveText(`<!doctype html>${iframe.replace("https://HOST/", url)}`);
   const { context, page, problems } = await openTab(browser, [origin, host.origin]);
   try {
     await page.goto(host.origin);

@@ -12,6 +12,7 @@ import { button } from "../helpers/page.mjs";
 import { BASE, begun, DIST, serveText } from "../helpers/support.mjs";
 
 const FIRST_VISIT = { hash: "" };
+const UNVISITED = { hash: "", blank: true };
 
 journey("the page starts under any path and asks nobody else for anything", async ({ page }) => {
   assert.equal(new URL(page.url()).pathname, BASE);
@@ -35,16 +36,12 @@ async function visitBefore(context, page, address) {
   return comes;
 }
 
-// Nobody has been here.
-const forget = (page) => page.evaluate(() => localStorage.clear());
-
 // The text beside the ring: nothing while there is none.
 const words = async (page) => (await page.locator(".desk").isVisible()) && page.locator(".desk").innerText();
 
 for (const [screen, options] of [["", {}], [" on a phone", { viewport: { width: 360, height: 740 } }]]) {
   const claim = `a visitor${screen} sees the page before its program is here, and nothing moves when it is`;
-  journey(claim, { ...FIRST_VISIT, ...options }, async ({ context, page, url }) => {
-    await forget(page);
+  journey(claim, { ...UNVISITED, ...options }, async ({ context, page, url }) => {
     const comes = await visitBefore(context, page, url);
     await page.locator(".is-drawn").waitFor();
     const rooms = [".header", ".desk", ".stage-field", ".timebar"];
@@ -59,8 +56,7 @@ for (const [screen, options] of [["", {}], [" on a phone", { viewport: { width: 
   });
 }
 
-journey("before the module runs, the caption says that the put has succeeded only once the picture does", FIRST_VISIT, async ({ context, page, url }) => {
-  await forget(page);
+journey("before the module runs, the caption says that the put has succeeded only once the picture does", UNVISITED, async ({ context, page, url }) => {
   // Holds the animation at its beginning.
   await page.addInitScript(() => new MutationObserver(() => {
     for (const film of document.querySelectorAll(".is-drawn .stage")) film.pauseAnimations();
@@ -76,8 +72,7 @@ journey("before the module runs, the caption says that the put has succeeded onl
 });
 
 for (const [keys, verdict] of [[["Enter"], "As you predicted"], [["Tab", "Enter"], "The run says otherwise"]]) {
-  journey(`while the module loads, the first chapter answers “${verdict}”, and the module continues there`, FIRST_VISIT, async ({ context, page, url }) => {
-    await forget(page);
+  journey(`while the module loads, the first chapter answers “${verdict}”, and the module continues there`, UNVISITED, async ({ context, page, url }) => {
     const comes = await visitBefore(context, page, url);
     // A later press of the tour's button replaces this choice.
     await button(page, "Examples").press("Enter");
@@ -96,8 +91,7 @@ for (const [keys, verdict] of [[["Enter"], "As you predicted"], [["Tab", "Enter"
   });
 }
 
-journey("the ring takes clicks while the static picture dissolves", FIRST_VISIT, async ({ context, page, url }) => {
-  await forget(page);
+journey("the ring takes clicks while the static picture dissolves", UNVISITED, async ({ context, page, url }) => {
   await page.addInitScript(() => {
     const start = document.startViewTransition.bind(document);
     document.startViewTransition = (update) => {
@@ -117,8 +111,7 @@ journey("the ring takes clicks while the static picture dissolves", FIRST_VISIT,
 
 const status = (page) => page.locator(".loading").getByRole("status");
 
-journey("while the module loads, each control answers, and the last link is followed", FIRST_VISIT, async ({ context, page, url }) => {
-  await forget(page);
+journey("while the module loads, each control answers, and the last link is followed", UNVISITED, async ({ context, page, url }) => {
   const comes = await visitBefore(context, page, url);
   const note = page.locator(".loading-note");
   const node = await page.locator(".stage:visible text").getByText("n4", { exact: true }).first().boundingBox();
@@ -140,10 +133,9 @@ journey("while the module loads, each control answers, and the last link is foll
   await expect(page.locator(".tour-chapters:visible [aria-current] b")).toHaveText(title);
 });
 
-const PHONE = { ...FIRST_VISIT, viewport: { width: 360, height: 740 }, hasTouch: true };
+const PHONE = { ...UNVISITED, viewport: { width: 360, height: 740 }, hasTouch: true };
 
 journey("a section tapped while the module loads opens, and Back returns to the tour's step", PHONE, async ({ context, page, url }) => {
-  await forget(page);
   const comes = await visitBefore(context, page, url);
   const first = await page.locator(".next").textContent();
   await page.locator(".next").tap();

@@ -3,7 +3,6 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { journey } from "../helpers/journey.mjs";
 import { button, clean, seek, step, tool } from "../helpers/page.mjs";
-import { opened } from "../helpers/support.mjs";
 import { FREE, openAt, rendered, rows, view } from "../helpers/views.mjs";
 
 const panel = (page) => page.getByRole("tabpanel");
@@ -83,8 +82,7 @@ for (const [step, texts, micros] of [
   ["one-request-in-a-thousand&step=4", [/^p99\.9 \d\d ms$/, /^median 4/, /^Mean 4/]],
   ["a-busy-friday&step=9", [/^n3 slow$/, /^Convergence$/]],
 ]) {
-  journey(`an 800 px embed shows ${step} without scrolling`, { ...FREE, viewport: { width: 800, height: 560 } }, async ({ page, url }) => {
-    await opened(page, url.replace("#free", `?embed#lesson=${step}`));
+  journey(`an 800 px embed shows ${step} without scrolling`, { hash: `?embed#lesson=${step}`, viewport: { width: 800, height: 560 } }, async ({ page }) => {
     if (micros) await seek(page, micros);
     await rendered(page);
     const floor = (await page.locator(".timebar").boundingBox()).y;
