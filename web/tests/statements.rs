@@ -52,11 +52,21 @@ impl Verdicts {
         }
     }
 
-    fn assert_none_is_false(&self) {
+    fn merge(&mut self, other: &Verdicts) {
+        self.seen.extend(other.seen.iter().cloned());
+        for (kind, (count, example)) in &other.false_ones {
+            self.false_ones.entry(kind.clone()).or_insert_with(|| (0, example.clone())).0 += count;
+        }
+    }
+
+    fn faults(&self) -> Vec<String> {
         let list = self.false_ones.iter();
-        let list = list
-            .map(|(kind, (count, example))| format!("{kind}: {count} false, such as {example}\n"));
-        assert!(self.false_ones.is_empty(), "\n{}", list.collect::<String>());
+        list.map(|(kind, (count, example))| format!("{kind}: {count} false, such as {example}"))
+            .collect()
+    }
+
+    fn assert_none_is_false(&self) {
+        assert!(self.false_ones.is_empty(), "\n{}", self.faults().join("\n"));
     }
 }
 

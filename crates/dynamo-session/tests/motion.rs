@@ -1,6 +1,5 @@
 //! A viewer can watch a timeout, a hint, a handoff and a conflict happen.
 
-mod recording;
 mod times;
 
 use dynamo_scene::layout::Size;
@@ -11,8 +10,8 @@ use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::trace::order::Way;
 use itertools::Itertools;
 
+use crate::integration::driver::recording::{Recording, TICK, shapes};
 use crate::integration::driver::{after, caption, command, opened, view};
-use recording::{Recording, TICK, shapes};
 
 const PUT: &str = "c1 put basket tea via n1";
 const CONFLICT: Action = Action::Preset(Preset::Conflict);

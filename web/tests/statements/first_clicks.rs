@@ -1,9 +1,10 @@
-//! Whatever the first clicks of free play state is true, and `first_clicks.txt` lists its wording.
+//! The first clicks of free play state only what is true, keep the documented times and end in a
+//! clear picture. `first_clicks.txt` lists their wording.
 //!
 //! `UPDATE_EXPECT=1` rewrites that list. `WORDING=FOLDER` saves the texts of all played sequences
 //! for a reader, with their transcripts.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::ops::RangeInclusive;
 use std::path::Path;
@@ -18,6 +19,7 @@ use itertools::Itertools;
 use regex_lite::Regex;
 
 use super::{Verdicts, accounts, judge_run, read};
+use crate::integration::driver::checks::{geometry, times};
 use crate::integration::driver::first_clicks::{Click, Visit, depth, is_within, visit};
 use crate::integration::driver::{caption, shown};
 
@@ -87,67 +89,91 @@ fn masked(text: &str) -> String {
     })
 }
 
-/// The shortest clicks that produce a text.
-struct Example {
-    length: usize,
-    clicks: String,
+/// What the checks have found for one click.
+struct Findings {
+    clicks: Vec<Click>,
+    name: String,
+    verdicts: Verdicts,
+    timing: times::Timing,
+    /// The faults of the picture, if a sequence ends here.
+    picture: Option<Vec<String>>,
+    texts: Vec<String>,
+    /// Empty without `WORDING`.
+    transcript: String,
 }
 
-/// The distinct texts, masked.
-#[derive(Default)]
-struct Wording(BTreeMap<String, Example>);
+fn examine(visit: &Visit<'_>, with_transcript: bool) -> Findings {
+    let (run, mut verdicts) = (&visit.session.document.run, Verdicts::default());
+    judge_run(&visit.name(), run, period(visit), &mut verdicts);
+    if visit.is_final() {
+        accounts::judge(&run.get(), &mut verdicts);
+    }
+    let transcript = match with_transcript {
+        true => transcript(run.get().script(), run.get().trace(), visit.session.playhead().time),
+        false => String::new(),
+    };
+    Findings {
+        clicks: visit.clicks.to_vec(),
+        name: visit.name(),
+        verdicts,
+        texts: texts(visit),
+        transcript,
+        picture: visit.is_final().then(|| geometry::faults_after(visit)),
+        timing: times::watch(visit),
+    }
+}
 
-impl Wording {
-    /// Returns whether the clicks are now the example of any text.
-    fn add(&mut self, visit: &Visit<'_>, texts: &[String]) -> bool {
-        let (length, mut is_example) = (visit.clicks.len(), false);
-        for text in texts.iter().map(|text| masked(text)) {
-            if self.0.get(&text).is_none_or(|known| length < known.length) {
-                self.0.insert(text, Example { length, clicks: visit.name() });
-                is_example = true;
+/// The distinct texts, masked, each with the shortest clicks that produce it.
+struct Wording<'a>(BTreeMap<String, &'a Findings>);
+
+impl<'a> Wording<'a> {
+    fn of(all: impl Iterator<Item = &'a Findings>) -> Self {
+        let (mut examples, mut seen) = (BTreeMap::new(), BTreeSet::new());
+        for findings in all.sorted_by_key(|findings| findings.clicks.len()) {
+            // Most texts recur, and masking is slow.
+            for text in findings.texts.iter().filter(|text| seen.insert(*text)) {
+                examples.entry(masked(text)).or_insert(findings);
             }
         }
-        is_example
+        Wording(examples)
     }
 
     fn list(&self) -> String {
-        self.0.iter().map(|(text, example)| format!("{text}  ← {}\n", example.clicks)).collect()
+        self.0.iter().map(|(text, example)| format!("{text}  ← {}\n", example.name)).collect()
     }
-}
 
-fn save(folder: &Path, visit: &Visit<'_>, texts: &[String]) {
-    let run = visit.session.document.run.get();
-    let transcript = transcript(run.script(), run.trace(), visit.session.playhead().time);
-    let page = format!("{}\n\n{transcript}", texts.join("\n"));
-    fs::write(folder.join(visit.name() + ".txt"), page).expect("WORDING is a folder");
+    fn save(&self, folder: &Path) {
+        fs::write(folder.join("list.txt"), self.list()).expect("WORDING is a folder");
+        for Findings { name, texts, transcript, .. } in self.0.values() {
+            let page = format!("{}\n\n{transcript}", texts.join("\n"));
+            fs::write(folder.join(format!("{name}.txt")), page).expect("WORDING is a folder");
+        }
+    }
 }
 
 #[test]
 #[ignore = "slow"]
-fn the_first_clicks_state_only_what_is_true_and_listed() {
+fn the_first_clicks_have_true_statements_documented_times_and_clear_pictures() {
     let folder = std::env::var_os("WORDING");
-    let folder = folder.as_ref().map(Path::new);
-    let mut verdicts = Verdicts::default();
-    let (mut listed, mut all) = (Wording::default(), Wording::default());
-    visit(depth(), &mut |visit| {
-        judge_run(&visit.name(), &visit.session.document.run, period(visit), &mut verdicts);
-        if visit.is_final() {
-            accounts::judge(&visit.session.document.run.get(), &mut verdicts);
-        }
-        let texts = texts(visit);
-        if is_within(LISTED, visit.clicks) {
-            listed.add(visit, &texts);
-        }
-        if let Some(folder) = folder
-            && all.add(visit, &texts)
-        {
-            save(folder, visit, &texts);
-        }
-    });
+    let all = visit(depth(), &|visit| examine(visit, folder.is_some()));
     if let Some(folder) = folder {
-        fs::write(folder.join("list.txt"), all.list()).expect("WORDING is a folder");
+        Wording::of(all.iter()).save(Path::new(&folder));
     }
-    verdicts.assert_none_is_false();
+    let (mut verdicts, mut faults) = (Verdicts::default(), Vec::new());
+    for findings in &all {
+        verdicts.merge(&findings.verdicts);
+        faults.extend(findings.timing.faults.iter().cloned());
+        faults.extend(findings.picture.iter().flatten().cloned());
+    }
+    faults.extend(verdicts.faults());
+    assert!(faults.is_empty(), "\n{}", faults.join("\n"));
+
+    let sequences = all.iter().filter(|findings| findings.picture.is_some()).count();
+    let timers: usize = all.iter().map(|findings| findings.timing.timers).sum();
+    println!("{sequences} sequences, {timers} timers");
+    assert!(sequences > 450 && timers > 10);
+
+    let listed = Wording::of(all.iter().filter(|findings| is_within(LISTED, &findings.clicks)));
     expect_test::expect_file![concat!(
         env!("CARGO_MANIFEST_DIR"),
         "/tests/statements/first_clicks.txt"

@@ -1,5 +1,11 @@
 //! Every short sequence of clicks in free play: up to [`depth`] actions, from an empty cluster and
 //! after one put, each followed by a put and a get.
+//!
+//! Only `web/tests/statements/first_clicks.rs` plays them. Add new checks there.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Mutex;
+use std::thread;
 
 use dynamo_core::{ClientId, NodeId, Strictness, Versioning};
 use dynamo_session::commands::offers::{obstacle, slow_replica};
@@ -138,28 +144,58 @@ pub fn is_within(depth: usize, clicks: &[Click]) -> bool {
     without_ending.unwrap_or(actions).len() <= depth
 }
 
-/// Calls back after each click. A beginning that several sequences share is played once.
-pub fn visit(depth: usize, each: &mut dyn FnMut(&Visit<'_>)) {
-    visit_from(&Session::default(), &[], depth, each);
+/// Examines each click, on all cores, and returns the results in depth-first order. A beginning
+/// that several sequences share is examined once.
+pub fn visit<T: Send>(depth: usize, examine: &(dyn Fn(&Visit<'_>) -> T + Sync)) -> Vec<T> {
+    let walk = Walk { depth, examine, claimed: Mutex::default(), results: Mutex::default() };
+    thread::scope(|scope| {
+        for _ in 0..thread::available_parallelism().map_or(1, usize::from) {
+            scope.spawn(|| walk.descend(&Session::default(), &[], &[]));
+        }
+    });
+    walk.results.into_inner().expect("no panic").into_values().collect()
 }
 
-fn visit_from(before: &Session, past: &[Click], depth: usize, each: &mut dyn FnMut(&Visit<'_>)) {
-    let view = view(before);
-    for click in Click::all(&view) {
-        let clicks = &[past, &[click]].concat();
-        if !is_within(depth, clicks) {
-            continue;
+/// The position of each click of a sequence among the controls.
+type Positions = Vec<usize>;
+
+/// A session cannot move between threads. So each thread starts at the root, and takes the
+/// subtrees that no other has claimed.
+struct Walk<'a, T> {
+    depth: usize,
+    examine: &'a (dyn Fn(&Visit<'_>) -> T + Sync),
+    claimed: Mutex<BTreeSet<Positions>>,
+    results: Mutex<BTreeMap<Positions, T>>,
+}
+
+impl<T> Walk<'_, T> {
+    fn descend(&self, before: &Session, past: &[Click], positions: &[usize]) {
+        let view = view(before);
+        for (position, click) in Click::all(&view).into_iter().enumerate() {
+            let (clicks, positions) =
+                (&[past, &[click]].concat(), [positions, &[position]].concat());
+            if !is_within(self.depth, clicks) {
+                continue;
+            }
+            let is_mine = self.claimed.lock().expect("no panic").insert(positions.clone());
+            // Half of the tree follows the first put, so every thread plays that.
+            if !is_mine && clicks != &[PUT] {
+                continue;
+            }
+            let case = Case(name(clicks));
+            let Some(action) = &click.action(before, &view) else { continue };
+            let session = &after(before, action.clone());
+            if let Some(error) = session.notice.as_ref().filter(|notice| notice.is_error) {
+                // In place of such a delete, the page offers to get the key first.
+                assert!(click == Click::Delete && lacks_context(&error.text), "{}", error.text);
+                continue;
+            }
+            if is_mine {
+                let result = (self.examine)(&Visit { clicks, before, action, session });
+                self.results.lock().expect("no panic").insert(positions.clone(), result);
+            }
+            drop(case);
+            self.descend(session, clicks, &positions);
         }
-        let case = Case(name(clicks));
-        let Some(action) = &click.action(before, &view) else { continue };
-        let session = &after(before, action.clone());
-        if let Some(error) = session.notice.as_ref().filter(|notice| notice.is_error) {
-            // In place of such a delete, the page offers to get the key first.
-            assert!(click == Click::Delete && lacks_context(&error.text), "{}", error.text);
-            continue;
-        }
-        each(&Visit { clicks, before, action, session });
-        drop(case);
-        visit_from(session, clicks, depth, each);
     }
 }

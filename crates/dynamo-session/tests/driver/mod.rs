@@ -1,8 +1,11 @@
 //! Clicks, waits and reads as the page does. The tests of `web` include this folder too.
 #![allow(dead_code, reason = "the tests of each crate use only a part")]
 
+pub mod checks;
 pub mod first_clicks;
+pub mod recording;
 pub mod runs;
+pub mod shapes;
 
 use std::rc::Rc;
 
