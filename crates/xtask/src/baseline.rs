@@ -7,7 +7,7 @@ use crate::Outcome;
 use crate::shell::{self, capture, command, root};
 
 /// The commit that the Rust API and the page budgets refer to.
-pub const BASELINE: &str = "42d8ea8";
+pub const BASELINE: &str = "55bf979";
 /// Release 0.2.0. It has no archive, so the site builds it from git.
 pub const RELEASE_0_2_0: &str = "44066c9";
 

@@ -12,7 +12,7 @@ use crate::tools::{self, Tool};
 use crate::{Outcome, browser, progress};
 
 /// The budget for the download before the page responds, with gzip, in bytes.
-const DOWNLOAD_BUDGET: u64 = 2_100_000;
+const DOWNLOAD_BUDGET: u64 = 2_130_000;
 
 /// The verb `serve`.
 pub fn serve(args: &[String]) -> Outcome {

@@ -5,7 +5,7 @@ use std::env::consts::EXE_SUFFIX;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::baseline::{self, BASELINE, RELEASE_0_2_0};
+use crate::baseline::{self, BASELINE};
 use crate::shell::{self, command, root};
 use crate::tools::{self, Tool};
 use crate::{Outcome, browser, page};
@@ -14,7 +14,7 @@ use crate::{Outcome, browser, page};
 pub fn run(old_page: Option<PathBuf>, options: &[&str]) -> Outcome {
     tools::ensure(&[Tool::Browser])?;
     let old_page = old_page.map_or_else(|| baseline::build_page(BASELINE), Ok)?;
-    let baseline = build_baseline(RELEASE_0_2_0)?;
+    let baseline = build_baseline(BASELINE)?;
     let cli = build_cli(root())?;
     page::build()?;
     shell::run(browser::node(&["bench/lab.mjs"]).args([cli, baseline, old_page]).args(options))
