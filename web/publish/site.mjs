@@ -1,13 +1,13 @@
 // Assembles the hosted site: the current build at the root, and each release in its own directory.
 // A deployment replaces the whole site, so this fails rather than leave a release out.
-// Usage, through `cargo xtask site`: node site.mjs DIST OUTPUT [BUILD_OF_0.2.0]
+// Usage, through `cargo xtask site`: node site.mjs DIST OUTPUT [VERSION_DIRECTORY ...]
+// `node site.mjs --released` lists the versions that it downloads, which need no such directory.
 import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 
 // 0.1.0 had no directory of its own. 0.2.0 was published without a tag, so it is built from its commit.
-const PINNED = "0.2.0";
-const WITHOUT_ARCHIVE = ["0.1.0", PINNED];
+const WITHOUT_ARCHIVE = ["0.1.0", "0.2.0"];
 const VERSION = /^\d+\.\d+\.\d+/;
 
 /** @param {...string} args */
@@ -31,9 +31,9 @@ function releasedVersions() {
 /**
  * @param {string} dist
  * @param {string} output
- * @param {string} [pinnedBuild] A repository that was made from a source archive has none.
+ * @param {string[]} rebuilt The directories of the versions that were built from their commits.
  */
-function assemble(dist, output, pinnedBuild) {
+function assemble(dist, output, rebuilt) {
   const staging = `${output}.partial`;
   for (const directory of [output, staging]) rmSync(directory, { recursive: true, force: true });
   mkdirSync(staging, { recursive: true });
@@ -41,7 +41,7 @@ function assemble(dist, output, pinnedBuild) {
   for (const name of readdirSync(dist).filter((name) => !VERSION.test(name))) {
     cpSync(join(dist, name), join(staging, name), { recursive: true });
   }
-  if (pinnedBuild) cpSync(join(pinnedBuild, PINNED), join(staging, PINNED), { recursive: true });
+  for (const directory of rebuilt) cpSync(directory, join(staging, basename(directory)), { recursive: true });
   const versions = releasedVersions();
   for (const version of versions) {
     const archive = join(staging, "site.tar.gz");
@@ -49,7 +49,7 @@ function assemble(dist, output, pinnedBuild) {
     execFileSync("tar", ["-xzf", archive, "-C", staging, version]);
     rmSync(archive);
   }
-  const published = pinnedBuild ? [PINNED, ...versions] : versions;
+  const published = [...rebuilt.map((directory) => basename(directory)), ...versions];
   const missing = published.find((version) => !existsSync(join(staging, version, "index.html")));
   if (missing) throw new Error(`Release ${missing} has no index.html.`);
   renameSync(staging, output);
@@ -58,9 +58,10 @@ function assemble(dist, output, pinnedBuild) {
 }
 
 try {
-  const [dist, output, pinnedBuild] = process.argv.slice(2);
-  if (!output) throw new Error("Run this script through `cargo xtask site`.");
-  assemble(dist, output, pinnedBuild);
+  const [dist, output, ...rebuilt] = process.argv.slice(2);
+  if (process.argv[2] === "--released") console.log(releasedVersions().join("\n"));
+  else if (output) assemble(dist, output, rebuilt);
+  else throw new Error("Run this script through `cargo xtask site`.");
 } catch (error) {
   console.error(`The site was not assembled: ${error instanceof Error ? error.message : error}`);
   process.exitCode = 1;

@@ -8,8 +8,9 @@ use crate::shell::{self, capture, command, root};
 
 /// The commit that the Rust API and the page budgets refer to.
 pub const BASELINE: &str = "55bf979";
-/// Release 0.2.0. It has no archive, so the site builds it from git.
-pub const RELEASE_0_2_0: &str = "44066c9";
+const RELEASE_0_2_0: &str = "44066c9";
+/// The versions that were published without a tag, each with its last commit.
+pub const UNTAGGED: [(&str, &str); 2] = [("0.2.0", RELEASE_0_2_0), ("0.2.1", "55bf979")];
 
 /// False in an unpacked source archive, even inside another repository.
 pub fn is_repository() -> bool {

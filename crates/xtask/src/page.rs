@@ -6,7 +6,7 @@ use std::fs;
 use std::path::PathBuf;
 use std::thread;
 
-use crate::baseline::{self, RELEASE_0_2_0};
+use crate::baseline::{self, UNTAGGED};
 use crate::shell::{self, capture, cargo_home, command, command_with, root};
 use crate::tools::{self, Tool};
 use crate::{Outcome, browser, progress};
@@ -62,10 +62,16 @@ pub fn site(_: &[String]) -> Outcome {
     let site = root().join("target").join("site");
     let mut assemble = browser::publish("site.mjs");
     assemble.arg(root().join("dist")).arg(&site);
-    if baseline::has(RELEASE_0_2_0)? {
-        assemble.arg(baseline::build_page(RELEASE_0_2_0)?);
-    } else {
-        eprintln!("Skipping /0.2.0/, because this copy lacks its commit {RELEASE_0_2_0}.");
+    let released = capture(browser::publish("site.mjs").arg("--released"))?.ok()?.stdout;
+    for (version, commit) in UNTAGGED {
+        if released.lines().any(|line| line == version) {
+            continue;
+        }
+        if baseline::has(commit)? {
+            assemble.arg(baseline::build_page(commit)?.join(version));
+        } else {
+            eprintln!("Skipping /{version}/, because this copy lacks its commit {commit}.");
+        }
     }
     build()?;
     shell::run(&mut assemble)?;

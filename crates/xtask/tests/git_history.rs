@@ -38,7 +38,26 @@ fn without_the_history_the_api_check_and_the_site_say_what_they_skip() {
         assert!(output.ends_with("0 passed, 0 failed\n"), "{output}");
         let (success, output) = machine.run("site");
         assert!(success && output.contains("Skipping /0.2.0/"), "{output}");
+        assert!(output.contains("Skipping /0.2.1/"), "{output}");
         assert!(output.contains("site.mjs with 3 arguments"), "{output}");
+    }
+}
+
+#[test]
+#[ignore = "slow"] // It also needs Git, which the default run does not.
+fn the_site_takes_a_version_from_its_commit_unless_it_has_a_release() {
+    let machine = repository("untagged");
+    // Tags stand in for the commits, and empty folders for their builds.
+    shell(
+        &machine,
+        "for id in 44066c9 55bf979; do git tag $id; mkdir -p target/baseline-$id/dist; done",
+    );
+    for (released, is_rebuilt) in [("0.3.0", true), ("0.2.1", false)] {
+        let node = format!("#!/bin/sh\n[ \"$2\" = --released ] && echo {released} || echo \"$@\"");
+        fs::write(machine.0.join("bin/node"), node).expect("a script");
+        let (success, output) = machine.run("site");
+        assert!(success && output.contains("baseline-44066c9/dist/0.2.0"), "{output}");
+        assert_eq!(output.contains("baseline-55bf979/dist/0.2.1"), is_rebuilt, "{output}");
     }
 }
 

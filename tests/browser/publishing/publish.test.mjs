@@ -43,8 +43,8 @@ function repository(context) {
   build("0.3.0", "release 0.3.0");
   const pack = (tag) => run("pack.mjs", [tag, `releases/${tag}`]);
   assert.equal(pack("v0.3.0").stderr, "");
-  const site = (env, pinned = ["pinned"]) => run("site.mjs", ["dist", "site", ...pinned], env);
-  return { path, write, build, pack, site, read: (name) => readFileSync(path(name), "utf8") };
+  const site = (env, pinned = ["pinned/0.2.0"]) => run("site.mjs", ["dist", "site", ...pinned], env);
+  return { path, write, run, build, pack, site, read: (name) => readFileSync(path(name), "utf8") };
 }
 
 test("later builds never change a release's directory, and publish none before its tag", POSIX, (context) => {
@@ -57,6 +57,22 @@ test("later builds never change a release's directory, and publish none before i
     const pages = ["", "0.2.0/", "0.3.0/"].map((directory) => read(`site/${directory}index.html`));
     assert.deepEqual(pages, ["main", "release 0.2.0", "release 0.3.0"]);
   }
+});
+
+test("0.2.1 is published from a build of its commit, until it has a release", POSIX, (context) => {
+  const { write, run, build, pack, site, read } = repository(context);
+  const released = () => run("site.mjs", ["--released"]).stdout;
+  write("pinned/0.2.1/index.html", "rebuilt");
+  assert.equal(released(), "0.3.0\n");
+  assert.equal(site({}, ["pinned/0.2.0", "pinned/0.2.1"]).status, 0);
+  assert.deepEqual([read("site/0.2.0/index.html"), read("site/0.2.1/index.html")], ["release 0.2.0", "rebuilt"]);
+  write("CHANGELOG.md", "## 0.2.1\n");
+  build("0.2.1", "released");
+  assert.equal(pack("v0.2.1").stderr, "");
+  build("0.4.0", "main");
+  assert.equal(released(), "0.2.1\n0.3.0\n");
+  assert.equal(site().status, 0);
+  assert.equal(read("site/0.2.1/index.html"), "released");
 });
 
 test("this version can be released from its changelog, beside 0.2.0", POSIX, (context) => {
