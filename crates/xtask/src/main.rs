@@ -60,7 +60,7 @@ const VERBS: &[Verb] = &[
     Verb {
         name: "lint",
         args: "[--from STEP] [STEP ...]",
-        help: "Check formatting, Clippy warnings, rustdoc, crate layers, licences, JavaScript and CSS.",
+        help: "Check formatting, Clippy warnings, rustdoc, crate layers, licences, the changelog, JavaScript and CSS.",
         run: test::lint,
     },
     Verb {

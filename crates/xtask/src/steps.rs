@@ -13,6 +13,7 @@ use crate::tools::{self, Tool};
 use crate::{Outcome, browser, page, rustc_wrapper};
 
 mod browsers;
+mod changelog;
 mod chromium;
 mod dask;
 mod foreign;
@@ -26,6 +27,7 @@ pub const LINT: &[Step] = &[
     Step { name: "format", needs: None, run: |_| cargo("fmt --all --check").into() },
     Step { name: "layers", needs: None, run: |_| layers::check().into() },
     Step { name: "foreign", needs: None, run: |_| foreign::check().into() },
+    Step { name: "changelog", needs: None, run: |_| changelog::check().into() },
     Step { name: "javascript", needs: None, run: |_| javascript::check().into() },
     Step { name: "styles", needs: None, run: |_| styles().into() },
     Step { name: "deny", needs: None, run: |_| deny().into() },
