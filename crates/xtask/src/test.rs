@@ -1,7 +1,7 @@
 //! The subcommands `test` and `lint`: run the selected steps, continue after a failure, print a total.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt::Write as _;
+use std::fmt::{self, Write as _};
 use std::fs;
 use std::path::PathBuf;
 use std::thread::{self, ScopedJoinHandle};
@@ -11,7 +11,7 @@ use dynamo_seeds::Sample;
 
 use crate::report::Report;
 use crate::steps::{DEFAULT, GONE, LINT, TEST};
-use crate::{Outcome, progress, shell};
+use crate::{Outcome, cpu_time, progress, shell};
 
 /// One thing that is checked.
 pub struct Step {
@@ -153,6 +153,7 @@ fn run(Chosen { steps, effort }: Chosen) -> Outcome {
     let sample = effort.sample()?;
     let begin = Instant::now();
     let mut total = Report::default();
+    let mut cpu = Some(0.0);
     let mut broken = BTreeSet::new();
     let mut times = read_times();
     for phase in phases(&steps) {
@@ -162,14 +163,15 @@ fn run(Chosen { steps, effort }: Chosen) -> Outcome {
             let join = |it: ScopedJoinHandle<Vec<_>>| it.join().expect("steps do not panic");
             phase.map(start).into_iter().flat_map(join).collect()
         });
-        for (step, (report, seconds)) in results {
+        for (step, (report, cost)) in results {
+            cpu = cpu.zip(cost.cpu).map(|(sum, step)| sum + step);
             total.passed += report.passed;
             total.failed += report.failed;
             total.skipped.extend(report.skipped);
             if report.failed > 0 {
                 broken.insert(step.name);
             } else {
-                times.insert(step.name.to_owned(), seconds);
+                times.insert(step.name.to_owned(), cost.wall);
             }
         }
         write_times(&times);
@@ -178,7 +180,7 @@ fn run(Chosen { steps, effort }: Chosen) -> Outcome {
             break;
         }
     }
-    println!("{:<10} {:>30.1} s", "total", begin.elapsed().as_secs_f64());
+    println!("{:<34} {}", "total", Cost { wall: begin.elapsed().as_secs_f64(), cpu });
     for name in total.skipped {
         println!("skipped: {name}");
     }
@@ -193,21 +195,22 @@ fn run(Chosen { steps, effort }: Chosen) -> Outcome {
     if total.failed == 0 { Ok(()) } else { Err(String::new()) }
 }
 
-/// Runs a step and prints its result. Also returns its duration in seconds.
+/// Runs a step and prints its result.
 fn perform(
     step: &Step,
     effort: Effort,
     broken: &BTreeSet<&str>,
     times: &BTreeMap<String, f64>,
-) -> (Report, f64) {
+) -> (Report, Cost) {
     let last = times.get(step.name).map(|last| format!(" (took {last:.0} s last time)"));
     println!("{:<10} running{}", step.name, last.unwrap_or_default());
     let begin = Instant::now();
-    let report = match step.needs.filter(|name| broken.contains(name)) {
-        Some(name) => Err(format!("`{}` needs `{name}`, which failed.\n", step.name)).into(),
-        None => progress::watch(step.name, || (step.run)(effort)),
-    };
-    let seconds = begin.elapsed().as_secs_f64();
+    let (report, cpu) =
+        cpu_time::measure(|| match step.needs.filter(|name| broken.contains(name)) {
+            Some(name) => Err(format!("`{}` needs `{name}`, which failed.\n", step.name)).into(),
+            None => progress::watch(step.name, || (step.run)(effort)),
+        });
+    let cost = Cost { wall: begin.elapsed().as_secs_f64(), cpu };
     let verdict = match (report.passed, report.failed) {
         (0, 0) => "skipped",
         (_, 0) => "ok",
@@ -217,12 +220,28 @@ fn perform(
         0 | 1 => String::new(),
         _ => format!("{} of {}", report.passed, report.passed + report.failed),
     };
-    let mut text = format!("{:<10} {verdict:<7}{tests:>16} {seconds:>6.1} s", step.name);
+    let mut text = format!("{:<10} {verdict:<7}{tests:>16} {cost}", step.name);
     if report.failed > 0 {
         let _ = write!(text, "\n{}", report.output.trim_end());
     }
     println!("{text}");
-    (report, seconds)
+    (report, cost)
+}
+
+/// The seconds that some work took.
+struct Cost {
+    wall: f64,
+    cpu: Option<f64>,
+}
+
+impl fmt::Display for Cost {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{:>6.1} s", self.wall)?;
+        match self.cpu {
+            Some(cpu) => write!(f, " {cpu:>7.1} s CPU"),
+            None => Ok(()),
+        }
+    }
 }
 
 fn times_path() -> PathBuf {

@@ -1,13 +1,13 @@
 //! How the cost of `dynamo check` grows with the length of a run.
 
+use std::env;
 use std::path::Path;
 use std::time::Instant;
-use std::{env, fs};
 
 use super::engines::{ROUNDS, rounds};
 use super::{Row, spread};
-use crate::Outcome;
 use crate::shell::{self, capture, command, root};
+use crate::{Outcome, cpu_time};
 
 /// Steady traffic in periods of 30 s, since one workload has at most 5,000 requests.
 fn script(periods: u32) -> String {
@@ -18,21 +18,14 @@ fn script(periods: u32) -> String {
     format!("dynamo 1\nsetup nodes=5 seed=7\n{workloads}until {}s\n", 30 * periods)
 }
 
-/// The CPU time of all finished child processes in clock ticks, where Linux reports it.
-fn child_ticks() -> Option<f64> {
-    let stat = fs::read_to_string("/proc/self/stat").ok()?;
-    let fields = stat.rsplit_once(") ")?.1.split(' ');
-    fields.skip(13).take(2).map(|it| it.parse::<f64>().ok()).sum()
-}
-
 /// The mean CPU time of several checks of a script, or else their elapsed time.
 fn cost(dynamo: &Path, script: &Path, times: u32) -> Outcome<f64> {
-    let (before, began) = (child_ticks(), Instant::now());
-    for _ in 0..times {
-        capture(command(&dynamo.to_string_lossy()).arg("check").arg(script))?.ok()?;
-    }
-    let ticks = child_ticks().zip(before).map(|(after, before)| after - before);
-    Ok(ticks.unwrap_or_else(|| began.elapsed().as_secs_f64()) / f64::from(times))
+    let check =
+        |_| capture(command(&dynamo.to_string_lossy()).arg("check").arg(script))?.ok().map(drop);
+    let began = Instant::now();
+    let (outcome, seconds) = cpu_time::measure(|| (0..times).try_for_each(check));
+    outcome?;
+    Ok(seconds.unwrap_or_else(|| began.elapsed().as_secs_f64()) / f64::from(times))
 }
 
 pub fn rows() -> Outcome<Vec<Row>> {
