@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 use std::process::Command;
+use std::sync::Mutex;
 use std::{env, fs};
 
 use crate::Outcome;
@@ -82,6 +83,9 @@ pub fn apt_install(packages: &[&str], wanted: &str) -> Outcome {
     if find("apt-get").is_none() || !is_root() {
         return Err(wanted.to_owned());
     }
+    // apt fails while another step holds its lock.
+    static INSTALLING: Mutex<()> = Mutex::new(());
+    let _alone = INSTALLING.lock();
     let apt = |args: &[&str]| {
         let mut apt = command("apt-get");
         apt.env("DEBIAN_FRONTEND", "noninteractive").args(["-qq", "-o", "Dpkg::Use-Pty=0"]);

@@ -12,6 +12,9 @@ use dynamo_seeds::Sample;
 use crate::report::Report;
 use crate::steps::{DEFAULT, GONE, LINT, TEST};
 use crate::{Outcome, cpu_time, progress, shell};
+use schedule::{Lane, phases};
+
+mod schedule;
 
 /// One thing that is checked.
 pub struct Step {
@@ -129,26 +132,6 @@ fn parse(mut implied: BTreeSet<&'static str>, args: &[String]) -> Outcome<Chosen
     Ok(Chosen { steps, effort })
 }
 
-/// Steps that run one after the other.
-type Lane = Vec<&'static Step>;
-
-/// Phases follow each other, and the two lanes of a phase run side by side. The API check and the
-/// builds of the page leave cores idle, so they overlap with other work. Browser tests have
-/// timeouts and run alone.
-fn phases(steps: &[&'static Step]) -> [[Lane; 2]; 3] {
-    let mut phases: [[Lane; 2]; 3] = Default::default();
-    for step in steps {
-        let (phase, lane) = match (step.name, step.needs) {
-            ("tools", _) => (0, 0),
-            ("semver" | "dist" | "dev", _) => (1, 1),
-            (_, None) => (1, 0),
-            (_, Some(_)) => (2, 0),
-        };
-        phases[phase][lane].push(step);
-    }
-    phases
-}
-
 fn run(Chosen { steps, effort }: Chosen) -> Outcome {
     let sample = effort.sample()?;
     let begin = Instant::now();
@@ -158,12 +141,11 @@ fn run(Chosen { steps, effort }: Chosen) -> Outcome {
     let mut times = read_times();
     for phase in phases(&steps) {
         let results: Vec<_> = thread::scope(|scope| {
-            let one = |step| (step, perform(step, effort, &broken, &times));
-            let start = |lane: Lane| scope.spawn(move || lane.into_iter().map(one).collect());
+            let start = |lane| scope.spawn(|| run_lane(lane, effort, broken.clone(), &times));
             let join = |it: ScopedJoinHandle<Vec<_>>| it.join().expect("steps do not panic");
             phase.map(start).into_iter().flat_map(join).collect()
         });
-        for (step, (report, cost)) in results {
+        for (step, report, cost) in results {
             cpu = cpu.zip(cost.cpu).map(|(sum, step)| sum + step);
             total.passed += report.passed;
             total.failed += report.failed;
@@ -193,6 +175,24 @@ fn run(Chosen { steps, effort }: Chosen) -> Outcome {
     println!("{} passed, {} failed", total.passed, total.failed);
     // The count must be the last line, so the error has no message.
     if total.failed == 0 { Ok(()) } else { Err(String::new()) }
+}
+
+/// Runs steps in order. `broken` names those that have failed before.
+fn run_lane(
+    lane: Lane,
+    effort: Effort,
+    mut broken: BTreeSet<&str>,
+    times: &BTreeMap<String, f64>,
+) -> Vec<(&'static Step, Report, Cost)> {
+    let mut results = Vec::new();
+    for step in lane {
+        let (report, cost) = perform(step, effort, &broken, times);
+        if report.failed > 0 {
+            broken.insert(step.name);
+        }
+        results.push((step, report, cost));
+    }
+    results
 }
 
 /// Runs a step and prints its result.
@@ -313,9 +313,20 @@ mod tests {
     }
 
     #[test]
-    fn pages_are_built_after_the_tools_and_before_the_browser_tests() {
-        let phases = phases(&steps("--browsers").unwrap()).map(|phase| phase.map(names));
-        assert_eq!(phases, [["tools", ""], ["native", "dist dev"], ["basics browsers", ""]]);
+    fn a_step_follows_the_build_that_it_needs_and_chromium_runs_alone() {
+        let lanes = |args| phases(&steps(args).unwrap()).map(|phase| phase.map(names));
+        assert_eq!(
+            lanes("--browsers"),
+            [["tools", ""], ["native", "dist dev browsers"], ["basics", ""]]
+        );
+        assert_eq!(
+            lanes("--rest --from slow"),
+            [
+                ["", ""],
+                ["guide dask slow markup model", "dist dev browsers semver"],
+                ["smoke remaining", ""]
+            ]
+        );
     }
 
     #[test]
