@@ -10,6 +10,9 @@ use crate::page;
 use crate::shell::{self, browser_tests, capture, command, find, root};
 use crate::tools::{self, Tool};
 
+/// The name of both the program and its Debian package.
+const HEADLESS_SHELL: &str = "chromium-headless-shell";
+
 /// Whether `web/publish/chrome.mjs` finds a browser.
 pub fn is_installed() -> Outcome<bool> {
     require_node()?;
@@ -28,9 +31,7 @@ fn require_node() -> Outcome {
 pub fn install() -> Outcome {
     // Without a font of its own a bare machine would show boxes for letters. The layout tests use a
     // wide font and a narrow one.
-    if apt_install(&["chromium-headless-shell", "fonts-dejavu-core", "fonts-liberation"], "")
-        .is_ok()
-    {
+    if apt_install(&[HEADLESS_SHELL, "fonts-dejavu-core", "fonts-liberation"], "").is_ok() {
         return Ok(());
     }
     eprintln!("No browser was found, so Playwright will download one. Otherwise:\n{}", advice());
@@ -45,6 +46,16 @@ pub fn install() -> Outcome {
         let cause = output.lines().rfind(|line| line.starts_with("Error")).unwrap_or(output.trim());
         format!("Playwright cannot download a browser. {cause}\n{}", advice())
     })
+}
+
+/// Adds the headless shell where apt can, unless `CHROME` selects a browser. It needs a third less
+/// CPU time than a full Chromium, and `chrome.mjs` prefers it.
+pub fn prefer_headless_shell() {
+    if tools::locate("CHROME", &[HEADLESS_SHELL]).is_none()
+        && apt_install(&[HEADLESS_SHELL], "").is_err()
+    {
+        eprintln!("These tests are faster with {HEADLESS_SHELL} on PATH.");
+    }
 }
 
 /// Fails unless the browser starts. One that Playwright has downloaded may lack system libraries.

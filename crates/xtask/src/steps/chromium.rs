@@ -59,6 +59,10 @@ fn files_below(folder: &str) -> Outcome<Vec<String>> {
 
 fn run(suite: &str, effort: Effort) -> Outcome<Finished> {
     tools::ensure(&[Tool::NodePackages, Tool::Browser])?;
+    // The few basic tests would not repay the installation.
+    if suite != "basics" {
+        browser::prefer_headless_shell();
+    }
     let (shared, separate) = files(effort)?;
     let mut node = browser::node(&["--test", "--test-reporter=tap", "--test-concurrency=2"]);
     // The limit applies to a process, and so to all journeys together. Each also has its own.
