@@ -7,9 +7,9 @@ use std::path::Path;
 use std::process::Command;
 
 use dynamo_lab::{CellResult, Measure};
+use dynamo_samples::{FOLDER, sample, samples};
 use serde_json::Value;
 
-const SAMPLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/released");
 const PASSING: &str = "0.2.0/transcripts/a-write-and-a-read.txt";
 const FAILING: &str = "0.2.0/transcripts/a-violation.txt";
 const CAPTIONS: &str = "045fec5/saved/captions.txt";
@@ -17,14 +17,10 @@ const NARRATED: &str = "fc42db3/saved/narrated.txt";
 /// It reaches the time limit, and its timeouts are too short for its latency.
 const TRUNCATED: &str = "678c2f7/runs/truncated.txt";
 
-fn sample(name: &str) -> String {
-    fs::read_to_string(Path::new(SAMPLES).join(name)).expect(name)
-}
-
 /// Runs `dynamo` in the folder of the samples, checks its exit code and returns its output.
 fn dynamo(arguments: &[&str], code: i32) -> String {
     let mut command = Command::new(env!("CARGO_BIN_EXE_dynamo"));
-    let output = command.current_dir(SAMPLES).args(arguments).output().expect("it starts");
+    let output = command.current_dir(FOLDER).args(arguments).output().expect("it starts");
     let errors = String::from_utf8_lossy(&output.stderr);
     assert_eq!(output.status.code(), Some(code), "{arguments:?}: {errors}");
     String::from_utf8(output.stdout).expect("text")
@@ -55,38 +51,31 @@ fn fields(value: &Value, path: &str) -> BTreeSet<String> {
 
 #[test]
 fn subcommands_keep_their_flags() {
-    let flags = ["0.2.0", "678c2f7", "c7d3a3f", "43bc9ec", "045fec5", "fc42db3"]
-        .map(|it| sample(&format!("{it}/cli/flags.txt")));
-    for line in flags.concat().lines() {
-        let (subcommand, flags) = line.split_once(' ').expect("a subcommand and flags");
-        let help = dynamo(&[subcommand, "--help"], 0);
-        let declared: Vec<_> = help.lines().flat_map(|it| it.split_whitespace().take(2)).collect();
-        for flag in flags.split(' ') {
-            assert!(declared.contains(&flag), "dynamo {subcommand} {flag}");
+    for sample in samples("cli/flags.txt") {
+        for (subcommand, flags) in sample.rows() {
+            let help = dynamo(&[subcommand, "--help"], 0);
+            let declared: Vec<_> =
+                help.lines().flat_map(|it| it.split_whitespace().take(2)).collect();
+            for flag in flags.split(' ') {
+                assert!(declared.contains(&flag), "dynamo {subcommand} {flag}");
+            }
         }
     }
 }
 
 #[test]
 fn json_output_keeps_its_fields() {
-    for (version, subcommand, file, code) in [
-        ("0.2.0", "run", PASSING, 0),
-        ("0.2.0", "check", PASSING, 0),
-        ("0.2.0", "shrink", FAILING, 0),
-        ("678c2f7", "run", TRUNCATED, 3),
-        ("678c2f7", "check", TRUNCATED, 3),
-        ("c7d3a3f", "run", PASSING, 0),
-        ("c7d3a3f", "check", PASSING, 0),
-        ("43bc9ec", "run", PASSING, 0),
-        ("43bc9ec", "check", PASSING, 0),
-        ("045fec5", "run", CAPTIONS, 0),
-        ("045fec5", "check", CAPTIONS, 0),
-        ("fc42db3", "run", NARRATED, 0),
-        ("fc42db3", "check", NARRATED, 0),
-    ] {
-        let released = fields(&json(&sample(&format!("{version}/cli/{subcommand}.json"))), "");
-        let now = fields(&json(&dynamo(&[subcommand, file, "--json"], code)), "");
-        assert_eq!(&released - &now, BTreeSet::new(), "missing from dynamo {subcommand}");
+    for sample in samples("cli/*.json") {
+        // Some fields appear only for the script that the sample was made from.
+        let (file, code) = match (sample.release.as_str(), sample.name()) {
+            (_, "shrink") => (FAILING, 0),
+            ("678c2f7", _) => (TRUNCATED, 3),
+            ("045fec5", _) => (CAPTIONS, 0),
+            ("fc42db3", _) => (NARRATED, 0),
+            _ => (PASSING, 0),
+        };
+        let now = fields(&json(&dynamo(&[sample.name(), file, "--json"], code)), "");
+        assert_eq!(&fields(&sample.parse(), "") - &now, BTreeSet::new(), "missing fields");
     }
 }
 
@@ -105,10 +94,10 @@ fn cells(lines: &str) -> Vec<CellResult> {
 
 #[test]
 fn released_sweep_results_merge_without_loss() {
-    for version in ["0.2.0", "678c2f7", "43bc9ec"] {
+    for sample in samples("sweeps/merged.jsonl") {
+        let (version, released) = (&sample.release, &sample.text);
         let [first, second] = [1, 2].map(|part| format!("{version}/sweeps/part-{part}.jsonl"));
         let now = dynamo(&["merge", &first, &second, "--output", "-"], 0);
-        let released = sample(&format!("{version}/sweeps/merged.jsonl"));
         assert_eq!(now.lines().count(), released.lines().count());
         for (now, released) in now.lines().map(json).zip(released.lines().map(json)) {
             for (field, value) in released.as_object().expect("a cell") {
@@ -124,9 +113,10 @@ fn csv_keeps_its_columns_and_their_values() {
         let rows: Vec<Vec<_>> = csv.lines().map(|line| line.split(',').collect()).collect();
         (0..rows[0].len()).map(|at| rows.iter().map(|row| row[at].to_owned()).collect()).collect()
     };
-    let now = dynamo(&["merge", "678c2f7/sweeps/merged.jsonl", "--csv", "-"], 0);
-    let released = sample("678c2f7/sweeps/merged.csv");
-    assert_eq!(&columns(&released) - &columns(&now), BTreeSet::new());
+    for csv in samples("sweeps/merged.csv") {
+        let now = dynamo(&["merge", &csv.related("sweeps/merged.jsonl").path, "--csv", "-"], 0);
+        assert_eq!(&columns(&csv.text) - &columns(&now), BTreeSet::new());
+    }
 }
 
 /// The values of a column of a table whose first columns contain no commas.
@@ -144,11 +134,13 @@ fn assert_keeps_columns(released: &str, now: &str) {
 
 #[test]
 fn timeline_csv_keeps_its_columns_intervals_and_faults() {
-    let now = dynamo(&["timeline", "c7d3a3f/runs/traffic.txt", "--interval=500ms", "--csv=-"], 0);
-    let released = sample("c7d3a3f/cli/timeline.csv");
-    assert_keeps_columns(&released, &now);
-    for name in ["start_ms", "end_ms", "faults"] {
-        assert_eq!(column(&now, name), column(&released, name), "{name}");
+    for csv in samples("cli/timeline.csv") {
+        let script = csv.related("runs/traffic.txt");
+        let now = dynamo(&["timeline", &script.path, "--interval=500ms", "--csv=-"], 0);
+        assert_keeps_columns(&csv.text, &now);
+        for name in ["start_ms", "end_ms", "faults"] {
+            assert_eq!(column(&now, name), column(&csv.text, name), "{name}");
+        }
     }
 }
 
@@ -159,12 +151,11 @@ fn tune_csv_keeps_its_columns_and_configurations() {
         let [n, r, w, mode] = ["n", "r", "w", "mode"].map(|name| column(csv, name));
         (0..n.len()).map(|row| [n[row], r[row], w[row], mode[row]].join(" ")).collect()
     };
-    for version in ["c7d3a3f", "43bc9ec"] {
-        let arguments = sample(&format!("{version}/cli/tune.txt"));
-        let now = dynamo(&arguments.split_whitespace().collect::<Vec<_>>(), 0);
-        let released = sample(&format!("{version}/cli/tune.csv"));
-        assert_keeps_columns(&released, &now);
-        assert_eq!(&configurations(&released) - &configurations(&now), BTreeSet::new());
+    for csv in samples("cli/tune.csv") {
+        let arguments = csv.related("cli/tune.txt");
+        let now = dynamo(&arguments.text.split_whitespace().collect::<Vec<_>>(), 0);
+        assert_keeps_columns(&csv.text, &now);
+        assert_eq!(&configurations(&csv.text) - &configurations(&now), BTreeSet::new());
     }
 }
 
@@ -184,7 +175,7 @@ fn a_released_sweep_resumes_at_its_next_seed() {
     let folder = concat!(env!("CARGO_TARGET_TMPDIR"), "/released-sweep");
     let next = Path::new(folder).join("next.txt");
     fs::create_dir_all(folder).expect("a folder");
-    fs::write(&next, sample("0.2.0/sweeps/next.txt")).expect("a copy");
+    fs::write(&next, &sample("0.2.0/sweeps/next.txt").text).expect("a copy");
     dynamo(&["sweep", "--count", "1", "--folder", folder], 0);
     assert_eq!(fs::read_to_string(next).expect("the next seed").trim(), "4");
 }

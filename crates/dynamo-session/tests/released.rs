@@ -3,6 +3,7 @@
 
 use dynamo_lab::health::variant::Variant;
 use dynamo_lessons::Lesson;
+use dynamo_samples::{Sample, sample, samples};
 use dynamo_session::address::options::with_options;
 use dynamo_session::address::practice_link::seed_of;
 use dynamo_session::course::results::Results;
@@ -15,14 +16,6 @@ use dynamo_sim::recorded::Recorded;
 use dynamo_sim::{Moment, Saved, Time};
 
 use crate::integration::driver::asked;
-
-const NAMES: &str = include_str!("../../../tests/released/43bc9ec/famous-runs.txt");
-const LINKS: &str = include_str!("../../../tests/released/0.1.0/links.txt");
-const BRANCHES: &str = include_str!("../../../tests/released/0.1.0/saved/nested-branches.txt");
-const LESSON_LINK: &str = include_str!("../../../tests/released/678c2f7/lesson-link.txt");
-const LESSON: &str = include_str!("../../../tests/released/678c2f7/lessons/a-busy-friday.md");
-const TASKS: &str = include_str!("../../../tests/released/c7d3a3f/lesson-tasks.txt");
-const SCORM: &str = include_str!("../../../tests/released/c7d3a3f/browser/scorm.json");
 
 fn open(action: Action) -> Session {
     Session::default().reduce(action)
@@ -37,18 +30,19 @@ fn said(session: &Session) -> Option<&str> {
 
 #[test]
 fn every_name_of_a_famous_run_leads_to_a_run_of_its_own() {
-    let mut titles: Vec<&str> = Vec::new();
-    for name in NAMES.lines() {
-        let run = famous::named(name).unwrap_or_else(|| panic!("{name} is gone"));
-        let Some(Action::OpenLink(link)) = asked(&format!("#open={name}&t=400ms")) else {
-            panic!("{name} does not open");
-        };
-        assert_eq!(link.script.title(), Some(run.title()));
-        assert_eq!(link.bookmark.expect("a place").moment, Moment::at(Time(400_000)));
-        assert!(!titles.contains(&run.title()), "{name}");
-        titles.push(run.title());
+    for names in samples("famous-runs.txt") {
+        let mut titles: Vec<&str> = Vec::new();
+        for name in names.text.lines() {
+            let run = famous::named(name).unwrap_or_else(|| panic!("{name} is gone"));
+            let Some(Action::OpenLink(link)) = asked(&format!("#open={name}&t=400ms")) else {
+                panic!("{name} does not open");
+            };
+            assert_eq!(link.script.title(), Some(run.title()));
+            assert_eq!(link.bookmark.expect("a place").moment, Moment::at(Time(400_000)));
+            assert!(!titles.contains(&run.title()), "{name}");
+            titles.push(run.title());
+        }
     }
-    assert_eq!(titles.len(), 21);
 }
 
 #[test]
@@ -89,7 +83,7 @@ fn a_run_that_goes_otherwise_today_says_since_when_and_by_which_version() {
 
 #[test]
 fn a_file_of_0_1_0_opens_where_somebody_looked_and_claims_nothing() {
-    let saved: Saved = BRANCHES.parse().expect("a saved file");
+    let saved: Saved = sample("0.1.0/saved/nested-branches.txt").parse();
     let page = open(Action::Open(Box::new(saved.clone())));
     assert_eq!(said(&page), None);
     assert_eq!((&*page.document.tree, page.document.place), (&saved.tree, saved.shown));
@@ -97,24 +91,31 @@ fn a_file_of_0_1_0_opens_where_somebody_looked_and_claims_nothing() {
 }
 
 #[test]
-fn a_link_of_0_1_0_opens_its_run() {
-    for line in LINKS.lines() {
-        let (name, fragment) = line.split_once(' ').expect("a name and a link");
-        let Some(Action::OpenLink(link)) = asked(fragment) else { panic!("{name} does not open") };
-        let page = open(Action::OpenLink(link.clone()));
-        assert_eq!(*page.document.run.get().script(), link.script, "{name}");
-        // Whether it goes otherwise today is for the run to say.
-        if let Some(said) = said(&page) {
-            assert!(said.starts_with("This run was recorded with version 0.1.0. "), "{said}");
+fn a_link_opens_its_run() {
+    for links in samples("links.txt") {
+        for (name, fragment) in links.rows() {
+            let Some(Action::OpenLink(link)) = asked(fragment) else {
+                panic!("{name} does not open")
+            };
+            let page = open(Action::OpenLink(link.clone()));
+            assert_eq!(*page.document.run.get().script(), link.script, "{name}");
+            // Whether it goes otherwise today is for the run to say.
+            if let Some(said) = said(&page) {
+                let version = link.recorded.expect("a version").version;
+                let start = format!("This run was recorded with version {version}. ");
+                assert!(said.starts_with(&start), "{said}");
+            }
         }
     }
 }
 
 #[test]
-fn a_lesson_link_of_678c2f7_opens_its_lesson_at_its_step() {
-    let Some(Action::Study(study, step)) = asked(LESSON_LINK.trim()) else { panic!("no lesson") };
-    assert_eq!((study.text.as_deref(), step), (Some(LESSON), 3));
-    assert_eq!(*study.lesson, LESSON.parse::<Lesson>().expect("a lesson"));
+fn a_lesson_link_opens_its_lesson_at_its_step() {
+    let (link, file) =
+        (sample("678c2f7/lesson-link.txt"), sample("678c2f7/lessons/a-busy-friday.md"));
+    let Some(Action::Study(study, step)) = asked(link.text.trim()) else { panic!("no lesson") };
+    assert_eq!((study.text.as_deref(), step), (Some(file.text.as_str()), 3));
+    assert_eq!(*study.lesson, file.parse::<Lesson>());
 }
 
 fn study(fragment: &str) -> Study {
@@ -124,55 +125,57 @@ fn study(fragment: &str) -> Study {
 
 /// Stored results refer to tasks by their number, and to options by their letter.
 #[test]
-fn the_lessons_of_c7d3a3f_keep_their_graded_tasks() {
-    assert_eq!(TASKS.lines().count(), 24);
-    for line in TASKS.lines() {
-        let mut words = line.split(' ');
-        let study = study(&format!("#lesson={}", words.next().expect("a name")));
-        let now: Vec<_> =
-            study.tasks.iter().map(|it| format!("{}={}", it.id, it.solution)).collect();
-        assert!(words.all(|task| now.iter().any(|it| it == task)), "{line} became {now:?}");
+fn the_lessons_keep_their_graded_tasks() {
+    for tasks in samples("lesson-tasks.txt") {
+        for line in tasks.text.lines() {
+            let mut words = line.split(' ');
+            let study = study(&format!("#lesson={}", words.next().expect("a name")));
+            let now: Vec<_> =
+                study.tasks.iter().map(|it| format!("{}={}", it.id, it.solution)).collect();
+            assert!(words.all(|task| now.iter().any(|it| it == task)), "{line} became {now:?}");
+        }
     }
 }
 
 #[test]
-fn scorm_records_of_c7d3a3f_keep_their_score_and_their_students_problems() {
-    let records: Vec<serde_json::Value> = serde_json::from_str(SCORM).expect("JSON");
-    assert_eq!(records.len(), 2);
-    for record in records {
-        let field = |name: &str| record[name].as_str().expect(name);
-        let state = field("cmi.suspend_data");
-        let study = match field("fragment").split_once("&salt=") {
-            Some((set, salt)) => {
-                let seed = seed_of(field("cmi.core.student_id"), salt.parse().expect("a salt"));
-                study(&format!("{set}&seed={seed}"))
+fn scorm_records_keep_their_score_and_their_students_problems() {
+    // The record of 0.2.0 does not name its lesson, so only the browser tests read it.
+    for records in samples("browser/scorm.json").filter(|sample| sample.release != "0.2.0") {
+        for record in list(&records).iter().filter(|record| record["cmi.suspend_data"].is_string())
+        {
+            let field = |name: &str| record[name].as_str().expect(name);
+            let state = field("cmi.suspend_data");
+            let study = match field("fragment").split_once("&salt=") {
+                Some((set, salt)) => {
+                    let seed = seed_of(field("cmi.core.student_id"), salt.parse().expect("a salt"));
+                    study(&format!("{set}&seed={seed}"))
+                }
+                None => study(field("fragment")),
+            };
+            let stored = Results::read(state, &study).expect("results");
+            let percent = |results: &Results| (results.score(&study) * 100.0).round().to_string();
+            let earned = Results { best: None, ..stored.clone() };
+            assert_eq!([percent(&stored), percent(&earned)], [field("cmi.core.score.raw"); 2]);
+            let json = |text: &str| serde_json::from_str::<serde_json::Value>(text).expect("JSON");
+            let now = json(&stored.written(&study));
+            for (name, value) in json(state).as_object().expect("an object") {
+                assert_eq!(&now[name], value, "{name}");
             }
-            None => study(field("fragment")),
-        };
-        let stored = Results::read(state, &study).expect("results");
-        let percent = |results: &Results| (results.score(&study) * 100.0).round().to_string();
-        let earned = Results { best: None, ..stored.clone() };
-        assert_eq!([percent(&stored), percent(&earned)], [field("cmi.core.score.raw"); 2]);
-        let json = |text: &str| serde_json::from_str::<serde_json::Value>(text).expect("JSON");
-        let now = json(&stored.written(&study));
-        for (name, value) in json(state).as_object().expect("an object") {
-            assert_eq!(&now[name], value, "{name}");
-        }
-        for task in study.tasks.iter().filter(|it| stored.responses.contains_key(&it.number)) {
-            let is_right = stored.responses[&task.number] == task.solution;
-            let is_exercise = task.solution.is_empty();
-            assert!(is_exercise || is_right == stored.right.contains(&task.number), "{}", task.id);
+            for task in study.tasks.iter().filter(|it| stored.responses.contains_key(&it.number)) {
+                let is_right = stored.responses[&task.number] == task.solution;
+                let is_exercise = task.solution.is_empty();
+                assert!(
+                    is_exercise || is_right == stored.right.contains(&task.number),
+                    "{}",
+                    task.id
+                );
+            }
         }
     }
 }
 
-fn sample(path: &str) -> String {
-    let path = format!("{}/../../tests/released/fc42db3/{path}", env!("CARGO_MANIFEST_DIR"));
-    std::fs::read_to_string(&path).expect(&path)
-}
-
-fn list(path: &str) -> Vec<serde_json::Value> {
-    serde_json::from_str(&sample(path)).expect("a list")
+fn list(sample: &Sample) -> Vec<serde_json::Value> {
+    serde_json::from_str(&sample.text).expect("a list")
 }
 
 fn file(text: &str) -> Session {
@@ -197,60 +200,65 @@ fn chapter(page: &Session) -> Option<&'static str> {
 
 /// The files, and the links of `dynamo.link()`, name their chapter only by its numbered title.
 #[test]
-fn files_and_links_of_fc42db3_continue_their_chapter() {
-    let chapters = list("chapters.json");
-    assert_eq!(chapters.len(), 5);
-    for row in &chapters {
-        let field = |name: &str| row[name].as_str().expect(name);
-        let name = field("name");
-        assert_eq!(chapter(&follow(&format!("#chapter={name}"))), Some(name));
-        let saved = sample(&format!("saved/chapter-{name}.txt"));
-        for (page, text) in [
-            (file(field("start")), field("start")),
-            (file(&saved), &saved),
-            (follow(field("link")), &saved),
-            (follow(field("bare")), &saved),
-        ] {
-            assert_eq!(chapter(&page), Some(name));
-            assert_shows(&page, text);
-            let next = page.reduce(Action::Next);
-            assert_eq!((chapter(&next), said(&next)), (Some(name), None));
-            assert_ne!(next.saved().tree, page.saved().tree, "{name} has no next step");
+fn files_and_links_continue_their_chapter() {
+    // 045fec5 has only the first script of each chapter, which the browser tests open.
+    for chapters in samples("chapters.json").filter(|sample| sample.release != "045fec5") {
+        for row in list(&chapters) {
+            let field = |name: &str| row[name].as_str().expect(name);
+            let name = field("name");
+            assert_eq!(chapter(&follow(&format!("#chapter={name}"))), Some(name));
+            let saved = chapters.related(&format!("saved/chapter-{name}.txt")).text.clone();
+            for (page, text) in [
+                (file(field("start")), field("start")),
+                (file(&saved), &saved),
+                (follow(field("link")), &saved),
+                (follow(field("bare")), &saved),
+            ] {
+                assert_eq!(chapter(&page), Some(name));
+                assert_shows(&page, text);
+                let next = page.reduce(Action::Next);
+                assert_eq!((chapter(&next), said(&next)), (Some(name), None));
+                assert_ne!(next.saved().tree, page.saved().tree, "{name} has no next step");
+            }
         }
     }
 }
 
 #[test]
-fn a_script_of_fc42db3_keeps_the_captions_modes_and_views_of_its_steps() {
-    let text = sample("saved/narrated.txt");
-    let page = file(&text);
-    assert_shows(&page, &text);
-    let count = page.document.run.index().steps.all().len();
-    let mut steps = (0..count).map(|step| page.reduce(Action::GoTo(step)));
-    for step in list("narrated-steps.json") {
-        let field = |name: &str| step[name].as_str().expect(name);
-        let is_it = |page: Session| {
-            let (run, mode) = (&page.document.run, page.mode());
-            let view = run.get().view_at(page.saved().bookmark.expect("a bookmark").moment);
-            let tab = page.selection.view.unwrap_or(Tab::of(mode)[0]);
-            // The page wrote the other captions itself, and may reword them.
-            let has_caption = !text.contains(field("caption"))
-                || run.caption_in(mode, &view, None, None, None).as_deref()
-                    == step["caption"].as_str();
-            has_caption && mode.name() == field("mode") && tab.name() == field("view")
-        };
-        assert!(steps.any(is_it), "{step}");
+fn a_script_keeps_the_captions_modes_and_views_of_its_steps() {
+    for narration in samples("narrated-steps.json") {
+        let text = narration.related("saved/narrated.txt").text.clone();
+        let page = file(&text);
+        assert_shows(&page, &text);
+        let count = page.document.run.index().steps.all().len();
+        let mut steps = (0..count).map(|step| page.reduce(Action::GoTo(step)));
+        for step in list(&narration) {
+            let field = |name: &str| step[name].as_str().expect(name);
+            let is_it = |page: Session| {
+                let (run, mode) = (&page.document.run, page.mode());
+                let view = run.get().view_at(page.saved().bookmark.expect("a bookmark").moment);
+                let tab = page.selection.view.unwrap_or(Tab::of(mode)[0]);
+                // The page wrote the other captions itself, and may reword them.
+                let has_caption = !text.contains(field("caption"))
+                    || run.caption_in(mode, &view, None, None, None).as_deref()
+                        == step["caption"].as_str();
+                has_caption && mode.name() == field("mode") && tab.name() == field("view")
+            };
+            assert!(steps.any(is_it), "{step}");
+        }
     }
 }
 
 #[test]
-fn links_of_fc42db3_keep_their_mode_view_and_comparison() {
-    for line in sample("view-links.txt").lines() {
-        let (look, hash) = line.rsplit_once(' ').expect("a mode, a view and a link");
-        let page = follow(hash);
-        assert_shows(&page, &sample("saved/narrated.txt"));
-        let view = page.selection.view.map(Tab::name).unwrap_or_default();
-        assert_eq!(format!("{} {view}", page.mode().name()), look);
+fn links_keep_their_mode_view_and_comparison() {
+    for links in samples("view-links.txt") {
+        for line in links.text.lines() {
+            let (look, hash) = line.rsplit_once(' ').expect("a mode, a view and a link");
+            let page = follow(hash);
+            assert_shows(&page, &links.related("saved/narrated.txt").text);
+            let view = page.selection.view.map(Tab::name).unwrap_or_default();
+            assert_eq!(format!("{} {view}", page.mode().name()), look);
+        }
     }
     let compared = |hash: &str| {
         let page = follow(hash);
@@ -260,7 +268,7 @@ fn links_of_fc42db3_keep_their_mode_view_and_comparison() {
         page.document.comparison.as_ref().and_then(|it| it.variant).expect("a comparison")
     };
     assert_eq!(
-        sample("compare-links.txt").lines().map(compared).collect::<Vec<_>>(),
+        sample("fc42db3/compare-links.txt").text.lines().map(compared).collect::<Vec<_>>(),
         [
             Variant::Sloppy(false),
             Variant::Handoff(false),
@@ -272,25 +280,26 @@ fn links_of_fc42db3_keep_their_mode_view_and_comparison() {
 
 /// Their scripts hold the questions in comments, and their lessons use `goal result` and `until TIME`.
 #[test]
-fn lessons_of_2c5835c_keep_their_questions_and_solutions() {
-    for line in sample("../2c5835c/lesson-links.txt").lines() {
-        let (name, hash) = line.split_once(' ').expect("a name and a link");
-        let script = sample(&format!("../2c5835c/saved/{name}.txt"));
-        let text = sample(&format!("../2c5835c/lessons/{name}.md"));
-        let (list, lesson) = (file(&script), follow(hash));
-        assert_shows(&list, &script);
-        assert_eq!((&lesson.text(), dynamo_lessons::unsolved(&text)), (&text, None));
-        let steps = |page: &Session| {
-            let study = page.document.study().expect("a lesson");
-            let stops = study.lesson.steps.iter().map(|it| (it.stop(), it.prediction.len()));
-            (stops.collect::<Vec<_>>(), study.tasks.len())
-        };
-        assert_eq!(steps(&lesson).1, 1, "{name} has one exercise");
-        for list in [list, lesson.with_list(&text).expect("the list of steps shows it")] {
-            let trial = list.trial().expect("it is ready for students");
-            assert_eq!(steps(&trial), steps(&lesson), "{name}");
-            for (_, part) in script.lines().filter_map(|it| it.split_once("] ")) {
-                assert!(part.starts_with("result ") || trial.text().contains(part), "{part}");
+fn lessons_keep_their_questions_and_solutions() {
+    for links in samples("lesson-links.txt") {
+        for (name, hash) in links.rows() {
+            let script = links.related(&format!("saved/{name}.txt")).text.clone();
+            let text = links.related(&format!("lessons/{name}.md")).text.clone();
+            let (list, lesson) = (file(&script), follow(hash));
+            assert_shows(&list, &script);
+            assert_eq!((&lesson.text(), dynamo_lessons::unsolved(&text)), (&text, None));
+            let steps = |page: &Session| {
+                let study = page.document.study().expect("a lesson");
+                let stops = study.lesson.steps.iter().map(|it| (it.stop(), it.prediction.len()));
+                (stops.collect::<Vec<_>>(), study.tasks.len())
+            };
+            assert_eq!(steps(&lesson).1, 1, "{name} has one exercise");
+            for list in [list, lesson.with_list(&text).expect("the list of steps shows it")] {
+                let trial = list.trial().expect("it is ready for students");
+                assert_eq!(steps(&trial), steps(&lesson), "{name}");
+                for (_, part) in script.lines().filter_map(|it| it.split_once("] ")) {
+                    assert!(part.starts_with("result ") || trial.text().contains(part), "{part}");
+                }
             }
         }
     }

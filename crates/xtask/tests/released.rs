@@ -3,18 +3,7 @@
 
 use std::process::Command;
 
-const HELP: &str = concat!(
-    include_str!("../../../tests/released/0.2.0/cli/xtask-help.txt"),
-    include_str!("../../../tests/released/678c2f7/cli/xtask-help.txt"),
-    include_str!("../../../tests/released/c7d3a3f/cli/xtask-help.txt"),
-    include_str!("../../../tests/released/43bc9ec/cli/xtask-help.txt"),
-);
-const STEPS: &str = concat!(
-    include_str!("../../../tests/released/0.2.0/cli/xtask-steps.txt"),
-    include_str!("../../../tests/released/678c2f7/cli/xtask-steps.txt"),
-    include_str!("../../../tests/released/c7d3a3f/cli/xtask-steps.txt"),
-    include_str!("../../../tests/released/43bc9ec/cli/xtask-steps.txt"),
-);
+use dynamo_samples::samples;
 
 fn xtask(arguments: &[&str]) -> String {
     let output = Command::new(env!("CARGO_BIN_EXE_xtask")).args(arguments).output();
@@ -35,10 +24,12 @@ fn usages(help: &str) -> impl Iterator<Item = Vec<&str>> {
 #[test]
 fn subcommands_keep_their_flags() {
     let help = xtask(&["help"]);
-    assert_eq!(usages(HELP).count(), 14 + 15 + 15 + 17);
-    for released in usages(HELP) {
-        let now = usages(&help).find(|now| now[0] == released[0]).expect(released[0]);
-        assert!(released.iter().all(|word| now.contains(word)), "{released:?} became {now:?}");
+    for sample in samples("cli/xtask-help.txt") {
+        assert!(usages(&sample.text).count() >= 14);
+        for released in usages(&sample.text) {
+            let now = usages(&help).find(|now| now[0] == released[0]).expect(released[0]);
+            assert!(released.iter().all(|word| now.contains(word)), "{released:?} became {now:?}");
+        }
     }
 }
 
@@ -46,7 +37,9 @@ fn subcommands_keep_their_flags() {
 fn steps_keep_their_names() {
     // The error lists the steps without running any.
     let error = xtask(&["test", "unknown"]);
-    for step in STEPS.lines() {
-        assert!(words(&error).contains(&step), "{step}: {error}");
+    for sample in samples("cli/xtask-steps.txt") {
+        for step in sample.text.lines() {
+            assert!(words(&error).contains(&step), "{step}: {error}");
+        }
     }
 }

@@ -1,15 +1,10 @@
 //! Practice sets and lesson files of earlier commits. Gradebooks and printed keys refer to them.
 
 use dynamo_core::wire;
-use dynamo_lessons::Lesson;
 use dynamo_lessons::practice::{Problem, Set};
-use dynamo_sim::Script;
-
-const SAMPLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/released/c7d3a3f");
-
-fn sample(name: &str) -> String {
-    std::fs::read_to_string(format!("{SAMPLES}/{name}")).expect(name)
-}
+use dynamo_lessons::{Act, Lesson, LiveView, Step};
+use dynamo_samples::{sample, samples};
+use dynamo_sim::{Moment, Run, Script};
 
 fn key(problem: &Problem) -> String {
     let parts = problem.parts.iter();
@@ -25,9 +20,9 @@ fn data(text: &str) -> std::collections::BTreeSet<&str> {
 /// A sample has the set, then each problem's statement, script and key.
 #[test]
 fn a_seed_keeps_its_problems_and_their_keys() {
-    for seed in [7, u32::MAX] {
-        let sample = sample(&format!("practice/seed-{seed}.txt"));
-        let mut sections = sample.split("========\n");
+    for sample in samples("practice/*.txt") {
+        let seed = sample.name().trim_start_matches("seed-").parse().expect("a seed");
+        let mut sections = sample.text.split("========\n");
         let set: Set = sections.next().expect("a set").parse().expect("a set");
         assert_eq!(set.entries().count(), sections.clone().count());
         for ((kind, index), section) in set.entries().zip(sections) {
@@ -51,17 +46,18 @@ fn fingerprint(problem: &Problem) -> String {
 /// The sample has the set, then a line for each seed with the fingerprints of its problems.
 #[test]
 #[ignore = "slow"]
-fn two_hundred_seeds_of_42d8ea8_keep_their_problems_and_answers() {
-    let sample = sample("../42d8ea8/practice-hashes.txt");
-    let (set, seeds) = sample.split_once('\n').expect("a set and its seeds");
-    let set: Set = set.parse().expect("a set");
-    assert_eq!(seeds.lines().count(), 200);
-    for line in seeds.lines() {
-        let mut words = line.split(' ');
-        let seed = words.next().and_then(|word| word.parse().ok()).expect("a seed");
-        for (kind, index) in set.entries() {
-            let now = fingerprint(&kind.problem(seed, index));
-            assert_eq!(Some(now.as_str()), words.next(), "seed {seed}, {}", kind.name());
+fn two_hundred_seeds_keep_their_problems_and_answers() {
+    for sample in samples("practice-hashes.txt") {
+        let (set, seeds) = sample.text.split_once('\n').expect("a set and its seeds");
+        let set: Set = set.parse().expect("a set");
+        assert_eq!(seeds.lines().count(), 200);
+        for line in seeds.lines() {
+            let mut words = line.split(' ');
+            let seed = words.next().and_then(|word| word.parse().ok()).expect("a seed");
+            for (kind, index) in set.entries() {
+                let now = fingerprint(&kind.problem(seed, index));
+                assert_eq!(Some(now.as_str()), words.next(), "seed {seed}, {}", kind.name());
+            }
         }
     }
 }
@@ -83,32 +79,24 @@ fn lesson_files_keep_their_view_options_and_questions() {
         ("what-a-vector-clock-knows", "clocks", "[Sx:2, Sy:1] vs [Sx:2, Sz:1]"),
         ("what-a-vector-clock-knows", "compare", "clock-pairs=1"),
     ] {
-        let lesson: Lesson = sample(&format!("lessons/{name}.md")).parse().expect(name);
+        let lesson: Lesson = sample(&format!("c7d3a3f/lessons/{name}.md")).parse();
         let mut options = (0..lesson.steps.len()).flat_map(|step| lesson.view_options_at(step));
         assert!(options.any(|it| it.0 == option && it.1 == value), "{name}: {option} {value}");
         assert!(lesson.questions[0].options().iter().any(|it| it.is_right), "{name}");
     }
 }
 
-#[test]
-fn lesson_files_play_to_their_end() {
-    for name in ["one-coordinator-two-clients", "what-a-vector-clock-knows"] {
-        let lesson: Lesson = sample(&format!("lessons/{name}.md")).parse().expect(name);
-        assert_eq!(dynamo_lessons::obstacles(&lesson), [], "{name}");
-    }
-}
-
 /// Teachers' lessons began as copies of these, with their views and goal requirements.
 #[test]
-fn lesson_files_since_43bc9ec_keep_their_views_and_solutions() {
-    let folder = |it| std::fs::read_dir(format!("{SAMPLES}/../{it}/lessons")).expect("a folder");
-    let files = ["43bc9ec", "045fec5", "fc42db3"].into_iter().flat_map(folder);
-    let files: Vec<_> = files.flatten().map(|file| file.path()).collect();
-    assert_eq!(files.len(), 11 + 3 + 2);
-    for file in files {
-        let (name, text) = (file.display(), std::fs::read_to_string(&file).expect("a lesson"));
-        let lesson: Lesson = text.parse().unwrap_or_else(|error| panic!("{name}: {error:?}"));
-        assert_eq!(dynamo_lessons::unsolved(&text), None, "{name}");
+fn lesson_files_keep_their_views_and_solutions_and_play_to_their_end() {
+    for sample in samples("lessons/*.md") {
+        let (text, lesson) = (&sample.text, sample.parse::<Lesson>());
+        assert!(dynamo_lessons::is_lesson(text));
+        // Their runs have changed. `outdated.rs` in `dynamo-session` tests how they open.
+        if !sample.path.starts_with("42d8ea8/lessons/forwarded") {
+            assert_eq!(dynamo_lessons::obstacles(&lesson), []);
+            assert_eq!(dynamo_lessons::unsolved(text), None);
+        }
         let view = |step| {
             let options = lesson.view_options_at(step).into_iter();
             let options: String =
@@ -119,7 +107,65 @@ fn lesson_files_since_43bc9ec_keep_their_views_and_solutions() {
         let views: Vec<_> = (0..lesson.steps.len()).map(view).collect();
         for rest in text.split("```dynamo-view\n").skip(1) {
             let (block, _) = rest.split_once("```").expect("a block");
-            assert!(views.iter().any(|it| it == block), "{name}: {block}");
+            assert!(views.iter().any(|it| it == block), "{block}");
+        }
+    }
+}
+
+#[test]
+fn lesson_files_keep_their_title_and_the_view_of_each_step() {
+    let lesson = |name| sample(&format!("678c2f7/lessons/{name}.md")).parse::<Lesson>();
+    assert_eq!(lesson("markdown").title, "Übung 3: Quoren");
+    let friday = lesson("a-busy-friday");
+    let views = [2, 3, 4, 5, 6, 7].map(|step| friday.view_at(step).map_or("", LiveView::name));
+    assert_eq!(views, ["", "versions", "merkle", "gossip", "replicas", "replicas"]);
+}
+
+/// `attempts.txt` lists actions under a lesson and step: `+` reaches the goal and `-` does not.
+#[test]
+fn requirements_accept_and_reject_the_same_attempts() {
+    for sample in samples("lessons/attempts.txt") {
+        for section in sample.text.split("\n\n") {
+            let (heading, attempts) = section.split_once('\n').expect("a heading and attempts");
+            let (name, step) = heading.split_once(' ').expect("a lesson and a step");
+            let lesson: Lesson = sample.related(&format!("lessons/{name}.md")).parse();
+            let step = &lesson.steps[step.parse::<usize>().expect("a number") - 1];
+            for attempt in attempts.lines() {
+                let lines: String =
+                    attempt[2..].split_terminator(';').map(|it| format!("\nat {it}")).collect();
+                let text = lesson.script.to_string().replace("\nuntil", &format!("{lines}\nuntil"));
+                let run = Run::new(text.parse().expect(attempt));
+                let reached = step.goal_reached(&run, Moment::end_of(run.script().horizon()));
+                assert_eq!(reached.is_some(), attempt.starts_with('+'), "{heading}: {attempt}");
+            }
+        }
+    }
+}
+
+/// The kind of each step, as in `lesson-steps.txt`.
+fn outline(lesson: &Lesson) -> String {
+    let kind = |step: &Step| match step.act {
+        Act::Goal(_) => "goal",
+        _ if !step.prediction.is_empty() => "prediction",
+        _ => "text",
+    };
+    lesson.steps.iter().map(kind).collect::<Vec<_>>().join(" ")
+}
+
+/// Links, stored progress and grades refer to a step by its number.
+#[test]
+fn lessons_keep_their_names_and_step_numbers() {
+    for sample in samples("lesson-steps.txt") {
+        for (name, steps) in sample.rows() {
+            let now = outline(&dynamo_lessons::named(name).expect(name).expect(name));
+            assert!(now.starts_with(steps), "{name} had the steps `{steps}` and now has `{now}`");
+            let path = format!("lessons/{name}.md");
+            if sample.has_related(&path) {
+                let file = sample.related(&path);
+                let lesson: Lesson = file.parse();
+                assert_eq!(outline(&lesson), steps);
+                assert_eq!(lesson.questions.len(), file.text.matches("<details>").count());
+            }
         }
     }
 }

@@ -2,16 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use dynamo_samples::samples;
 use dynamo_session::course::outline::Outline;
 use dynamo_session::selection::look::Look;
 use dynamo_session::trace::shared::SharedRun;
-
-const LESSONS: [&str; 4] = ["every-request", "every-fault", "every-message", "every-change"];
-
-fn sample(path: &str) -> String {
-    let path = format!("{}/../../tests/released/d9ca3ba/{path}", env!("CARGO_MANIFEST_DIR"));
-    std::fs::read_to_string(&path).expect(&path)
-}
 
 fn markdown(run: &SharedRun) -> String {
     Outline::of(run, Look::default()).markdown(run)
@@ -19,11 +13,11 @@ fn markdown(run: &SharedRun) -> String {
 
 /// Students' results are stored under a hash of the text, so it must not change by one byte.
 #[test]
-fn lessons_of_d9ca3ba_reopen_as_steps_and_are_shared_as_the_same_text() {
+fn lessons_reopen_as_steps_and_are_shared_as_the_same_text() {
     let mut kinds = BTreeSet::new();
-    for name in LESSONS {
-        let saved = SharedRun::play(sample(&format!("saved/{name}.txt")).parse().expect(name));
-        let text = sample(&format!("lessons/{name}.md"));
+    for script in samples("saved/*.txt").filter(|sample| sample.name().starts_with("every-")) {
+        let (name, saved) = (script.name(), SharedRun::play(script.parse()));
+        let text = script.related(&format!("lessons/{name}.md")).text.clone();
         assert_eq!(markdown(&saved), text, "{name}");
         let reopened = Outline::script_of(&text).unwrap_or_else(|| panic!("{name} has no steps"));
         assert_eq!(markdown(&SharedRun::play(reopened)), text, "{name}");

@@ -5,7 +5,7 @@ use crate::shell::{capture, command};
 
 /// The layers from the bottom up. Crates on one line do not see each other.
 const LAYERS: &[&[&str]] = &[
-    &["dynamo-seeds"],
+    &["dynamo-samples", "dynamo-seeds"],
     &["dynamo-core", "dynamo-words"],
     &["dynamo-sim"],
     &["dynamo-check"],

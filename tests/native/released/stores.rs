@@ -1,6 +1,6 @@
-//! Stores that the `ByteEngine` of commit d9ca3ba wrote.
+//! Stores that the `ByteEngine` of a release wrote.
 //!
-//! `MODE.hex` has one record on each line, and `MODE.txt` what that commit read from them.
+//! `MODE.hex` has one record on each line, and `MODE.txt` what that release read from them.
 
 use std::collections::BTreeMap;
 use std::convert::Infallible;
@@ -11,6 +11,7 @@ use dynamo_core::{
     Boot, Config, Dot, LocalTime, Membership, NodeId, Operation, Outcome, Ring, Shared, Slot,
     Stage, Strategy, Versioning, Versions,
 };
+use dynamo_samples::{Sample, samples};
 
 type Records = BTreeMap<Vec<u8>, Vec<u8>>;
 
@@ -38,14 +39,18 @@ impl ByteStore for InMemory<'_> {
     }
 }
 
-fn records(mode: Versioning) -> Records {
+fn stores() -> impl Iterator<Item = (Versioning, Sample)> {
+    Versioning::ALL
+        .into_iter()
+        .flat_map(|mode| samples(&format!("engine/{mode}.hex")).map(move |sample| (mode, sample)))
+}
+
+fn records(sample: &Sample) -> Records {
     let bytes = |hex: &str| {
         let byte = |at| u8::from_str_radix(&hex[at..at + 2], 16).unwrap();
         (0..hex.len()).step_by(2).map(byte).collect()
     };
-    let sample = super::sample_of("d9ca3ba", &format!("engine/{mode}.hex"));
-    let lines = sample.lines().map(|line| line.split_once(' ').unwrap());
-    lines.map(|(key, value)| (bytes(key), bytes(value))).collect()
+    sample.rows().map(|(key, value)| (bytes(key), bytes(value))).collect()
 }
 
 fn open(
@@ -110,19 +115,19 @@ fn describe(engine: &mut ByteEngine<InMemory>) -> String {
 
 #[test]
 fn every_record_opens_with_its_content_and_stays() {
-    for mode in Versioning::ALL {
-        let mut store = records(mode);
+    for (mode, sample) in stores() {
+        let mut store = records(&sample);
         let read = describe(&mut open(&mut store, mode, 3).unwrap());
-        assert_eq!(read, super::sample_of("d9ca3ba", &format!("engine/{mode}.txt")), "{mode}");
-        assert!(records(mode).iter().all(|(key, value)| store.get(key) == Some(value)), "{mode}");
+        assert_eq!(read, sample.related(&format!("engine/{mode}.txt")).text);
+        assert!(records(&sample).iter().all(|(key, value)| store.get(key) == Some(value)));
     }
 }
 
 /// This covers what no accessor shows, such as the times in plain clocks.
 #[test]
 fn what_was_read_is_written_as_the_same_bytes() {
-    for mode in Versioning::ALL {
-        let (mut store, mut copy) = (records(mode), Records::new());
+    for (mode, sample) in stores() {
+        let (mut store, mut copy) = (records(&sample), Records::new());
         let mut old = open(&mut store, mode, 3).unwrap();
         open(&mut copy, mode, 1).unwrap();
         let mut new = open(&mut copy, mode, u64::MAX).unwrap();
@@ -131,14 +136,16 @@ fn what_was_read_is_written_as_the_same_bytes() {
         }
         let history = old.history().unwrap().clone();
         new.apply(LocalTime(0), Operation::Keep { history }).unwrap();
-        assert_eq!(copy, records(mode), "{mode}");
+        assert_eq!(copy, records(&sample));
     }
 }
 
 #[test]
 fn the_nonces_of_earlier_starts_are_still_refused() {
-    for nonce in [1, u64::MAX] {
-        let refusal = open(&mut records(Versioning::Dotted), Versioning::Dotted, nonce).err();
-        assert_eq!(refusal, Some(EngineError::NonceReused(nonce)));
+    for (mode, sample) in stores() {
+        for nonce in [1, u64::MAX] {
+            let refusal = open(&mut records(&sample), mode, nonce).err();
+            assert_eq!(refusal, Some(EngineError::NonceReused(nonce)));
+        }
     }
 }
