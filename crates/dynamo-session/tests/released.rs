@@ -14,6 +14,7 @@ use dynamo_session::tour::famous;
 use dynamo_sim::link::Link;
 use dynamo_sim::recorded::Recorded;
 use dynamo_sim::{Moment, Saved, Time};
+use itertools::Itertools;
 
 use crate::integration::driver::asked;
 
@@ -147,7 +148,10 @@ fn scorm_records_keep_their_score_and_their_students_problems() {
             let state = field("cmi.suspend_data");
             let study = match field("fragment").split_once("&salt=") {
                 Some((set, salt)) => {
-                    let seed = seed_of(field("cmi.core.student_id"), salt.parse().expect("a salt"));
+                    // `scorm.js` appends the attempt, in the releases that store one.
+                    let id = ["cmi.core.student_id", "cmi.core.lesson_location"];
+                    let id = id.iter().filter_map(|name| record[name].as_str()).join(" ");
+                    let seed = seed_of(&id, salt.parse().expect("a salt"));
                     study(&format!("{set}&seed={seed}"))
                 }
                 None => study(field("fragment")),
@@ -221,6 +225,16 @@ fn files_and_links_continue_their_chapter() {
                 assert_ne!(next.saved().tree, page.saved().tree, "{name} has no next step");
             }
         }
+    }
+}
+
+#[test]
+fn the_file_of_a_finished_chapter_opens_in_that_chapter() {
+    for saved in samples("saved/*.txt") {
+        let Some(name) = saved.name().strip_prefix("finished-") else { continue };
+        let page = file(&saved.text);
+        assert_eq!(chapter(&page), Some(name));
+        assert_shows(&page, &saved.text);
     }
 }
 

@@ -1,11 +1,19 @@
 //! Released files keep their branches and bookmarks.
 
-use dynamo_samples::sample;
+use dynamo_samples::{sample, samples};
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::{Command, ContextChoice, Cut, OperationCommand, Trigger};
 use dynamo_sim::{Bookmark, Moment, PickName, Place, Saved, Time};
 
 use super::{at, ends, key, n, put, script};
+
+#[test]
+fn a_saved_file_loses_nothing_when_it_is_saved_again() {
+    for sample in samples("saved/*.txt") {
+        let saved: Saved = sample.parse();
+        assert_eq!(saved.to_string().parse(), Ok(saved));
+    }
+}
 
 #[test]
 fn a_saved_file_has_its_branches_and_where_somebody_looked() {

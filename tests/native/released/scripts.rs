@@ -26,6 +26,16 @@ fn scripts_mean_what_they_were_printed_as() {
     }
 }
 
+#[test]
+fn scripts_keep_their_traces() {
+    for hashes in samples("trace-hashes.txt") {
+        for (name, hash) in hashes.rows() {
+            let run = Run::new(hashes.related(&format!("runs/{name}.txt")).parse());
+            assert_eq!(run.trace().hash().to_string(), hash, "{name}");
+        }
+    }
+}
+
 /// Links and saved files contain the scripts that the examples had then.
 #[test]
 fn the_scripts_of_the_examples_still_meet_their_expectations() {

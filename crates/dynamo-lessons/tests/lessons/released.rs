@@ -95,7 +95,9 @@ fn lesson_files_keep_their_views_and_solutions_and_play_to_their_end() {
         // Their runs have changed. `outdated.rs` in `dynamo-session` tests how they open.
         if !sample.path.starts_with("42d8ea8/lessons/forwarded") {
             assert_eq!(dynamo_lessons::obstacles(&lesson), []);
-            assert_eq!(dynamo_lessons::unsolved(text), None);
+            // An exercise without requirements never had a solution.
+            let is_unsolvable = text.contains("```dynamo-require\n\n```");
+            assert_eq!(dynamo_lessons::unsolved(text).filter(|_| !is_unsolvable), None);
         }
         let view = |step| {
             let options = lesson.view_options_at(step).into_iter();

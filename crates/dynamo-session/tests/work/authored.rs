@@ -1,9 +1,8 @@
 //! A lesson changes only after it was opened for editing, and one file holds all of it.
 
-use std::fs;
-
 use dynamo_core::Versioning;
 use dynamo_lab::risks::Risk;
+use dynamo_samples::{sample, samples};
 use dynamo_session::course::outline::Role;
 use dynamo_session::files::{opened, opening};
 use dynamo_session::selection::tool::Tool;
@@ -13,8 +12,6 @@ use dynamo_sim::Saved;
 
 use super::browser::{Tab, show_me};
 use super::{EXAMPLE, PUT, branched};
-
-const RELEASED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/released");
 
 /// A lesson with a branch and a prediction.
 fn lesson() -> Tab {
@@ -127,15 +124,12 @@ fn a_lesson_in_markdown_returns_from_its_file_letter_for_letter() {
 
 #[test]
 fn files_of_earlier_releases_open_as_before() {
-    let folders = fs::read_dir(RELEASED).unwrap().flatten();
-    let saved = folders.filter_map(|it| fs::read_dir(it.path().join("saved")).ok());
-    let mut paths: Vec<_> = saved.flatten().flatten().map(|it| it.path()).collect();
-    paths.push(format!("{RELEASED}/2c5835c/lessons/stale-read.md").into());
-    assert!(paths.len() > 15);
-    for text in paths.iter().map(|it| fs::read_to_string(it).unwrap()) {
+    for sample in samples("saved/*.txt").chain([sample("2c5835c/lessons/stale-read.md")]) {
+        // With its mark, a file would open for editing.
+        let text = file::unmarked(&sample.text).unwrap_or(&sample.text);
         let mut tab = Tab::first();
-        let before = tab.session.reduce(opening(&text).unwrap()).document;
-        let now = tab.open_file(&text).session.document.clone();
+        let before = tab.session.reduce(opening(text).unwrap()).document;
+        let now = tab.open_file(text).session.document.clone();
         assert_eq!(
             (&now.tree, &now.activity, tab.list()),
             (&before.tree, &before.activity, vec![])
@@ -148,7 +142,7 @@ fn files_of_earlier_releases_open_as_before() {
 fn a_lesson_that_is_saved_and_shared_again_keeps_its_results() {
     let id = |it: &Session| it.document.study().unwrap().id.clone();
     for name in ["every-request", "every-fault", "every-message", "every-change"] {
-        let text = fs::read_to_string(format!("{RELEASED}/d9ca3ba/lessons/{name}.md")).unwrap();
+        let text = sample(&format!("d9ca3ba/lessons/{name}.md")).text.clone();
         let (mut student, mut author) = (Tab::first(), Tab::first());
         author.open_file(&student.open_file(&text).save()).reload(Arrival::Reload);
         assert!(author.editing().is_some() && !author.session.document.is_lesson(), "{name}");
