@@ -100,15 +100,23 @@ fn deny() -> Outcome {
     cargo("deny --locked --log-level error check --hide-inclusion-graph licenses bans sources")
 }
 
-/// In the profile of the tests, which have compiled the macros and build scripts already.
 fn clippy() -> Outcome {
-    cargo("clippy --profile=suite --locked --workspace --all-targets -- -D warnings")
+    quiet(with_clippy("check").arg("--all-targets"))
 }
 
 fn docs() -> Outcome {
-    let mut doc = command("cargo");
-    doc.args(["doc", "--locked", "--workspace", "--no-deps", "--document-private-items"]);
-    quiet(doc.arg("--profile=suite").env("RUSTDOCFLAGS", "-D warnings"))
+    let mut doc = with_clippy("doc");
+    quiet(doc.args(["--no-deps", "--document-private-items"]).env("RUSTDOCFLAGS", "-D warnings"))
+}
+
+/// Cargo as `cargo clippy` starts it, so that rustdoc reuses the crates that Clippy has checked.
+/// The tests have compiled the macros and build scripts of this profile already.
+fn with_clippy(subcommand: &str) -> Command {
+    let mut cargo = command("cargo");
+    cargo.args([subcommand, "--profile=suite", "--locked", "--workspace"]);
+    cargo.arg("--features=dynamo-core/threads");
+    cargo.env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver").env("CLIPPY_ARGS", "-Dwarnings");
+    cargo
 }
 
 /// This target has no standard library: a crate that reaches for it does not compile.
