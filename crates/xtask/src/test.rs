@@ -323,7 +323,7 @@ mod tests {
             lanes("--rest --from slow"),
             [
                 ["", ""],
-                ["guide dask slow markup model", "dist dev browsers semver"],
+                ["guide semver dask slow markup model", "dist dev browsers"],
                 ["smoke remaining", ""]
             ]
         );
