@@ -24,7 +24,7 @@ mod story;
 mod tool_list;
 mod tools;
 
-use dynamo_session::session::Action;
+use dynamo_session::session::{Action, Clock, Playback};
 
 use crate::adapters::address::{self, Form};
 use crate::adapters::clock::{use_playback, use_repeated};
@@ -50,8 +50,8 @@ pub fn App() -> Html {
     let open = use_state_eq(|| None::<Open>);
     let is_seen = use_intersection(None);
     use_playback(session.player.is_playing() && is_seen, &dispatch);
-    use_repeated(session.player.search().is_some(), Action::SearchOn, &dispatch);
-    use_repeated(session.is_loading(), Action::LoadOn, &dispatch);
+    use_repeated(session.player.search().is_some(), Action::Clock(Clock::SearchOn), &dispatch);
+    use_repeated(session.is_loading(), Action::Clock(Clock::LoadOn), &dispatch);
     keyboard::use_keys(&dispatch, open.setter(), form);
     use_window_event("click", |click| _ = submit_on_click(click));
     history::use_history(&session, &dispatch);
@@ -82,7 +82,7 @@ fn use_early_press(dispatch: &Dispatch) {
         if find(":root[data-presses]").is_some() {
             focus_first(".next");
         } else if find(":root[data-pressed]").is_some() && dispatch.session().chapter().is_none() {
-            dispatch.dispatch(Action::Toggle);
+            dispatch.dispatch(Playback::Toggle);
         }
     });
 }

@@ -12,7 +12,7 @@ use dynamo_scene::letters::hue;
 use dynamo_scene::replicas::{Notation, merged};
 use dynamo_scene::words::instant;
 use dynamo_scene::{Pick, excerpt};
-use dynamo_session::session::Action;
+use dynamo_session::session::{Action, Explain, Select};
 use dynamo_session::shown::Shown;
 use dynamo_session::sort::InOrder;
 use dynamo_sim::explain::Question;
@@ -101,7 +101,7 @@ pub fn step_number(number: Option<usize>) -> Html {
 pub fn why(dispatch: &Dispatch, question: Question, about: impl Display) -> Html {
     let dispatch = dispatch.clone();
     let onclick =
-        Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::Why(Some(question.clone()))));
+        Callback::from(move |_: MouseEvent| dispatch.dispatch(Explain::Why(question.clone())));
     html! {
         <button type="button" class="link why" aria-label={say::why::about(about)} {onclick}>{ say::why::WHY }</button>
     }
@@ -110,7 +110,7 @@ pub fn why(dispatch: &Dispatch, question: Question, about: impl Display) -> Html
 /// A button that selects something.
 pub fn link(dispatch: &Dispatch, pick: Pick, name: impl Display) -> Html {
     let dispatch = dispatch.clone();
-    let onclick = Callback::from(move |_| dispatch.dispatch(Action::Pick(Some(pick.clone()))));
+    let onclick = Callback::from(move |_| dispatch.dispatch(Select::Pick(Some(pick.clone()))));
     tag::button("link", name.to_string(), onclick)
 }
 
@@ -151,7 +151,7 @@ pub fn process_button(dispatch: &Dispatch, node: NodeId, is_up: bool) -> Html {
 /// A small button that applies a command at the current moment.
 pub fn act_button(dispatch: &Dispatch, name: &str, label: String, command: Command) -> Html {
     let (dispatch, name) = (dispatch.clone(), name.to_string());
-    let onclick = Callback::from(move |_| dispatch.dispatch(Action::Do(command.clone())));
+    let onclick = Callback::from(move |_| dispatch.dispatch(Action::now(command.clone())));
     html! {
         <button type="button" class="button is-small" aria-label={label} {onclick}>{ name }</button>
     }

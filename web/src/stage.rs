@@ -20,7 +20,7 @@ use dynamo_scene::compare::{self, Aspect};
 use dynamo_scene::layout::Size;
 use dynamo_scene::{Pick, Touch};
 use dynamo_session::selection::Mode;
-use dynamo_session::session::Action;
+use dynamo_session::session::Select;
 use dynamo_session::shown::sight::Frame;
 use dynamo_session::trace::hold;
 use dynamo_sim::{Command, View};
@@ -127,7 +127,7 @@ pub fn Stage(props: &StageProps) -> Html {
                     command.into_iter().for_each(|it| on_command.emit(it));
                 }
                 Some(Touch::Pick(Pick::Key(key))) if followed.as_ref() != Some(&key) => {
-                    dispatch.dispatch(Action::Focus(key))
+                    dispatch.dispatch(Select::Focus(key))
                 }
                 Some(Touch::Pick(pick)) => on_pick.emit(pick),
                 Some(Touch::Heal) => on_command.emit(Command::Heal),

@@ -18,7 +18,7 @@ mod walk;
 
 use dynamo_session::selection::Mode;
 use dynamo_session::selection::tab::Tab;
-use dynamo_session::session::Action;
+use dynamo_session::session::Select;
 use dynamo_session::shown::Shown;
 use dynamo_words as say;
 use yew::prelude::*;
@@ -99,6 +99,6 @@ fn Tabs(&TabsProps { selected, mode, has_traffic, has_latency }: &TabsProps) -> 
         |tab: Tab| if tab == Tab::Traffic && !has_traffic { "Latency" } else { tab.label() };
     let tabs = all.iter().map(|it| (id(*it), label(*it))).collect();
     let at = all.iter().position(|it| *it == selected).unwrap_or(0);
-    let on_select = Callback::from(move |at: usize| dispatch.dispatch(Action::View(all[at])));
+    let on_select = Callback::from(move |at: usize| dispatch.dispatch(Select::View(all[at])));
     tab_row(say::views::NAME, "view", tabs, at, on_select)
 }

@@ -10,7 +10,7 @@ use dynamo_words as say;
 use crate::course::study::Study;
 use crate::document::route::Route;
 use crate::selection::step_view::StepView;
-use crate::session::{Action, Session};
+use crate::session::{Action, Navigate, Select, Session, Touring};
 use crate::{files, words};
 use options::options;
 
@@ -26,23 +26,25 @@ pub fn asked(hash: &str, new_seed: fn() -> u32) -> Option<Action> {
 pub fn opening(route: Route, new_seed: fn() -> u32) -> Option<Action> {
     Some(match route {
         Route::Free => return None,
-        Route::Page(tool) => Action::Tool(Some(tool)),
-        Route::Chapter(chapter) => Action::Chapter(chapter),
-        Route::Example(_, link) => Action::OpenLink(link?),
-        Route::Run(link) => Action::OpenLink(link),
+        Route::Page(tool) => Action::Select(Select::Tool(Some(tool))),
+        Route::Chapter(chapter) => Action::Touring(Touring::Chapter(chapter)),
+        Route::Example(_, link) => Action::Navigate(Navigate::OpenLink(link?)),
+        Route::Run(link) => Action::Navigate(Navigate::OpenLink(link)),
         Route::Lesson(name, step) => lesson(&name, step),
         Route::Markdown(text, step) => match files::opening(&text) {
-            Ok(Action::Study(study, _)) => Action::Study(study, step),
+            Ok(Action::Navigate(Navigate::Study(study, _))) => {
+                Action::Navigate(Navigate::Study(study, step))
+            }
             other => other.unwrap_or_else(|wrong| Action::Fail(say::link::not_opened(wrong))),
         },
         Route::Practice(set, step) => match practice_link::decode(&set, new_seed) {
-            Ok(study) => Action::Study(Box::new(study), step),
+            Ok(study) => Action::Navigate(Navigate::Study(Box::new(study), step)),
             Err(wrong) => Action::Fail(say::link::not_opened(wrong)),
         },
         Route::Term(name) => {
             let mut terms = dynamo_lessons::glossary().ok()?.into_iter();
             let term = terms.find(|term| words::slug(&term.name) == name)?;
-            Action::Study(Box::new(Study::new(None, term.lesson())), 0)
+            Action::Navigate(Navigate::Study(Box::new(Study::new(None, term.lesson())), 0))
         }
     })
 }
@@ -57,7 +59,7 @@ pub fn lesson(name: &str, step: usize) -> Action {
             None => say::lesson::unknown(name),
         });
     };
-    Action::Study(Box::new(Study::new(Some(name.to_string()), lesson)), step)
+    Action::Navigate(Navigate::Study(Box::new(Study::new(Some(name.to_string()), lesson)), step))
 }
 
 /// The address of the open lesson at its step, or of the shown run: the part after the `#`.

@@ -58,7 +58,7 @@ pub struct Contents {
 pub type Handle = u32;
 
 /// Which document is open, and whose it is.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Identity {
     /// It stays the same through every edit.
     pub handle: Handle,
@@ -70,12 +70,14 @@ pub struct Identity {
     pub has_source: bool,
     /// Whether it is a copy for presenting, which no change makes the user's work.
     pub is_presented: bool,
+    /// The copy of a slide that it is, or that it has replaced as a new cluster.
+    pub slide: Option<Handle>,
 }
 
 impl Identity {
     /// A document that the user has only opened.
     pub(super) fn new(handle: Handle) -> Self {
-        Identity { handle, is_work: false, trial_of: None, has_source: false, is_presented: false }
+        Identity { handle, ..Identity::default() }
     }
 }
 

@@ -9,7 +9,7 @@ use dynamo_words as say;
 
 use crate::course::outdated;
 use crate::course::study::Study;
-use crate::session::{Action, Session};
+use crate::session::{Action, Navigate, Session};
 use crate::storage::workspace::{Workspace, file};
 
 /// Why a text cannot be opened.
@@ -37,9 +37,9 @@ pub fn opening(text: &str) -> Result<Action, Unreadable> {
         if let Some(obstacle) = outdated::obstacle(&lesson) {
             return Err(Unreadable::Lesson(obstacle));
         }
-        return Ok(Action::Study(Box::new(Study::custom(text, lesson)), 0));
+        return Ok(Action::Navigate(Navigate::Study(Box::new(Study::custom(text, lesson)), 0)));
     }
-    Ok(Action::Open(Box::new(text.parse().map_err(Unreadable::Run)?)))
+    Ok(Action::Navigate(Navigate::Open(Box::new(text.parse().map_err(Unreadable::Run)?))))
 }
 
 /// In UTF-16, a text takes up to twice as many bytes.

@@ -3,10 +3,10 @@
 use dynamo_core::RequestId;
 use dynamo_sim::script::{OperationCommand, OperationKind};
 use dynamo_sim::trace::Ended;
-use dynamo_sim::{Command, TraceEvent};
+use dynamo_sim::{Command, Script, TraceEvent};
 use dynamo_words as say;
 
-use crate::session::{Action, Session};
+use crate::session::{Input, Session};
 
 /// The state in which a line of a script plays, as after a click.
 ///
@@ -17,22 +17,41 @@ pub fn act(session: &Session, line: &str) -> Result<Session, String> {
     if session.document.study().is_some() {
         return Err("A lesson or practice set takes no commands from its host.".into());
     }
+    give(session, line, |_, command| match command {
+        Command::Operation(request) => Input::Request(request),
+        other => other.into(),
+    })
+}
+
+/// The state after a line of `window.dynamo.act`, which lets no time pass and adds no routing.
+///
+/// # Errors
+///
+/// As for [`act`].
+pub fn act_verbatim(session: &Session, line: &str) -> Result<Session, String> {
+    give(session, line, |script, mut command| {
+        if let Command::Operation(OperationCommand { request, .. }) = &mut command
+            && request.operation == 0
+        {
+            request.operation = script.next_operation(request.client);
+        }
+        Input::Verbatim(command)
+    })
+}
+
+fn give(
+    session: &Session,
+    line: &str,
+    input: fn(&Script, Command) -> Input,
+) -> Result<Session, String> {
     if line.trim().contains(['\n', '\r']) {
         return Err(say::api::NOT_ONE_ACT.into());
     }
     let commands = session.document.tree.trunk().setup.parse_commands(line.trim());
     let mut next = session.clone();
     for command in commands.map_err(|error| error.to_string())? {
-        next = next.reduce(match command {
-            Command::Operation(request) => Action::Request(request),
-            other => Action::Do(other),
-        });
-        match &next.notice {
-            Some(notice) if notice.is_error && next.notice != session.notice => {
-                return Err(notice.text.clone());
-            }
-            _ => {}
-        }
+        let input = input(next.document.run.get().script(), command);
+        next = next.with_input(input)?;
     }
     Ok(next)
 }

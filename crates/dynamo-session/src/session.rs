@@ -1,5 +1,5 @@
-//! The state of the page: a document, its player and a selection. `session/action.rs` lists the
-//! actions, and each other file in `session/` routes one group of them to those parts.
+//! The state of the page, grouped by how long it lives. `session/action.rs` lists the subjects of
+//! actions, and each subject has its file in `session/`.
 
 mod action;
 mod activity;
@@ -9,6 +9,7 @@ mod branches;
 mod commands;
 mod edit;
 mod history;
+mod input;
 mod interruption;
 mod lecture;
 mod lesson;
@@ -17,6 +18,7 @@ mod merge;
 mod open;
 mod plans;
 mod playback;
+mod select;
 mod tour;
 mod why;
 
@@ -25,47 +27,63 @@ use std::rc::Rc;
 use dynamo_sim::{EventId, Moment, View};
 
 use crate::course::gradebook::Gradebook;
-use crate::document::history::{History, Shelf};
-use crate::document::player::Player;
-use crate::document::{Document, Edit, Handle};
+use crate::document::history::Trail;
+use crate::document::player::{Habits, Player, Speed};
+use crate::document::{Document, Edit};
 use crate::selection::{Mode, Selection};
 use crate::tour::prediction::Guess;
 use crate::trace::problems;
 pub use action::Action;
+use action::Interrupts;
+pub use branches::Branching;
+pub use input::Input;
 pub use interruption::{Interruption, Origin};
+pub use lecture::Presenting;
 pub use merge::Merge;
+pub use open::Navigate;
+pub use playback::{Clock, Playback};
+pub use select::Select;
+pub use tour::Touring;
+pub use why::Explain;
 
-/// The state of the page. Successive states share the parts that an action leaves unchanged, so a
-/// frame of playback copies neither the document nor the undo history.
+/// The state of the page. Successive states share the parts that an action leaves unchanged.
+///
+/// A snapshot, as for Undo or a lecture, has the document, the player's position and the selection.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Session {
+    user: User,
+    trail: Trail,
+    presentation: lecture::Presentation,
     /// What is open.
     pub document: Rc<Document>,
     /// The simulation time that is shown.
     pub player: Player,
     /// What the user is looking at.
     pub selection: Rc<Selection>,
+    pending: Pending,
     /// The last notice.
     pub notice: Option<Notice>,
+}
+
+/// What survives every action.
+#[derive(Clone, Debug, Default, PartialEq)]
+struct User {
+    grades: Gradebook,
+    answered: Rc<Vec<answers::Answered>>,
+    habits: Habits,
+    /// How many runs have been opened, and how many notices shown.
+    opened: u32,
     notices: u32,
+}
+
+/// What is under way in the open run. Nothing restores it.
+#[derive(Clone, Debug, Default, PartialEq)]
+struct Pending {
     loading: Option<Rc<loading::Loading>>,
-    history: Rc<History>,
-    shelf: Shelf,
-    /// The document of free play.
-    own: Handle,
-    /// The chapter of the tour that was left last.
-    tour: Option<Handle>,
     /// The question that the playing step of the tour answers.
     asked: Option<&'static str>,
     /// The reader's answer before the last step of the tour.
     guess: Option<Rc<Guess>>,
-    /// The number of runs that have been opened.
-    opened: u32,
-    grades: Gradebook,
-    answered: Rc<Vec<answers::Answered>>,
-    lecture: Option<Rc<lecture::Lecture>>,
-    /// The slide that the lecturer has left, and can return to.
-    interrupted: Option<Rc<Session>>,
 }
 
 /// A short message to the user.
@@ -83,65 +101,74 @@ pub struct Notice {
 
 impl Session {
     /// The state after an action.
-    pub fn reduce(&self, action: Action) -> Session {
+    pub fn reduce(&self, action: impl Into<Action>) -> Session {
+        self.after(action.into())
+    }
+
+    fn after(&self, action: Action) -> Session {
+        let is_on_slide = self.is_lecture() && !matches!(action, Action::Presenting(_));
+        let again = is_on_slide.then(|| action.clone());
+        let mut next = self.interrupted(action.interrupts());
+        next.attempt(|next| next.apply(action));
+        match again {
+            // The lesson is put aside as its reader has left it, without the presented solution.
+            Some(action) if next.has_left_lecture(self) => {
+                self.reduce(Presenting::End).after(action)
+            }
+            _ => next.finish(self),
+        }
+    }
+
+    /// The state after a change that is no action.
+    fn changed(&self, change: impl FnOnce(&mut Session)) -> Session {
+        let mut next = self.interrupted(Interrupts::Playback);
+        change(&mut next);
+        next.finish(self)
+    }
+
+    /// Every change begins with this copy.
+    fn interrupted(&self, interrupts: Interrupts) -> Session {
         let mut next = self.clone();
-        if !matches!(action, Action::SearchOn | Action::LoadOn | Action::Quiet(_)) {
+        if interrupts >= Interrupts::Search {
             next.player.set_search(None);
         }
-        if !matches!(action, Action::Tick(_) | Action::Still | Action::Quiet(_) | Action::Pick(_)) {
-            next.asked = None;
-        }
-        let is_command = matches!(
-            action,
-            Action::Do(_)
-                | Action::Request(_)
-                | Action::Preset(_)
-                | Action::Act(_)
-                | Action::Merge(Merge::Create(_) | Merge::Put)
-        );
-        let has_time = is_command || matches!(action, Action::AddKeys(_) | Action::Tokens(_));
-        if has_time && self.awaited().is_some() {
-            return self.with_waiting(action);
-        }
-        next.guess.take_if(|_| is_command);
-        if is_command || matches!(action, Action::Read(_)) {
-            next.take_up_step();
-        }
-        let has_rewound = is_command && next.rewind_exercise();
-        let opens = matches!(action, Action::Open(_) | Action::OpenLink(_));
-        let is_presented =
-            self.is_lecture() && !matches!(action, Action::Present(_) | Action::LeaveSlide);
-        let again = is_presented.then(|| action.clone());
-        next.apply(action);
-        let was_moving = self.player.is_playing() && self.player.stop().is_some();
-        if has_time && was_moving && !next.document.run.is_same_run(&self.document.run) {
-            next.player.hurry();
-        }
-        // The lesson is put aside as its reader has left it, without the presented solution.
-        if let Some(action) = again.filter(|_| next.has_left_lecture(self)) {
-            return self.reduce(Action::Present(None)).reduce(action);
-        }
-        if opens {
-            next.follow_look(None);
-        } else if next.document.run.is_same_run(&self.document.run)
-            && next.current_step() != self.current_step()
-            && self.selection.why.is_none()
-        {
-            next.follow_look(self.step_look());
-        }
-        if has_rewound && next.notice.is_none() {
-            next.say(dynamo_words::exercise::REWOUND.into(), false);
-        }
-        next.separate_lesson(self);
-        next.follow_answers(self);
-        next.sync_comparison();
-        next.follow_lesson();
-        next.follow_loading(self);
-        let was_at_limit = self.is_at_limit() && self.document.run == next.document.run;
-        if next.is_at_limit() && !was_at_limit {
-            next.say(problems::run_ends(&next.document.run), true);
+        if interrupts == Interrupts::Playback {
+            next.pending.asked = None;
         }
         next
+    }
+
+    /// Every change ends here, where all that depends on the document and the playhead follows.
+    fn finish(mut self, before: &Session) -> Session {
+        let is_same_run = self.document.run.is_same_run(&before.document.run);
+        let has_stepped = is_same_run && self.current_step() != before.current_step();
+        if has_stepped && before.selection.why.is_none() {
+            self.follow_look(before.step_look());
+        }
+        self.separate_lesson(before);
+        self.follow_answers(before);
+        self.sync_comparison();
+        self.follow_lesson();
+        self.follow_loading(before);
+        let was_at_limit = before.is_at_limit() && before.document.run == self.document.run;
+        if self.is_at_limit() && !was_at_limit {
+            self.say(problems::run_ends(&self.document.run), true);
+        }
+        self
+    }
+
+    /// Applies a change completely, or reports why it fails and changes nothing.
+    fn attempt(&mut self, change: impl FnOnce(&mut Session) -> Result<(), String>) {
+        let before = self.clone();
+        if let Err(why) = change(self) {
+            *self = before;
+            self.say(why, true);
+        }
+    }
+
+    /// The chosen speed.
+    pub fn speed(&self) -> Speed {
+        self.user.habits.speed
     }
 
     /// The mode of the stage.
@@ -210,7 +237,7 @@ impl Session {
     }
 
     pub(super) fn say(&mut self, text: String, is_error: bool) {
-        self.notices += 1;
-        self.notice = Some(Notice { number: self.notices, is_error, text, percent: None });
+        self.user.notices += 1;
+        self.notice = Some(Notice { number: self.user.notices, is_error, text, percent: None });
     }
 }

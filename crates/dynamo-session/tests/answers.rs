@@ -4,7 +4,7 @@ use dynamo_core::{Fact, NodeId};
 use dynamo_session::commands::offers::quorum_limits;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::{Mode, why};
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Playback, Select, Session};
 use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_session::trace::lagging::lagging;
 use dynamo_session::trace::replay::Replay;
@@ -18,7 +18,7 @@ use super::driver::{
 /// A script of `driver/cases` at its last step.
 fn case(name: &str) -> Session {
     let session = opened(&runs::case_files()[name]);
-    session.reduce(Action::GoTo(labels(&session).len() - 1))
+    session.reduce(Playback::GoTo(labels(&session).len() - 1))
 }
 
 fn question(session: &Session, request: &str) -> Question {
@@ -187,9 +187,9 @@ fn a_paused_node_starts_its_repair_when_it_resumes() {
 #[test]
 fn all_keys_names_the_nodes_of_each_concurrent_version() {
     let written = after_all(&cluster("nodes=6"), &["c1 put colour red"]);
-    let split = after(&written, Action::Preset(Preset::Partition));
+    let split = after(&written, Action::now(Preset::Partition));
     let session = after_all(&split, &["c1 put colour green", "c2 put colour blue"]);
-    let text = caption(&session.reduce(Action::Mode(Mode::Keys)));
+    let text = caption(&session.reduce(Select::Mode(Mode::Keys)));
     assert_says(&text, "has concurrent versions: B on n1, n2 and n5; C on n3 and n4.");
 }
 
@@ -199,7 +199,7 @@ fn all_keys_marks_a_deleted_key() {
         format!("{:?}", Sight::of(session, session.playhead()).items(Frame::default()))
     };
     let deleted =
-        clicked(&["c1 put basket milk", "c1 delete basket"]).reduce(Action::Mode(Mode::Keys));
+        clicked(&["c1 put basket milk", "c1 delete basket"]).reduce(Select::Mode(Mode::Keys));
     assert_says(&caption(&deleted), "is deleted: its tombstone is on n1, n2 and n3.");
     assert_says(&drawn(&deleted), "(deleted)");
     assert!(!drawn(&after_all(&deleted, &["c1 put basket tea"])).contains("deleted"));

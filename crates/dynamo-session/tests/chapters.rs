@@ -5,7 +5,7 @@ use dynamo_core::{ClientId, NodeId};
 use dynamo_scene::overview::{share, share_range};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Clock, Input, Playback, Select, Session, Touring};
 use dynamo_session::shown::sight::Sight;
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::insight::Insight;
@@ -26,7 +26,7 @@ fn follow(mut session: Session, chapter: Chapter) -> Vec<String> {
         if matches!(next.step, Step::Enter(_) | Step::End) {
             break;
         }
-        session = after(&session, Action::Next);
+        session = after(&session, Touring::Next);
         assert_true(&session);
         told.push(format!("{}: {}", next.label, caption(&session)));
         assert!(
@@ -39,7 +39,7 @@ fn follow(mut session: Session, chapter: Chapter) -> Vec<String> {
 }
 
 fn enter(chapter: Chapter) -> Session {
-    Session::default().reduce(Action::Chapter(chapter))
+    Session::default().reduce(Touring::Chapter(chapter))
 }
 
 /// `tour.txt` has every stop as a visitor reads it, and `UPDATE_STOPS=1` rewrites it.
@@ -55,7 +55,7 @@ fn the_button_alone_tells_the_story_in_at_most_36_presses_and_six_minutes() {
             (session, seconds) = (seen.session, seconds + seen.seconds);
         }
         while session.player.is_playing() {
-            (session, seconds) = (session.reduce(Action::Tick(20.0)), seconds + 0.02);
+            (session, seconds) = (session.reduce(Clock::Tick(20.0)), seconds + 0.02);
         }
         let (next, insight) = (session.suggestion().expect("a step"), assert_true(&session));
         let caption = Sight::of(&session, session.playhead()).caption(session.caption());
@@ -71,7 +71,7 @@ fn the_button_alone_tells_the_story_in_at_most_36_presses_and_six_minutes() {
         }
         assert!(chapters.len() <= 36, "{told}");
         // Two seconds to read the button and press it.
-        (session, seconds) = (session.reduce(Action::Next), seconds + 2.0);
+        (session, seconds) = (session.reduce(Touring::Next), seconds + 2.0);
     }
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/tour.txt");
     if std::env::var_os("UPDATE_STOPS").is_some() {
@@ -89,7 +89,7 @@ fn the_button_alone_tells_the_story_in_at_most_36_presses_and_six_minutes() {
 fn the_same_race_is_stale_with_small_quorums_only() {
     let (mut session, mut stale) = (enter(Chapter::Quorums), Vec::new());
     while session.suggestion().expect("a step").step != Step::TimeOut {
-        session = after(&session, Action::Next);
+        session = after(&session, Touring::Next);
         let view = view(&session);
         let Some((_, get)) = view.requests.last_of(ClientId(2)) else { continue };
         let Some((_, Ended::Found { siblings }, _)) = &get.ended else { panic!("{get:?}") };
@@ -102,16 +102,16 @@ fn the_same_race_is_stale_with_small_quorums_only() {
 
 #[test]
 fn chapters_end_after_a_detour() {
-    let line = |it: &str| Action::Do(it.parse().expect(it));
+    let line = |it: &str| Action::now(it.parse::<dynamo_sim::Command>().expect(it));
     for chapter in [Chapter::Quorums, Chapter::Scaling, Chapter::Gossip] {
         for detour in [
             line("crash n1"),
-            Action::Preset(Preset::Partition),
-            Action::Tokens(4),
-            Action::Seek(Moment::at(Time(5_000_000))),
-            Action::Preset(Preset::RemoveNode(NodeId(2))),
+            Action::now(Preset::Partition),
+            Action::Now(Input::Tokens(4)),
+            Action::Playback(Playback::Seek(Moment::at(Time(5_000_000)))),
+            Action::now(Preset::RemoveNode(NodeId(2))),
         ] {
-            let session = after(&after(&enter(chapter), Action::Next), detour);
+            let session = after(&after(&enter(chapter), Touring::Next), detour);
             assert_true(&session);
             follow(session, chapter);
         }
@@ -120,18 +120,21 @@ fn chapters_end_after_a_detour() {
 
 #[test]
 fn more_tokens_in_free_play_are_compared_with_the_even_ring() {
-    let even = after(&Session::default().reduce(Action::Mode(Mode::Keys)), Action::AddKeys(48));
-    let more = after(&even, Action::Tokens(8));
+    let even = after(
+        &Session::default().reduce(Select::Mode(Mode::Keys)),
+        Action::Now(Input::AddKeys(48)),
+    );
+    let more = after(&even, Action::Now(Input::Tokens(8)));
     assert!(caption(&more).ends_with("spaced by hand, at 20% each."), "{}", caption(&more));
     assert_eq!(view(&more).minted.len(), 48);
     assert_eq!(share_range(&view(&more.reduce(Action::Undo)).ring), [20, 20]);
-    assert_eq!(share_range(&view(&after(&even, Action::Tokens(1))).ring), [3, 30]);
+    assert_eq!(share_range(&view(&after(&even, Action::Now(Input::Tokens(1)))).ring), [3, 30]);
 }
 
 #[test]
 fn twice_the_weight_gives_a_node_about_twice_the_share() {
-    let session = after(&enter(Chapter::Scaling).at_result(), Action::Tokens(128));
-    let view = view(&after(&session, Action::Preset(Preset::Weight(NodeId(2), 2))));
+    let session = after(&enter(Chapter::Scaling).at_result(), Action::Now(Input::Tokens(128)));
+    let view = view(&after(&session, Action::now(Preset::Weight(NodeId(2), 2))));
     let own = f64::from(share(&view.ring, NodeId(2)));
     assert!((1.7..2.3).contains(&(own / ((100.0 - own) / 4.0))), "{own}");
     assert_eq!(view.nodes.values().map(|it| it.disk.len()).sum::<usize>(), 96);
@@ -139,8 +142,8 @@ fn twice_the_weight_gives_a_node_about_twice_the_share() {
 
 #[test]
 fn a_weight_that_cannot_be_changed_now_is_refused_with_what_to_do() {
-    let down = after(&Session::default(), Action::Preset(Preset::CrashReplica));
-    let refused = down.reduce(Action::Preset(Preset::Weight(NodeId(1), 2)));
+    let down = after(&Session::default(), Action::now(Preset::CrashReplica));
+    let refused = down.reduce(Action::now(Preset::Weight(NodeId(1), 2)));
     assert!(refused.notice.is_some_and(|it| it.is_error && it.text.contains("restart")));
     assert_eq!(refused.document, down.document);
 }

@@ -10,7 +10,7 @@ use dynamo_scene::search::Search;
 use dynamo_scene::svg::Picture;
 use dynamo_scene::words::Names;
 use dynamo_scene::{Pick, Shape};
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Input, Navigate, Session};
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::{EventId, Moment, Script, Time, TraceEvent};
 
@@ -95,7 +95,7 @@ fn the_pages_have_exactly_the_messages_of_the_key() {
 #[test]
 fn any_past_message_can_be_dropped_or_delayed_and_undo_returns() {
     let script: Script = HANDOFF.parse().unwrap();
-    let before = Session::default().reduce(Action::Open(Box::new(script.into()))).paused_at(END);
+    let before = Session::default().reduce(Navigate::Open(Box::new(script.into()))).paused_at(END);
     for id in messages(&before.document.run) {
         let name = before.document.run.get().trace().message(id).unwrap().0.clone();
         let fate = |it: &Session| {
@@ -112,7 +112,7 @@ fn any_past_message_can_be_dropped_or_delayed_and_undo_returns() {
             fates.next().unwrap()
         };
         for delay in [None, Some(Duration::millis(50))] {
-            let after = before.reduce(Action::WhatIf(id, delay));
+            let after = before.reduce(Action::Now(Input::WhatIf(id, delay)));
             assert_eq!(fate(&after), fate(&before).zip(delay).map(|(at, by)| at + by), "{name}");
             if fate(&before).is_none() {
                 continue;

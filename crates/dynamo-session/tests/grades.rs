@@ -4,7 +4,7 @@ use dynamo_lessons::practice::Set;
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::course::task::{Practice, Task};
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Input, Navigate, Playback, Session};
 use dynamo_sim::{Moment, Time};
 
 const LESSON: &str = "the-hint-that-comes-home";
@@ -17,7 +17,7 @@ fn named(name: &str) -> Study {
 }
 
 fn opened(study: &Study, step: usize) -> Session {
-    Session::default().reduce(Action::Study(Box::new(study.clone()), step))
+    Session::default().reduce(Navigate::Study(Box::new(study.clone()), step))
 }
 
 fn read(session: &Session, readers: impl IntoIterator<Item = Reader>) -> Session {
@@ -30,7 +30,9 @@ fn percent(session: &Session, study: &Study) -> u32 {
 
 fn solved(session: &Session) -> Session {
     let commands = ["crash n3", "crash n4", "c1 put basket tea via n1"];
-    let act = |session: Session, it: &&str| session.reduce(Action::Act(it.parse().expect(it)));
+    let act = |session: Session, it: &&str| {
+        session.reduce(Action::Now(Input::Verbatim(it.parse().expect(it))))
+    };
     let session = commands.iter().fold(session.clone(), act);
     let session = session.paused_at(Moment::at(Time(20_000_000)));
     assert!(session.is_step_over());
@@ -59,7 +61,8 @@ fn hints_and_a_shown_solution_count_after_undo_and_after_leaving_the_step() {
         (vec![Reader::AsksForHint; 2], 25),
         (vec![Reader::GivesUp], 0),
     ] {
-        let crashed = start.reduce(Action::Act("crash n1".parse().expect("a command")));
+        let crashed =
+            start.reduce(Action::Now(Input::Verbatim("crash n1".parse().expect("a command"))));
         let session = read(&crashed, help).reduce(Action::Undo);
         let session = read(&session, [Reader::Turns(0), Reader::Turns(EXERCISE)]);
         assert_eq!(percent(&solved(&session), &study), expected);
@@ -107,7 +110,7 @@ fn a_problem_has_no_run_until_it_is_answered() {
     let is_empty = |it: &Session| it.document.run.get().script().lines.is_empty();
     let mut session = opened(&study, 0);
     for (step, task) in study.tasks.iter().enumerate() {
-        session = read(&session, [Reader::Turns(step), Reader::GoesOn]).reduce(Action::Toggle);
+        session = read(&session, [Reader::Turns(step), Reader::GoesOn]).reduce(Playback::Toggle);
         assert!(session.is_asking() && is_empty(&session) && !session.player.is_playing());
         assert_eq!(session.document.study().map(|it| it.step), Some(step));
         let response = if step == 0 { "n1; n1".into() } else { task.solution.clone() };

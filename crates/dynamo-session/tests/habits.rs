@@ -7,7 +7,7 @@ use dynamo_scene::steps::noted;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::commands::proposal;
 use dynamo_session::course::study::{Reader, Study};
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Navigate, Playback, Session, Touring};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::famous::RUNS;
 use dynamo_sim::{Moment, Run, Script, Setup};
@@ -30,11 +30,13 @@ fn state(session: &Session) -> (String, Moment, Option<Key>) {
 fn detours() -> [Action; 5] {
     let lesson = dynamo_lessons::named("n-r-and-w").expect("a lesson").expect("a valid one");
     [
-        Action::Study(Box::new(Study::new(None, lesson)), 1),
-        Action::Open(Box::new(RUNS[0].script().parse().expect("an example"))),
-        Action::Open(Box::new("dynamo 1\nsetup nodes=3\n".parse().expect("a script"))),
-        Action::Chapter(Chapter::Scaling),
-        Action::OpenLink(Box::new(run_of(&["crash n1"]).link())),
+        Action::Navigate(Navigate::Study(Box::new(Study::new(None, lesson)), 1)),
+        Action::Navigate(Navigate::Open(Box::new(RUNS[0].script().parse().expect("an example")))),
+        Action::Navigate(Navigate::Open(Box::new(
+            "dynamo 1\nsetup nodes=3\n".parse().expect("a script"),
+        ))),
+        Action::Touring(Touring::Chapter(Chapter::Scaling)),
+        Action::Navigate(Navigate::OpenLink(Box::new(run_of(&["crash n1"]).link()))),
     ]
 }
 
@@ -46,7 +48,7 @@ fn free_play_resumes_the_users_run_after_any_detours() {
         for second in detours() {
             let away = act(&own.reduce(first.clone()), "crash n2").reduce(second);
             assert!(!away.is_own());
-            let back = away.reduce(Action::FreePlay);
+            let back = away.reduce(Navigate::FreePlay);
             assert_eq!(state(&back), state(&own));
             assert!(back.mode() == own.mode() && back.is_own() && back.document.study().is_none());
             assert_eq!(state(&back.reduce(Action::Undo)), state(&away));
@@ -61,10 +63,10 @@ fn reset_is_undone_and_leaves_a_run_that_is_put_aside() {
     let own = run_of(&["c1 put name Alice"]);
     let [_, example, ..] = detours();
     for (start, left) in [(own.clone(), &Session::default()), (own.reduce(example), &own)] {
-        let reset = start.reduce(Action::Reset);
+        let reset = start.reduce(Navigate::Reset);
         assert!(reset.document.tree.trunk().lines.is_empty());
-        assert_eq!(state(&reset.reduce(Action::FreePlay)), state(left));
-        assert_eq!(state(&reset.reduce(Action::Undo).reduce(Action::FreePlay)), state(&own));
+        assert_eq!(state(&reset.reduce(Navigate::FreePlay)), state(left));
+        assert_eq!(state(&reset.reduce(Action::Undo).reduce(Navigate::FreePlay)), state(&own));
     }
 }
 
@@ -72,19 +74,19 @@ fn reset_is_undone_and_leaves_a_run_that_is_put_aside() {
 fn returning_to_an_earlier_run_keeps_later_work_on_the_users_own() {
     let [_, example, ..] = detours();
     let visited = act(&Session::default().reduce(example), "crash n2");
-    let own = act(&visited.reduce(Action::FreePlay), "c1 put name Alice");
-    let again = own.reduce(Action::Revisit(visited.handle()));
+    let own = act(&visited.reduce(Navigate::FreePlay), "c1 put name Alice");
+    let again = own.reduce(Navigate::Revisit(visited.handle()));
     assert_eq!(state(&again), state(&visited));
-    assert_eq!(state(&again.reduce(Action::FreePlay)), state(&own));
+    assert_eq!(state(&again.reduce(Navigate::FreePlay)), state(&own));
 }
 
 #[test]
 fn a_stored_run_is_resumed_at_the_result_of_its_last_action() {
-    let put = Action::Do("c1 put name Alice".parse().expect("a put"));
+    let put = Action::now("c1 put name Alice".parse::<dynamo_sim::Command>().expect("a put"));
     let stored = Session::default().reduce(put.clone()).autosave().to_string();
     let [lesson, ..] = detours();
     let page = Session::default().begun_by(lesson).with_own(stored.parse().expect("a run"));
-    assert_eq!(state(&page.reduce(Action::FreePlay)), state(&after(&Session::default(), put)));
+    assert_eq!(state(&page.reduce(Navigate::FreePlay)), state(&after(&Session::default(), put)));
 }
 
 #[test]
@@ -163,7 +165,7 @@ fn conflicting_puts_have_different_coordinators() {
 #[test]
 fn a_client_that_appears_during_a_partition_is_on_one_side() {
     let drawn = run_of(&["partition n1 n2 c1 from n3 n4 n5"]);
-    let preset = after(&Session::default(), Action::Preset(Preset::Partition));
+    let preset = after(&Session::default(), Action::now(Preset::Partition));
     let reached = |session: &Session, client| {
         let view = view(&act(session, &format!("c{client} get basket")));
         view.nodes
@@ -181,7 +183,7 @@ fn a_client_that_appears_during_a_partition_is_on_one_side() {
 #[test]
 fn a_request_in_the_past_stops_at_its_own_result() {
     let all = run_of(&["c1 put basket milk", "c1 put basket tea", "crash n3", "c1 put basket jam"]);
-    let put = act(&all.reduce(Action::Rewind), "c2 put basket ham");
+    let put = act(&all.reduce(Playback::Rewind), "c2 put basket ham");
     let request = put.player.request().expect("the user's request");
     assert!(view(&put).requests.get(&request).is_some_and(|it| it.ended.is_some()));
     assert!(view(&put).nodes.values().all(|it| it.is_up()), "the later crash has not played");

@@ -1,7 +1,7 @@
 //! A page that drives its embed.
 
-use dynamo_session::host::{Reported, RequestResult, act};
-use dynamo_session::session::{Action, Session};
+use dynamo_session::host::{Reported, RequestResult, act, act_verbatim};
+use dynamo_session::session::{Playback, Session};
 use dynamo_sim::{Moment, Time};
 
 use crate::integration::driver::{asked, opened, script, submitted};
@@ -14,7 +14,7 @@ fn results(reported: &mut Reported, session: &Session) -> String {
 }
 
 fn at(session: &Session, seconds: u64) -> Session {
-    session.reduce(Action::Seek(Moment::at(Time(seconds * 1_000_000))))
+    session.reduce(Playback::Seek(Moment::at(Time(seconds * 1_000_000))))
 }
 
 #[test]
@@ -77,4 +77,17 @@ fn a_caption_that_reads_like_a_short_command_stays_a_caption() {
         assert!(Note::parse(caption).is_some(), "{caption}");
     }
     assert!(Note::parse("# at 2s c1 put basket milk").is_none());
+}
+
+#[test]
+fn a_verbatim_line_may_name_several_nodes_and_keeps_its_time_route_and_number() {
+    let mut session = at(&opened("put x 1 via n1"), 2);
+    for line in ["crash n4 n5", "c1.7 get x", "get x", "c2 put x two"] {
+        session = act_verbatim(&session, line).expect(line);
+        assert!(session.playhead().time == Time(2_000_000) && !session.player.is_playing());
+    }
+    let text = script(&session);
+    for line in ["crash n4\n", "crash n5\n", "c1.7 get x\n", "c1.8 get x\n", "c2.1 put x two\n"] {
+        assert!(text.contains(line), "{line}{text}");
+    }
 }

@@ -1,6 +1,6 @@
 //! A large run is simulated in slices, however the user comes to it.
 
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Clock, Navigate, Playback, Session};
 use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::{Moment, Time};
 
@@ -8,7 +8,7 @@ const LATE: Time = Time(900_000);
 
 fn opened() -> Session {
     let busy = "dynamo 1\nsetup nodes=64 hint-scan-every=1ms\nuntil 1s\n";
-    Session::default().reduce(Action::Open(Box::new(busy.parse().unwrap())))
+    Session::default().reduce(Navigate::Open(Box::new(busy.parse().unwrap())))
 }
 
 /// The late moment was not simulated at once, and the playhead arrives there in the end.
@@ -16,7 +16,7 @@ fn arrives(mut page: Session) -> Session {
     assert!(page.document.run.known_until() < LATE);
     while page.is_loading() {
         assert!(page.playhead().time <= page.document.run.known_until());
-        page = page.reduce(Action::LoadOn);
+        page = page.reduce(Clock::LoadOn);
     }
     assert_eq!(page.playhead(), Moment::at(LATE));
     page
@@ -28,20 +28,20 @@ fn the_playhead_waits_for_a_far_click_after_stop_and_for_undo() {
     let page = opened();
     let stopped = page.reduce(Action::Quiet(page.notice.as_ref().unwrap().number));
     assert!(!stopped.is_loading());
-    let page = arrives(stopped.reduce(Action::Aim(Moment::at(LATE))));
-    arrives(page.reduce(Action::Reset).reduce(Action::Undo));
+    let page = arrives(stopped.reduce(Playback::Aim(Moment::at(LATE))));
+    arrives(page.reduce(Navigate::Reset).reduce(Action::Undo));
 }
 
 #[test]
 #[ignore = "slow"]
 fn a_command_waits_for_the_time_that_is_being_opened() {
-    let put = Action::Do("c1 put basket milk".parse().unwrap());
-    let mut page = opened().reduce(Action::Aim(Moment::at(LATE))).reduce(put);
+    let put = Action::now("c1 put basket milk".parse::<dynamo_sim::Command>().unwrap());
+    let mut page = opened().reduce(Playback::Aim(Moment::at(LATE))).reduce(put);
     assert!(page.document.run.known_until() < LATE);
     assert!(page.notice.as_ref().unwrap().text.ends_with("Your action follows."));
     assert_eq!(page.saved().bookmark.unwrap().moment.time, LATE, "a second reload keeps it");
     while page.is_loading() {
-        page = page.reduce(Action::LoadOn);
+        page = page.reduce(Clock::LoadOn);
     }
     let lines = page.document.tree.script(page.document.place).lines;
     assert!(matches!(lines[..], [Line { trigger: Trigger::At(at), .. }] if at.time >= LATE));

@@ -8,7 +8,7 @@ use dynamo_core::{Duration, Fact, Key, Message, NodeId, Operation, Outcome, Requ
 use dynamo_core::{Store, Subject, TaskKind, Timer};
 use dynamo_lessons::Act;
 use dynamo_session::course::study::Study;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Navigate, Session};
 use dynamo_session::shown::health::counts;
 use dynamo_session::tour::famous::{Famous, MERKLE_REPAIR, RUNS, SLOPPY_AGAINST_STRICT};
 use dynamo_sim::trace::Access;
@@ -225,14 +225,14 @@ fn the_merkle_example_descends_and_saves_most_of_the_data() {
 
 #[test]
 fn the_headline_example_trades_stale_reads_for_failed_requests() {
-    let page = Session::default().reduce(Action::PlayExample(SLOPPY_AGAINST_STRICT));
+    let page = Session::default().reduce(Navigate::PlayExample(SLOPPY_AGAINST_STRICT));
     let (document, end) = (&page.document, page.document.run.horizon());
     let strict = &document.comparison.as_ref().expect("a second run").run;
     let ([_, stale, failed], [_, strict_stale, strict_failed]) =
         (counts(&document.run, end), counts(strict, end));
     assert!(stale > 50 && failed < 5, "{stale} {failed}");
     assert!(strict_stale == 0 && strict_failed > 100, "{strict_stale} {strict_failed}");
-    let link = Session::default().reduce(Action::OpenLink(Box::new(page.link())));
+    let link = Session::default().reduce(Navigate::OpenLink(Box::new(page.link())));
     assert!(link.document.comparison.is_some(), "a link opens both runs");
 }
 

@@ -5,7 +5,7 @@ mod times;
 use dynamo_scene::layout::Size;
 use dynamo_scene::{Item, Shape};
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Clock, Input, Playback, Session, Touring};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::trace::order::Way;
 use itertools::Itertools;
@@ -14,7 +14,7 @@ use crate::integration::driver::recording::{Recording, TICK, shapes};
 use crate::integration::driver::{after, caption, command, opened, view};
 
 const PUT: &str = "c1 put basket tea via n1";
-const CONFLICT: Action = Action::Preset(Preset::Conflict);
+const CONFLICT: Action = Action::Now(Input::Preset(Preset::Conflict));
 
 fn sizes() -> [Size; 2] {
     [Size::new(700.0, 420.0), Size::new(374.0, 300.0)]
@@ -57,7 +57,7 @@ fn a_hint_flies_after_its_timeout_has_run_down() {
             shapes(frame, sizes()[0]).iter().any(|item| item.class == "hint-chip flying");
         if is_flying {
             assert_eq!(caption(frame), expected[3]);
-            assert_eq!(caption(&frame.reduce(Action::Pause)), expected[3]);
+            assert_eq!(caption(&frame.reduce(Playback::Pause)), expected[3]);
         }
         if caption(frame) == expected[2] {
             assert!(view(frame).under_way.is_empty(), "the client has its response");
@@ -145,7 +145,7 @@ fn a_conflict_has_three_parts_and_its_values_pass_each_other() {
 #[test]
 fn last_write_wins_is_not_said_to_keep_both() {
     let script = "dynamo 1\nsetup versions=lww\nat 1ms c1 put k a\nat 1ms c2 put k b\nuntil 1s\n";
-    let texts = Recording::of(&opened(script), Action::Toggle).texts();
+    let texts = Recording::of(&opened(script), Action::Playback(Playback::Toggle)).texts();
     assert!(texts.iter().all(|text| !text.contains("will keep")), "{texts:?}");
 }
 
@@ -156,7 +156,7 @@ fn with_reduced_motion_each_caption_has_a_still() {
         (unwatched(&["crash n3", PUT]), command("restart n3")),
         (unwatched(&[]), CONFLICT),
     ] {
-        let next = |still: &Session| still.player.is_playing().then(|| still.reduce(Action::Still));
+        let next = |still: &Session| still.player.is_playing().then(|| still.reduce(Clock::Still));
         let stills = std::iter::successors(Some(before.reduce(action.clone())), next);
         let texts = stills.map(|still| caption(&still)).dedup().collect_vec();
         assert_eq!(texts, Recording::of(&before, action).texts());
@@ -174,7 +174,7 @@ fn ten_quick_clicks_rest_within_three_seconds_of_the_last() {
                 assert!(rest.millis() <= 3_000, "{faults:?} {click:?}: {:?}", rest.lines());
             }
             session = (0..6)
-                .fold(session.reduce(click.clone()), |frame, _| frame.reduce(Action::Tick(100.0)));
+                .fold(session.reduce(click.clone()), |frame, _| frame.reduce(Clock::Tick(100.0)));
         }
     }
 }
@@ -187,7 +187,7 @@ fn a_click_during_the_motion_applies_at_the_moment_on_screen() {
         // Between two steps, a command takes the next whole millisecond.
         assert!(crashed.playhead().time.0 - frame.playhead().time.0 <= 1_000);
         assert!(caption(&crashed).starts_with("n4 crashes"), "{}", caption(&crashed));
-        assert!(frame.reduce(Action::Advance(Way::Forward)).playhead() >= put.rest.playhead());
+        assert!(frame.reduce(Playback::Advance(Way::Forward)).playhead() >= put.rest.playhead());
     }
 }
 
@@ -195,7 +195,7 @@ const STORY: &str = "dynamo 1\nsetup nodes=5 seed=7 positions=even\nat 0s crash 
 
 #[test]
 fn a_presented_step_begins_with_its_wait() {
-    let next = Action::Page(Way::Forward);
+    let next = Action::Playback(Playback::Page(Way::Forward));
     let hint = Recording::of(&after(&opened(STORY), next.clone()), next.clone());
     assert_dial(&hint, "The put succeeded. n1 still waits for n3.", "n3");
     let handoff = Recording::of(&after(&hint.rest, next.clone()), next);
@@ -207,7 +207,7 @@ fn an_authors_caption_stays_for_its_whole_step() {
     let script = STORY
         .replace("at 100ms", "# Put.\n# [hint] Hint.\nat 100ms")
         .replace("at 1s", "# Back.\n# [handoff] Home.\nat 1s");
-    let texts = Recording::of(&opened(&script), Action::Toggle).texts();
+    let texts = Recording::of(&opened(&script), Action::Playback(Playback::Toggle)).texts();
     assert_eq!(texts, ["n3 crashes.", "Put.", "Hint.", "Back.", "Home."]);
 }
 
@@ -215,7 +215,7 @@ fn an_authors_caption_stays_for_its_whole_step() {
 /// continues that film.
 #[test]
 fn the_opening_plays_alike_for_every_viewer() {
-    let opening = Action::Chapter(Chapter::Handoff);
+    let opening = Action::Touring(Touring::Chapter(Chapter::Handoff));
     let first = Recording::of(&Session::default(), opening.clone());
     let again = Recording::of(&first.rest, opening);
     assert!(!first.frames.is_empty());

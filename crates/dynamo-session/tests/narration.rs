@@ -5,7 +5,7 @@ use dynamo_core::{Key, NodeId};
 use dynamo_scene::steps::{Caption, Cue};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::document::player::Speed;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Clock, Navigate, Playback, Session};
 use dynamo_session::tour::famous::RUNS;
 use dynamo_session::trace::order::Way;
 use dynamo_session::trace::shared::SharedRun;
@@ -32,7 +32,7 @@ fn newcomer(session: &Session) -> Session {
 }
 
 fn start(session: &Session, line: &str) -> Session {
-    newcomer(session).reduce(Action::Do(line.parse().expect("a command")))
+    newcomer(session).reduce(Action::now(line.parse::<dynamo_sim::Command>().expect("a command")))
 }
 
 /// What a viewer sees until playback pauses, at 60 frames a second.
@@ -70,7 +70,7 @@ pub fn watch(mut session: Session) -> Viewing {
             let (playing, seconds) = (millis / 1e3, millis.max(read_at) / 1e3);
             return Viewing { session, captions, words, playing, seconds };
         }
-        (session, millis) = (session.reduce(Action::Tick(FRAME)), millis + FRAME);
+        (session, millis) = (session.reduce(Clock::Tick(FRAME)), millis + FRAME);
         assert!(millis < 90_000.0, "still playing at {}", session.playhead());
     }
 }
@@ -136,9 +136,9 @@ fn a_plain_put_plays_within_four_seconds() {
 fn every_example_can_be_read_at_automatic_and_at_high_speed() {
     for example in RUNS {
         let opened =
-            Session::default().reduce(Action::Open(Box::new(example.script().parse().unwrap())));
+            Session::default().reduce(Navigate::Open(Box::new(example.script().parse().unwrap())));
         for speed in [Speed::Automatic, Speed::Fixed(1, 1)] {
-            let seen = watch(opened.reduce(Action::Speed(speed)).reduce(Action::Toggle));
+            let seen = watch(opened.reduce(Playback::Speed(speed)).reduce(Playback::Toggle));
             assert!(seen.captions.iter().all(|it| it.len() <= 90), "{:#?}", seen.captions);
         }
     }
@@ -149,8 +149,8 @@ fn captions_that_come_too_quickly_are_skipped_and_do_not_stall_playback() {
     let lines = (0..400).map(|it| format!("at {}us set r={}\n", 1_000 + 100 * it, 1 + it % 2));
     let script = format!("dynamo 1\n{}until 50ms\n", lines.collect::<String>());
     let opened =
-        Session::default().reduce(Action::Open(Box::new(script.parse().expect("a script"))));
-    let seen = watch(opened.reduce(Action::Toggle));
+        Session::default().reduce(Navigate::Open(Box::new(script.parse().expect("a script"))));
+    let seen = watch(opened.reduce(Playback::Toggle));
     assert!((3..20).contains(&seen.captions.len()) && seen.playing < 20.0, "{:?}", seen.captions);
 }
 
@@ -167,7 +167,7 @@ fn no_caption_of_a_command_contains_script_syntax() {
     for command in settings.chain(commands.split("; ").map(String::from)) {
         let script = format!("dynamo 1\nat 1s {command}\nuntil 1.5s\n");
         let opened =
-            Session::default().reduce(Action::Open(Box::new(script.parse().expect(&command))));
+            Session::default().reduce(Navigate::Open(Box::new(script.parse().expect(&command))));
         let run = &opened.document.run;
         assert!(!run.index().steps.cues().is_empty(), "{command}");
         for Cue { moment, record: id, .. } in run.index().steps.cues() {
@@ -188,7 +188,7 @@ fn no_caption_of_a_command_contains_script_syntax() {
 fn a_membership_change_has_a_few_captions_at_any_size() {
     for nodes in [5, 30] {
         let written = watched(&cluster(&format!("nodes={nodes}")), &[PUT]);
-        let captions = watch(newcomer(&written).reduce(Action::Preset(Preset::Tokens(8)))).captions;
+        let captions = watch(newcomer(&written).reduce(Action::now(Preset::Tokens(8)))).captions;
         assert!((3..=6).contains(&captions.len()), "{captions:#?}");
     }
 }
@@ -216,7 +216,7 @@ fn an_outage_is_told_from_the_hint_to_its_handoff() {
     assert_eq!(all[2..4], ["n1 waits for n3.", "n3 is down. Timeout: n1 sends A to fallback n4."]);
     assert_eq!(all[5], "Put succeeded: fallback n4 counted toward W.");
     // Meanwhile n4 offers the hint to the dead node, which is no handoff.
-    let waited = written.reduce(Action::Seek(dynamo_sim::Moment::at(Time(5_000_000))));
+    let waited = written.reduce(Playback::Seek(dynamo_sim::Moment::at(Time(5_000_000))));
     assert_eq!(caption(&waited), first[4]);
     assert_eq!(
         told(&waited, "restart n3"),
@@ -241,11 +241,11 @@ fn a_wipe_at_any_point_of_a_repair_is_not_followed_by_its_success() {
     let mut repairing = watched(&cluster("nodes=5"), &[PUT, "wipe n3", "restart n3"]);
     let mut wipes = 0;
     loop {
-        repairing = repairing.reduce(Action::Step(Way::Forward));
+        repairing = repairing.reduce(Playback::Step(Way::Forward));
         let mut wiped = start(&repairing, "wipe n3");
         assert!(caption(&wiped).starts_with("n3's disk is wiped"), "{}", caption(&wiped));
         for _ in 0..3 {
-            wiped = wiped.reduce(Action::Step(Way::Forward));
+            wiped = wiped.reduce(Playback::Step(Way::Forward));
             assert!(!caption(&wiped).contains("synchronized"));
         }
         wipes += 1;
@@ -286,7 +286,7 @@ fn after_a_wipe_and_restart_a_get_comes_before_anti_entropy() {
     let mut session = watched(&cluster("nodes=5 read-repair=off"), &lines);
     assert!(!stores_basket(&session, 3));
     for words in ["lead to basket", "synchronized basket"] {
-        session = watch(session.reduce(Action::Advance(Way::Forward))).session;
+        session = watch(session.reduce(Playback::Advance(Way::Forward))).session;
         assert!(caption(&session).contains(words), "{}", caption(&session));
     }
     assert!(stores_basket(&session, 3));

@@ -3,7 +3,7 @@
 
 use dynamo_core::NodeId;
 use dynamo_session::document::Comparison;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Branching, Clock, Input, Navigate, Playback, Session};
 use dynamo_session::tour::famous;
 use dynamo_session::trace::order::Way;
 use dynamo_sim::script::Setting;
@@ -14,15 +14,15 @@ use crate::integration::driver::script;
 
 fn page() -> Session {
     let saved: Saved = famous::RUNS[1].script().parse().expect("a script");
-    Session::default().begun_by(Action::Open(Box::new(saved)))
+    Session::default().begun_by(Navigate::Open(Box::new(saved)))
 }
 
 fn at(micros: u64) -> Action {
-    Action::Seek(Moment::at(Time(micros)))
+    Action::Playback(Playback::Seek(Moment::at(Time(micros))))
 }
 
 fn crash(node: u16) -> Action {
-    Action::Act(Command::Crash(NodeId(node)))
+    Action::Now(Input::Verbatim(Command::Crash(NodeId(node))))
 }
 
 fn comparison(session: &Session) -> &Comparison {
@@ -34,15 +34,15 @@ fn says(session: &Session) -> &str {
 }
 
 fn until(name: &'static str, node: Option<u16>) -> Action {
-    Action::RunUntil(Condition { name, node: node.map(NodeId) })
+    Action::Playback(Playback::RunUntil(Condition { name, node: node.map(NodeId) }))
 }
 
 #[test]
 fn a_fork_is_the_same_run_until_one_thing_is_changed_and_then_a_branch_beside_it() {
     let before = page();
-    let forked = before.clone().reduce(at(500_000)).reduce(Action::Fork);
+    let forked = before.clone().reduce(at(500_000)).reduce(Branching::Fork);
     assert!(forked.document.is_about_to_fork() && forked.document.tree.branches().is_empty());
-    let two = forked.reduce(Action::Act(Command::Set(Setting::W(1))));
+    let two = forked.reduce(Action::Now(Input::Verbatim(Command::Set(Setting::W(1)))));
     assert_eq!((two.document.place, comparison(&two).place), (Place::Branch(0), Place::Trunk));
     assert!(comparison(&two).is_first, "what was stands before what it becomes");
     assert_eq!(
@@ -50,7 +50,7 @@ fn a_fork_is_the_same_run_until_one_thing_is_changed_and_then_a_branch_beside_it
         script(&before).replace("at 1s restart", "at 500ms set w=1\nat 1s restart")
     );
     assert_eq!(comparison(&two).run.get().script().to_string(), script(&before));
-    let one = two.clone().reduce(Action::Part);
+    let one = two.clone().reduce(Branching::Part);
     assert!(one.document.comparison.is_none());
     assert_eq!(
         (&one.document.tree, one.document.place),
@@ -63,19 +63,19 @@ fn a_fork_is_the_same_run_until_one_thing_is_changed_and_then_a_branch_beside_it
 
 #[test]
 fn at_the_end_of_an_own_run_a_fork_leaves_that_run_as_it_is() {
-    let page = page().reduce(Action::NewRun(Box::default())).reduce(at(1_000_000));
-    let page = page.reduce(Action::Fork).reduce(crash(1));
+    let page = page().reduce(Navigate::NewRun(Box::default())).reduce(at(1_000_000));
+    let page = page.reduce(Branching::Fork).reduce(crash(1));
     assert_eq!((page.document.place, comparison(&page).place), (Place::Branch(0), Place::Trunk));
     assert!(page.document.tree.trunk().lines.is_empty());
 }
 
 #[test]
 fn two_runs_go_on_in_step_and_stop_at_the_events_of_either() {
-    let page = page().reduce(at(500_000)).reduce(Action::Fork).reduce(crash(2));
-    let mut page = page.reduce(Action::Toggle);
+    let page = page().reduce(at(500_000)).reduce(Branching::Fork).reduce(crash(2));
+    let mut page = page.reduce(Playback::Toggle);
     let mut frames = 0;
     while page.player.is_playing() {
-        page = page.reduce(Action::Tick(1000.0 / 60.0));
+        page = page.reduce(Clock::Tick(1000.0 / 60.0));
         assert!(comparison(&page).run.known_until() >= page.playhead().time);
         frames += 1;
         assert!(frames < 60 * 60);
@@ -89,24 +89,24 @@ fn two_runs_go_on_in_step_and_stop_at_the_events_of_either() {
     let mut page = page.reduce(at(500_001));
     assert!(stops.len() > 30);
     for stop in &stops {
-        page = page.reduce(Action::Step(Way::Forward));
+        page = page.reduce(Playback::Step(Way::Forward));
         assert_eq!(page.playhead(), *stop);
     }
     for stop in stops.iter().rev().skip(1) {
-        page = page.reduce(Action::Step(Way::Back));
+        page = page.reduce(Playback::Step(Way::Back));
         assert_eq!(page.playhead(), *stop);
     }
 }
 
 #[test]
 fn acts_go_to_the_run_that_was_chosen_last_and_the_order_of_the_two_stays() {
-    let page = page().reduce(at(500_000)).reduce(Action::Fork).reduce(crash(2));
-    let other = page.clone().reduce(Action::Swap);
+    let page = page().reduce(at(500_000)).reduce(Branching::Fork).reduce(crash(2));
+    let other = page.clone().reduce(Branching::Swap);
     assert_eq!((other.document.place, comparison(&other).place), (Place::Trunk, Place::Branch(0)));
     assert!(!comparison(&other).is_first);
-    assert_eq!(other.clone().reduce(Action::Swap).document.place, page.document.place);
+    assert_eq!(other.clone().reduce(Branching::Swap).document.place, page.document.place);
     assert_eq!(
-        page.reduce(Action::Switch(Place::Trunk)).document.place,
+        page.reduce(Branching::Switch(Place::Trunk)).document.place,
         other.document.place,
         "a track swaps, too"
     );
@@ -119,26 +119,26 @@ fn acts_go_to_the_run_that_was_chosen_last_and_the_order_of_the_two_stays() {
 
 #[test]
 fn runs_of_the_tree_are_compared_and_a_dropped_one_leaves_the_other_alone() {
-    let page = page().reduce(at(500_000)).reduce(crash(2)).reduce(Action::Compare(Place::Trunk));
+    let page = page().reduce(at(500_000)).reduce(crash(2)).reduce(Branching::Compare(Place::Trunk));
     assert!(comparison(&page).is_first);
-    let other = page.clone().reduce(Action::Drop(0));
+    let other = page.clone().reduce(Branching::Drop(0));
     assert_eq!((other.document.place, other.document.comparison.is_none()), (Place::Trunk, true));
-    let back = page.reduce(Action::Swap).reduce(Action::Compare(Place::Branch(0)));
+    let back = page.reduce(Branching::Swap).reduce(Branching::Compare(Place::Branch(0)));
     assert!(!comparison(&back).is_first);
-    assert!(back.clone().reduce(Action::Drop(0)).document.comparison.is_none());
+    assert!(back.clone().reduce(Branching::Drop(0)).document.comparison.is_none());
     assert!(
-        back.clone().reduce(Action::Compare(Place::Branch(9))).document.comparison
+        back.clone().reduce(Branching::Compare(Place::Branch(9))).document.comparison
             == back.document.comparison
     );
-    assert!(back.reduce(Action::NewRun(Box::default())).document.comparison.is_none());
+    assert!(back.reduce(Navigate::NewRun(Box::default())).document.comparison.is_none());
 }
 
 #[test]
 fn a_dragged_track_leads_to_another_time_and_another_run_at_once() {
     let page = page().reduce(at(500_000)).reduce(crash(2));
-    let page = page.reduce(Action::Visit(Place::Trunk, Moment::at(Time(1_500_000))));
+    let page = page.reduce(Branching::Visit(Place::Trunk, Moment::at(Time(1_500_000))));
     assert_eq!((page.document.place, page.playhead()), (Place::Trunk, Moment::at(Time(1_500_000))));
-    let page = page.reduce(Action::Visit(Place::Branch(0), Moment::default()));
+    let page = page.reduce(Branching::Visit(Place::Branch(0), Moment::default()));
     assert_eq!(
         (page.document.place, page.playhead()),
         (Place::Branch(0), page.document.run.start())
@@ -178,7 +178,7 @@ fn what_does_not_happen_is_said_with_the_bound_and_can_be_looked_for_further() {
     let mut slices = 0;
     while let Some(search) = page.player.search() {
         assert!(page.playhead().time <= search.bound);
-        page = page.reduce(Action::SearchOn);
+        page = page.reduce(Clock::SearchOn);
         slices += 1;
         assert!(slices < 100);
     }
@@ -193,11 +193,11 @@ fn what_does_not_happen_is_said_with_the_bound_and_can_be_looked_for_further() {
 
 #[test]
 fn a_search_ends_where_somebody_stops_it_and_whatever_else_he_does() {
-    let page = page().reduce(until("hint-lost", None)).reduce(Action::SearchOn);
+    let page = page().reduce(until("hint-lost", None)).reduce(Clock::SearchOn);
     let far = page.playhead();
-    let stopped = page.clone().reduce(Action::Pause);
+    let stopped = page.clone().reduce(Playback::Pause);
     assert!(stopped.player.search().is_none() && stopped.playhead() == far);
-    assert!(stopped.clone().reduce(Action::SearchOn).playhead() == far);
+    assert!(stopped.clone().reduce(Clock::SearchOn).playhead() == far);
     assert!(page.reduce(crash(1)).player.search().is_none());
 }
 
@@ -206,9 +206,9 @@ fn a_search_ends_where_somebody_stops_it_and_whatever_else_he_does() {
 fn a_search_ends_where_a_run_is_full() {
     let busy = "dynamo 1\nsetup nodes=64 n=3 r=2 w=2 hint-scan-every=1ms\nuntil 1s\n";
     let saved: Saved = busy.parse().expect("a script");
-    let mut page = page().reduce(Action::Open(Box::new(saved))).reduce(until("hint-lost", None));
+    let mut page = page().reduce(Navigate::Open(Box::new(saved))).reduce(until("hint-lost", None));
     while page.player.search().is_some() {
-        page = page.reduce(Action::SearchOn);
+        page = page.reduce(Clock::SearchOn);
     }
     assert!(page.document.run.index().full);
     assert_eq!(page.playhead().time, page.document.run.limit());

@@ -10,7 +10,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use dynamo_core::{ClientId, NodeId};
 use dynamo_scene::layout::Size;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Playback, Session};
 use dynamo_sim::View;
 
 use crate::integration::driver::checks::picture::{SIZES, check_at, check_node_reach, check_room};
@@ -56,17 +56,17 @@ fn action(view: &View, dice: &mut Dice) -> Action {
     match dice.below(22) {
         0..=5 => command(&format!("{client} put basket {value}")),
         6 | 7 => command(&format!("{client} get basket")),
-        8 | 9 if view.links.cuts.is_empty() => Action::Preset(Preset::Partition),
+        8 | 9 if view.links.cuts.is_empty() => Action::now(Preset::Partition),
         10 => command(&format!("cut {some}c2 from {others}c1")),
         11 => command(&format!("cut {some}{} {others}", dice.pick(&["from", "to"]))),
         12 => command("heal"),
-        13 => Action::Preset(Preset::CrashReplica),
+        13 => Action::now(Preset::CrashReplica),
         14 if view.nodes[&node].is_up() => command(&format!("wipe {node}")),
         14 | 15 => command(&format!("restart {node}")),
-        16 if nodes.len() < 12 => Action::Preset(Preset::AddNode),
+        16 if nodes.len() < 12 => Action::now(Preset::AddNode),
         17 => command(&format!("leave {node}")),
-        18 => Action::Preset(Preset::Tokens([8, 1][dice.below(2)])),
-        _ => Action::Preset(Preset::Conflict),
+        18 => Action::now(Preset::Tokens([8, 1][dice.below(2)])),
+        _ => Action::now(Preset::Conflict),
     }
 }
 
@@ -221,7 +221,7 @@ fn a_path_stays_until_the_next_thing_happens() {
     let session = after(&session, command("c1 put basket tea via n1"));
     assert_eq!(lines(&session), (3, 1, true));
     let later = session.playhead().time + dynamo_core::Duration::seconds(30);
-    let session = session.reduce(Action::Seek(dynamo_sim::Moment::at(later)));
+    let session = session.reduce(Playback::Seek(dynamo_sim::Moment::at(later)));
     assert_eq!(lines(&session), (3, 1, true), "time alone changes nothing");
     let session = after(&session, command("restart n3"));
     assert_eq!(lines(&session), (1, 0, false));
@@ -241,7 +241,7 @@ fn the_partition_button_separates_the_clients_and_each_writes_on_its_own_side() 
         (4..=12).flat_map(|it| ["positions=even", "strategy=3"].map(|ring| (it, ring)))
     {
         let mut session = with_setup(&format!("nodes={nodes} w=1 seed={nodes} {ring}"));
-        for action in [Action::Preset(Preset::Partition), Action::Preset(Preset::AddNode)] {
+        for action in [Action::now(Preset::Partition), Action::now(Preset::AddNode)] {
             session = after(&session, action);
         }
         for client in [1, 2, 2, 2].map(ClientId) {

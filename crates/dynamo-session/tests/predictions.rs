@@ -4,7 +4,7 @@
 use dynamo_scene::Item;
 use dynamo_scene::layout::Size;
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Navigate, Playback, Session, Touring};
 use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::prediction::Prediction;
@@ -16,9 +16,9 @@ use crate::integration::driver::{after, after_all};
 
 /// Every stop of a chapter.
 fn stops(chapter: Chapter) -> Vec<Session> {
-    let first = after(&Session::default(), Action::Chapter(chapter));
+    let first = after(&Session::default(), Touring::Chapter(chapter));
     let next = |it: &Session| {
-        (!it.suggestion().expect("a step").step.ends_chapter()).then(|| after(it, Action::Next))
+        (!it.suggestion().expect("a step").step.ends_chapter()).then(|| after(it, Touring::Next))
     };
     std::iter::successors(Some(first), next).collect()
 }
@@ -43,10 +43,10 @@ fn verdict(session: &Session) -> Option<String> {
 /// Gives each answer, and returns the one that is right.
 fn right_answer(session: &Session) -> Option<&'static str> {
     let answers = prediction(session).expect("a prediction").answers();
-    let skipped = after(session, Action::Page(Way::Forward));
+    let skipped = after(session, Playback::Page(Way::Forward));
     assert_eq!(verdict(&skipped), None);
     let verdicts = (0..answers.len()).map(|answer| {
-        let result = after(session, Action::Predict(answer));
+        let result = after(session, Touring::Predict(answer));
         assert_eq!(result.saved().tree, skipped.saved().tree);
         assert_eq!(result.playhead(), skipped.playhead());
         assert_true(&result).verdict.expect("a verdict")
@@ -84,10 +84,10 @@ fn the_run_decides_after_a_detour() {
     }
     let mut setup = (Chapter::Conflicts.row().setup)();
     setup.config.versions = dynamo_core::Versioning::Newest;
-    let run = Session::default().begun_by(Action::NewRun(Box::new(setup)));
-    let mut session = run.reduce(Action::Guide(Chapter::Conflicts));
+    let run = Session::default().begun_by(Navigate::NewRun(Box::new(setup)));
+    let mut session = run.reduce(Touring::Guide(Chapter::Conflicts));
     for _ in 0..5 {
-        session = after(&session, Action::Next);
+        session = after(&session, Touring::Next);
     }
     assert_eq!(right_answer(&session), Some("later"));
 }
@@ -95,26 +95,26 @@ fn the_run_decides_after_a_detour() {
 #[test]
 fn a_verdict_belongs_to_its_result_only() {
     let asking = asking(Chapter::Handoff);
-    let playing = asking.reduce(Action::Predict(1));
+    let playing = asking.reduce(Touring::Predict(1));
     assert_eq!(playing.insight().expect("an insight").verdict, None);
-    let result = after(&asking, Action::Predict(1));
+    let result = after(&asking, Touring::Predict(1));
     let expected = verdict(&result);
     assert!(expected.is_some());
 
-    let paused = playing.reduce(Action::Seek(Moment::at(Time(30_000))));
+    let paused = playing.reduce(Playback::Seek(Moment::at(Time(30_000))));
     assert_eq!(
-        (verdict(&paused), verdict(&after(&paused, Action::Next))),
+        (verdict(&paused), verdict(&after(&paused, Touring::Next))),
         (None, expected.clone())
     );
-    let back = after(&result, Action::Page(Way::Back));
-    assert_eq!((verdict(&back), verdict(&after(&back, Action::Next))), (None, expected));
+    let back = after(&result, Playback::Page(Way::Back));
+    assert_eq!((verdict(&back), verdict(&after(&back, Touring::Next))), (None, expected));
 
     let undone = after(&result, Action::Undo);
     for later in [
-        after(&result, Action::Next),
-        after(&result, Action::Predict(0)),
+        after(&result, Touring::Next),
+        after(&result, Touring::Predict(0)),
         after_all(&result, &["crash n5"]),
-        after(&undone, Action::Page(Way::Forward)),
+        after(&undone, Playback::Page(Way::Forward)),
         after_all(&undone, &["c1 put basket \"milk, tea\" via n1"]),
         undone,
     ] {
@@ -165,7 +165,7 @@ fn the_ring_keeps_the_stage_for_read_repair_and_for_the_summary() {
     );
     let last = stops(Chapter::Gossip).pop().expect("a stop");
     assert_eq!(last.mode(), Mode::Key);
-    assert_eq!(after(&last, Action::Page(Way::Back)).mode(), Mode::Gossip);
+    assert_eq!(after(&last, Playback::Page(Way::Back)).mode(), Mode::Gossip);
 }
 
 #[test]
@@ -183,6 +183,6 @@ fn the_get_after_a_merge_says_what_that_merge_did() {
         ("{}", "The get returns the merged value"),
     ] {
         let merged = after_all(siblings, &[&format!("c1 put basket \"{value}\" via n1")]);
-        assert_eq!(assert_true(&after(&merged, Action::Next)).heading, heading);
+        assert_eq!(assert_true(&after(&merged, Touring::Next)).heading, heading);
     }
 }

@@ -6,7 +6,7 @@ use dynamo_session::commands::forms::{OperationForm, Verb};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::commands::proposal;
 use dynamo_session::course::study::Study;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Input, Navigate, Session};
 use dynamo_sim::chance::Chance;
 use dynamo_sim::script::Setting;
 use dynamo_sim::{Command, Moment, Seed};
@@ -31,12 +31,12 @@ fn buttons(session: &Session) -> Vec<Action> {
     };
     let commands = requests.into_iter().chain(down.map(|(id, _)| Command::Restart(*id)));
     let network = match view.links.cuts.is_empty() {
-        true => Action::Preset(Preset::Partition),
-        false => Action::Do(Command::Heal),
+        true => Action::now(Preset::Partition),
+        false => Action::now(Command::Heal),
     };
     let presets = [Preset::CrashReplica, Preset::Conflict, Preset::AddNode, Preset::Tokens(8)];
-    let commands = commands.chain([Command::Set(Setting::Mode(mode))]).map(Action::Do);
-    commands.chain(presets.map(Action::Preset)).chain([network]).collect()
+    let commands = commands.chain([Command::Set(Setting::Mode(mode))]).map(Action::now);
+    commands.chain(presets.map(Action::now)).chain([network]).collect()
 }
 
 /// The presses of a random sequence, if they solve the exercise by the end of the run.
@@ -47,7 +47,7 @@ fn solving(start: &Session, mut chance: Chance) -> Option<Vec<String>> {
         let mut buttons = buttons(&session);
         let action = buttons.swap_remove(chance.below(buttons.len() as u64) as usize);
         pressed.push(match &action {
-            Action::Do(command) => command.to_string(),
+            Action::Now(Input::Command(command)) => command.to_string(),
             other => format!("{other:?}"),
         });
         session = Session::at_result(&session.reduce(action));
@@ -77,7 +77,7 @@ fn no_exercise_is_solved_by_random_presses() {
         let study = Study::new(Some(name.clone()), lesson);
         let steps = study.lesson.steps.iter().enumerate();
         for (step, _) in steps.filter(|(_, it)| matches!(it.act, Act::Goal(_))) {
-            let start = Session::default().reduce(Action::Study(Box::new(study.clone()), step));
+            let start = Session::default().reduce(Navigate::Study(Box::new(study.clone()), step));
             let chances = dynamo_seeds::seeds(SEQUENCES)
                 .map(|seed| Seed(seed).draw("presses", &(&name, step as u32)));
             let solved: Vec<_> = chances.filter_map(|it| solving(&start, it)).collect();

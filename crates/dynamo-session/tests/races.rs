@@ -8,7 +8,7 @@ use dynamo_scene::replicas::{Status, statuses};
 use dynamo_scene::stage::{GET_THROUGH, RELEASE};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Clock, Input, Playback, Select, Session};
 use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_session::trace::hold;
 use dynamo_session::trace::lagging::lagging;
@@ -25,7 +25,7 @@ const PUT: &str = "c1 put basket milk via n1";
 fn play(mut session: Session, until: impl Fn(&Session) -> bool) -> (Session, f64) {
     let mut millis = 0.0;
     while session.player.is_playing() && !until(&session) {
-        (session, millis) = (session.reduce(Action::Tick(FRAME)), millis + FRAME);
+        (session, millis) = (session.reduce(Clock::Tick(FRAME)), millis + FRAME);
         assert!(millis < 60_000.0);
     }
     (session, millis / 1_000.0)
@@ -36,7 +36,7 @@ fn mid_put(start: &Session) -> Session {
     let is_sent =
         |it: &Session| view(it).flights.values().any(|it| it.message.as_write().is_some());
     let put = play(start.reduce(command(PUT)), is_sent).0;
-    (0..3).fold(put, |it, _| it.reduce(Action::Tick(FRAME)))
+    (0..3).fold(put, |it, _| it.reduce(Clock::Tick(FRAME)))
 }
 
 fn basket() -> Key {
@@ -75,20 +75,20 @@ fn write_to(session: &Session, node: u16) -> EventId {
 #[test]
 fn faults_joins_and_other_clients_act_at_the_moment_on_screen() {
     let playing = mid_put(&Session::default());
-    let presets = [Preset::CrashReplica, Preset::Partition, Preset::AddNode].map(Action::Preset);
+    let presets = [Preset::CrashReplica, Preset::Partition, Preset::AddNode].map(Action::now);
     let commands = ["crash n1", "slow n2 10", "set w=3", "c2 get basket", "c2 put basket tea"];
     for action in presets.into_iter().chain(commands.map(command)) {
-        for state in [&playing, &playing.reduce(Action::Pause)] {
+        for state in [&playing, &playing.reduce(Playback::Pause)] {
             let next = state.reduce(action.clone());
             assert_eq!(next.notice, None);
             assert_eq!(last_command_at(&next).time, state.playhead().time, "{action:?}");
         }
     }
-    let joining = play(clicked(&[PUT]).reduce(Action::Preset(Preset::AddNode)), |it| {
+    let joining = play(clicked(&[PUT]).reduce(Action::now(Preset::AddNode)), |it| {
         view(it).age > 0 || it.playhead().time > Time(100_000)
     })
     .0;
-    let both = joining.reduce(Action::Preset(Preset::AddNode));
+    let both = joining.reduce(Action::now(Preset::AddNode));
     assert!(last_command_at(&both).time.0 <= joining.playhead().time.0 + 1_000);
     assert_eq!(view(&both.at_result()).ring.members().len(), 7);
 }
@@ -100,7 +100,7 @@ fn a_client_waits_for_its_response_and_a_compound_action_for_the_result() {
     assert!(playing.playhead() < stop.response);
     let own = last_command_at(&playing.reduce(command("c1 get basket")));
     assert!(stop.response < own && own.time.0 <= stop.response.time.0 + 1_000, "{own}");
-    for action in [Action::Preset(Preset::Conflict), Action::AddKeys(1)] {
+    for action in [Action::now(Preset::Conflict), Action::Now(Input::AddKeys(1))] {
         assert!(last_command_at(&playing.reduce(action)) >= stop.end);
     }
 }
@@ -120,22 +120,22 @@ fn a_held_write_makes_a_stale_read_until_it_is_released() {
     // The message is selected in flight, or by the arrow that it has left.
     for before in [mid_put(&start), start.reduce(command(PUT)).at_result()] {
         let id = write_to(&before, 3);
-        let held = play(before.reduce(Action::Hold(id)), |_| false).0;
+        let held = play(before.reduce(Action::Now(Input::Hold(id))), |_| false).0;
         assert!(view(&held).under_way.is_empty() && status(&held, 3) == Status::Stale);
         let (node, get) = hold::overtaking_get(&view(&held), id).expect("an offer");
-        let stale = play(held.reduce(Action::Do(get)), |_| false).0;
+        let stale = play(held.reduce(Action::now(get)), |_| false).0;
         assert_eq!((node, &*caption(&stale)), (NodeId(3), "Stale read: c2 gets A and misses B."));
         assert_eq!(status(&stale, 3), Status::Stale, "read repair has not hidden the race");
         assert!(view(&stale).nodes.values().all(|it| it.hints().next().is_none()));
 
-        let release = Action::Do(hold::release(&view(&held), id).expect("a held message"));
+        let release = Action::now(hold::release(&view(&held), id).expect("a held message"));
         for state in [&held, &stale] {
             let released = state.reduce(release.clone()).at_result();
             assert_eq!(caption(&released), "Released: B reaches n3 at last.");
             assert_eq!(status(&released, 3), Status::Current);
         }
 
-        let later = stale.reduce(Action::Seek(Moment::at(Time(5_000_000))));
+        let later = stale.reduce(Playback::Seek(Moment::at(Time(5_000_000))));
         assert_eq!(status(&later, 3), Status::Current);
         let released = later.reduce(release).at_result();
         assert!(caption(&released).starts_with("Released, but nothing changes: n3 has"));
@@ -146,8 +146,8 @@ fn a_held_write_makes_a_stale_read_until_it_is_released() {
 #[test]
 fn a_held_message_has_its_buttons_at_any_size() {
     let put = clicked(&["set w=1", PUT]);
-    let first = put.reduce(Action::Hold(write_to(&put, 3))).at_result();
-    let both = first.reduce(Action::Hold(write_to(&first, 2))).at_result();
+    let first = put.reduce(Action::Now(Input::Hold(write_to(&put, 3)))).at_result();
+    let both = first.reduce(Action::Now(Input::Hold(write_to(&first, 2)))).at_result();
     for (width, height) in [(775.0, 600.0), (360.0, 340.0)] {
         let frame = Frame { size: Size::new(width, height), has_power: true };
         let stops = |session: &Session, prefix: &str| {
@@ -158,7 +158,7 @@ fn a_held_message_has_its_buttons_at_any_size() {
         assert_eq!([stops(&first, RELEASE), stops(&first, GET_THROUGH)], [1, 1], "{width}");
         assert_eq!(stops(&both, "stop.held."), 2, "{width}");
         assert_eq!([stops(&both, RELEASE), stops(&both, GET_THROUGH)], [0, 0], "{width}");
-        let selected = both.reduce(Action::Pick(Some(Pick::Message(write_to(&both, 3)))));
+        let selected = both.reduce(Select::Pick(Some(Pick::Message(write_to(&both, 3)))));
         assert_eq!(stops(&selected, RELEASE), 1, "{width}");
     }
 }
@@ -166,19 +166,21 @@ fn a_held_message_has_its_buttons_at_any_size() {
 #[test]
 fn a_repeated_action_takes_at_most_four_seconds() {
     let down = clicked(&[PUT, "crash n2", "crash n3"]);
-    let keys =
-        Session::default().reduce(Action::Mode(Mode::Keys)).reduce(Action::AddKeys(48)).at_result();
-    let gossip = clicked(&[PUT]).reduce(Action::Mode(Mode::Gossip));
-    let add = Action::Preset(Preset::AddNode);
+    let keys = Session::default()
+        .reduce(Select::Mode(Mode::Keys))
+        .reduce(Action::Now(Input::AddKeys(48)))
+        .at_result();
+    let gossip = clicked(&[PUT]).reduce(Select::Mode(Mode::Gossip));
+    let add = Action::now(Preset::AddNode);
     for (start, action) in [
         (down.clone(), command(PUT)),
         (down, command("c2 get basket")),
         (clicked(&[PUT, "crash n1"]), command(PUT)),
         (clicked(&[PUT, "crash n3", PUT]), command("restart n3")),
         (clicked(&[PUT]), add.clone()),
-        (clicked(&[PUT]), Action::Preset(Preset::Conflict)),
-        (clicked(&[PUT]), Action::Preset(Preset::Replicas(5))),
-        (keys.clone(), Action::AddKeys(48)),
+        (clicked(&[PUT]), Action::now(Preset::Conflict)),
+        (clicked(&[PUT]), Action::now(Preset::Replicas(5))),
+        (keys.clone(), Action::Now(Input::AddKeys(48))),
         (keys, add.clone()),
         (gossip, add),
     ] {
@@ -189,7 +191,7 @@ fn a_repeated_action_takes_at_most_four_seconds() {
         assert_eq!(view(&twice), view(&once));
         // One key has a still for each caption.
         let most = if again.mode() == Mode::Key { 6 } else { 4 };
-        let stills = (0..most).fold(again, |it, _| it.reduce(Action::Still));
+        let stills = (0..most).fold(again, |it, _| it.reduce(Clock::Still));
         assert!(!stills.player.is_playing(), "{action:?} with reduced motion");
     }
     let first = play(clicked(&["crash n2", "crash n3"]).reduce(command(PUT)), |_| false).1;
@@ -199,9 +201,9 @@ fn a_repeated_action_takes_at_most_four_seconds() {
 #[test]
 fn a_restart_in_the_past_restarts_the_node_there() {
     for (lines, way) in [
-        (&["crash n3", "restart n3"][..], Action::Step(Way::Back)),
-        (&[PUT, "crash n3", "restart n3"], Action::Advance(Way::Back)),
-        (&["crash n3", PUT, "restart n3", PUT], Action::Advance(Way::Back)),
+        (&["crash n3", "restart n3"][..], Action::Playback(Playback::Step(Way::Back))),
+        (&[PUT, "crash n3", "restart n3"], Action::Playback(Playback::Advance(Way::Back))),
+        (&["crash n3", PUT, "restart n3", PUT], Action::Playback(Playback::Advance(Way::Back))),
     ] {
         let mut past = clicked(lines);
         while view(&past).nodes[&NodeId(3)].is_up() {
@@ -219,7 +221,7 @@ fn a_restart_in_the_past_restarts_the_node_there() {
 
 #[test]
 fn a_reload_keeps_all_stages_of_an_action() {
-    let begun = clicked(&[PUT]).reduce(Action::Preset(Preset::Weight(NodeId(5), 3)));
+    let begun = clicked(&[PUT]).reduce(Action::now(Preset::Weight(NodeId(5), 3)));
     let stored = begun.autosave().to_string();
     assert!(stored.contains("leave n5") && stored.contains("join n5"), "{stored}");
 }

@@ -9,7 +9,7 @@ use dynamo_session::address::practice_link::seed_of;
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::Study;
 use dynamo_session::selection::tab::Tab;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Navigate, Playback, Session, Touring};
 use dynamo_session::tour::famous;
 use dynamo_sim::link::Link;
 use dynamo_sim::recorded::Recorded;
@@ -35,7 +35,9 @@ fn every_name_of_a_famous_run_leads_to_a_run_of_its_own() {
         let mut titles: Vec<&str> = Vec::new();
         for name in names.text.lines() {
             let run = famous::named(name).unwrap_or_else(|| panic!("{name} is gone"));
-            let Some(Action::OpenLink(link)) = asked(&format!("#open={name}&t=400ms")) else {
+            let Some(Action::Navigate(Navigate::OpenLink(link))) =
+                asked(&format!("#open={name}&t=400ms"))
+            else {
                 panic!("{name} does not open");
             };
             assert_eq!(link.script.title(), Some(run.title()));
@@ -49,19 +51,19 @@ fn every_name_of_a_famous_run_leads_to_a_run_of_its_own() {
 #[test]
 fn a_run_that_goes_otherwise_today_says_since_when_and_by_which_version() {
     let saved: Saved = famous::RUNS[1].script().parse().expect("a script");
-    let page = open(Action::Open(Box::new(saved)));
+    let page = open(Action::Navigate(Navigate::Open(Box::new(saved))));
     let Link { script, recorded, .. } = page.link();
     let mut recorded = recorded.expect("marks");
     recorded.version = "0.1.9".into();
     let link = |recorded: &Recorded| {
         let link =
             Link { script: script.clone(), bookmark: None, recorded: Some(recorded.clone()) };
-        open(Action::OpenLink(Box::new(link)))
+        open(Action::Navigate(Navigate::OpenLink(Box::new(link))))
     };
     let file = |recorded: &Recorded| {
         let saved = Saved { recorded: Some(recorded.clone()), ..page.saved() };
         let saved = saved.to_string().parse().expect("a saved file");
-        open(Action::Open(Box::new(saved)))
+        open(Action::Navigate(Navigate::Open(Box::new(saved))))
     };
     assert_eq!((said(&link(&recorded)), said(&file(&recorded))), (None, None));
 
@@ -85,7 +87,7 @@ fn a_run_that_goes_otherwise_today_says_since_when_and_by_which_version() {
 #[test]
 fn a_file_of_0_1_0_opens_where_somebody_looked_and_claims_nothing() {
     let saved: Saved = sample("0.1.0/saved/nested-branches.txt").parse();
-    let page = open(Action::Open(Box::new(saved.clone())));
+    let page = open(Action::Navigate(Navigate::Open(Box::new(saved.clone()))));
     assert_eq!(said(&page), None);
     assert_eq!((&*page.document.tree, page.document.place), (&saved.tree, saved.shown));
     assert_eq!(page.playhead(), saved.bookmark.expect("a place").moment);
@@ -95,10 +97,10 @@ fn a_file_of_0_1_0_opens_where_somebody_looked_and_claims_nothing() {
 fn a_link_opens_its_run() {
     for links in samples("links.txt") {
         for (name, fragment) in links.rows() {
-            let Some(Action::OpenLink(link)) = asked(fragment) else {
+            let Some(Action::Navigate(Navigate::OpenLink(link))) = asked(fragment) else {
                 panic!("{name} does not open")
             };
-            let page = open(Action::OpenLink(link.clone()));
+            let page = open(Action::Navigate(Navigate::OpenLink(link.clone())));
             assert_eq!(*page.document.run.get().script(), link.script, "{name}");
             // Whether it goes otherwise today is for the run to say.
             if let Some(said) = said(&page) {
@@ -114,13 +116,17 @@ fn a_link_opens_its_run() {
 fn a_lesson_link_opens_its_lesson_at_its_step() {
     let (link, file) =
         (sample("678c2f7/lesson-link.txt"), sample("678c2f7/lessons/a-busy-friday.md"));
-    let Some(Action::Study(study, step)) = asked(link.text.trim()) else { panic!("no lesson") };
+    let Some(Action::Navigate(Navigate::Study(study, step))) = asked(link.text.trim()) else {
+        panic!("no lesson")
+    };
     assert_eq!((study.text.as_deref(), step), (Some(file.text.as_str()), 3));
     assert_eq!(*study.lesson, file.parse::<Lesson>());
 }
 
 fn study(fragment: &str) -> Study {
-    let Some(Action::Study(study, _)) = asked(fragment) else { panic!("{fragment} does not open") };
+    let Some(Action::Navigate(Navigate::Study(study, _))) = asked(fragment) else {
+        panic!("{fragment} does not open")
+    };
     *study
 }
 
@@ -183,7 +189,7 @@ fn list(sample: &Sample) -> Vec<serde_json::Value> {
 }
 
 fn file(text: &str) -> Session {
-    open(Action::Open(Box::new(text.parse().expect("a saved file"))))
+    open(Action::Navigate(Navigate::Open(Box::new(text.parse().expect("a saved file")))))
 }
 
 fn follow(hash: &str) -> Session {
@@ -220,7 +226,7 @@ fn files_and_links_continue_their_chapter() {
             ] {
                 assert_eq!(chapter(&page), Some(name));
                 assert_shows(&page, text);
-                let next = page.reduce(Action::Next);
+                let next = page.reduce(Touring::Next);
                 assert_eq!((chapter(&next), said(&next)), (Some(name), None));
                 assert_ne!(next.saved().tree, page.saved().tree, "{name} has no next step");
             }
@@ -245,7 +251,7 @@ fn a_script_keeps_the_captions_modes_and_views_of_its_steps() {
         let page = file(&text);
         assert_shows(&page, &text);
         let count = page.document.run.index().steps.all().len();
-        let mut steps = (0..count).map(|step| page.reduce(Action::GoTo(step)));
+        let mut steps = (0..count).map(|step| page.reduce(Playback::GoTo(step)));
         for step in list(&narration) {
             let field = |name: &str| step[name].as_str().expect(name);
             let is_it = |page: Session| {

@@ -7,7 +7,9 @@ mod traffic;
 use dynamo_core::{Duration, NodeId};
 use dynamo_scene::Pick;
 use dynamo_session::course::study::Study;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{
+    Action, Branching, Clock, Input, Navigate, Playback, Select, Session,
+};
 use dynamo_session::tour::famous;
 use dynamo_session::trace::order::Way;
 use dynamo_sim::link::Link;
@@ -18,11 +20,11 @@ use crate::integration::driver::{FRAME, play};
 /// The page as a link to the first famous run opens it.
 fn page() -> Session {
     let saved: Saved = famous::RUNS[1].script().parse().expect("a script");
-    Session::default().begun_by(Action::Open(Box::new(saved)))
+    Session::default().begun_by(Navigate::Open(Box::new(saved)))
 }
 
 fn at(micros: u64) -> Action {
-    Action::Seek(Moment::at(Time(micros)))
+    Action::Playback(Playback::Seek(Moment::at(Time(micros))))
 }
 
 fn text(session: &Session) -> String {
@@ -43,17 +45,19 @@ fn a_famous_run_opens_word_for_word() {
 
 #[test]
 fn what_an_act_does_at_once_is_seen_while_time_stands_still() {
-    let page = page().reduce(at(500_000)).reduce(Action::Act(Command::Restart(NodeId(3))));
+    let page = page()
+        .reduce(at(500_000))
+        .reduce(Action::Now(Input::Verbatim(Command::Restart(NodeId(3)))));
     assert!(is_up(&page, 3));
     assert_eq!(page.playhead().time, Time(500_000));
-    let page = page.reduce(Action::Act(Command::Crash(NodeId(3))));
+    let page = page.reduce(Action::Now(Input::Verbatim(Command::Crash(NodeId(3)))));
     assert!(!is_up(&page, 3), "and the next act comes after what the last one did");
 }
 
 #[test]
 fn a_refused_act_says_why_and_changes_nothing() {
     let before = page();
-    let after = before.clone().reduce(Action::Act(Command::Crash(NodeId(9))));
+    let after = before.clone().reduce(Action::Now(Input::Verbatim(Command::Crash(NodeId(9)))));
     assert_eq!(text(&after), text(&before));
     let notice = after.notice.clone().expect("a sentence");
     assert!(notice.is_error && notice.text.contains("there is no n9"), "{}", notice.text);
@@ -62,7 +66,9 @@ fn a_refused_act_says_why_and_changes_nothing() {
 
 #[test]
 fn undo_leads_back_to_just_before_the_act_and_no_further() {
-    let page = page().reduce(at(3_000_000)).reduce(Action::Act(Command::Crash(NodeId(2))));
+    let page = page()
+        .reduce(at(3_000_000))
+        .reduce(Action::Now(Input::Verbatim(Command::Crash(NodeId(2)))));
     let page = page.reduce(at(7_000_000)).reduce(Action::Undo);
     assert_eq!(text(&page), famous::RUNS[1].script());
     assert_eq!(page.playhead(), Moment::at(Time(3_000_000)));
@@ -75,18 +81,19 @@ fn undo_leads_back_to_just_before_the_act_and_no_further() {
 fn an_act_in_the_past_makes_a_branch_and_the_opened_run_survives_it() {
     let opened = page();
     let hash = opened.document.run.get().trace().hash();
-    let branch = opened.reduce(at(500_000)).reduce(Action::Act(Command::Crash(NodeId(2))));
+    let branch =
+        opened.reduce(at(500_000)).reduce(Action::Now(Input::Verbatim(Command::Crash(NodeId(2)))));
     assert_eq!(branch.document.place, Place::Branch(0));
     assert_ne!(branch.document.run.get().trace().hash(), hash);
     assert!(text(&branch).contains("at 1s restart n3"), "later acts stay");
-    let back = branch.clone().reduce(Action::Switch(Place::Trunk));
+    let back = branch.clone().reduce(Branching::Switch(Place::Trunk));
     assert_eq!(text(&back), famous::RUNS[1].script());
     assert_eq!(back.document.run.get().trace().hash(), hash);
     assert_eq!(back.playhead().time, branch.playhead().time, "time stays where it was");
-    let again = back.reduce(Action::SwitchBy(1));
+    let again = back.reduce(Branching::SwitchBy(1));
     assert_eq!(text(&again), text(&branch));
     assert_eq!(
-        again.clone().reduce(Action::SwitchBy(1)).document.place,
+        again.clone().reduce(Branching::SwitchBy(1)).document.place,
         again.document.place,
         "there is no more"
     );
@@ -97,7 +104,9 @@ fn the_run_that_is_shown_is_always_the_script_of_its_place() {
     let mut page = page();
     let acts = [(3_000_000, 1), (500_000, 2), (4_000_000, 5), (200_000, 4), (5_000_000, 3)];
     for (micros, node) in acts {
-        page = page.reduce(at(micros)).reduce(Action::Act(Command::Crash(NodeId(node))));
+        page = page
+            .reduce(at(micros))
+            .reduce(Action::Now(Input::Verbatim(Command::Crash(NodeId(node)))));
         assert_eq!(
             *page.document.run.get().script(),
             page.document.tree.script(page.document.place)
@@ -116,7 +125,9 @@ fn the_run_that_is_shown_is_always_the_script_of_its_place() {
 
 #[test]
 fn what_no_longer_applies_behind_an_act_is_told_with_its_reason() {
-    let page = page().reduce(at(500_000)).reduce(Action::Act(Command::Restart(NodeId(3))));
+    let page = page()
+        .reduce(at(500_000))
+        .reduce(Action::Now(Input::Verbatim(Command::Restart(NodeId(3)))));
     let notice = page.notice.clone().expect("a sentence");
     assert_eq!(
         notice.text,
@@ -130,25 +141,25 @@ fn what_no_longer_applies_behind_an_act_is_told_with_its_reason() {
 fn a_run_that_is_full_says_so_where_it_stops() {
     let busy = "dynamo 1\nsetup nodes=64 n=3 r=2 w=2 hint-scan-every=1ms\nuntil 1s\n";
     let saved: Saved = busy.parse().expect("a script");
-    let mut page = page().reduce(Action::Open(Box::new(saved)));
+    let mut page = page().reduce(Navigate::Open(Box::new(saved)));
     assert!(page.notice.as_ref().is_some_and(|it| it.percent.is_some()));
     while page.is_loading() {
-        page = page.reduce(Action::LoadOn);
+        page = page.reduce(Clock::LoadOn);
     }
     assert!(page.notice.is_none());
     let page = page.reduce(at(60_000_000));
     assert!(page.document.run.index().full && page.playhead().time < Time(60_000_000));
     let notice = page.notice.clone().expect("a sentence");
     assert!(notice.text.starts_with("The run reached the limit of 1,000,000 events"), "{notice:?}");
-    let page = page.reduce(Action::Toggle);
+    let page = page.reduce(Playback::Toggle);
     assert!(!page.player.is_playing(), "there is nothing to play");
     assert!(page.reduce(at(1_000_000)).playhead() == Moment::at(Time(1_000_000)));
 }
 
 #[test]
 fn a_new_run_grows_with_its_acts() {
-    let page = page().reduce(Action::NewRun(Box::default())).reduce(at(1_000_000));
-    let page = page.reduce(Action::Act(Command::Crash(NodeId(1))));
+    let page = page().reduce(Navigate::NewRun(Box::default())).reduce(at(1_000_000));
+    let page = page.reduce(Action::Now(Input::Verbatim(Command::Crash(NodeId(1)))));
     assert_eq!(page.document.place, Place::Trunk);
     assert!(page.document.tree.branches().is_empty());
     assert!(page.reduce(Action::Undo).reduce(Action::Undo).document.tree.trunk().title().is_some());
@@ -156,12 +167,13 @@ fn a_new_run_grows_with_its_acts() {
 
 #[test]
 fn a_branch_is_named_and_dropped_and_undo_brings_it_back() {
-    let page = page().reduce(at(500_000)).reduce(Action::Act(Command::Crash(NodeId(2))));
-    let page = page.reduce(Action::Rename(0, "two dead".into()));
+    let page =
+        page().reduce(at(500_000)).reduce(Action::Now(Input::Verbatim(Command::Crash(NodeId(2)))));
+    let page = page.reduce(Branching::Rename(0, "two dead".into()));
     assert_eq!(page.document.tree.branches()[0].name, "two dead");
-    let refused = page.clone().reduce(Action::Rename(0, " ".into()));
+    let refused = page.clone().reduce(Branching::Rename(0, " ".into()));
     assert!(refused.notice.as_ref().is_some_and(|notice| notice.is_error));
-    let dropped = page.clone().reduce(Action::Drop(0));
+    let dropped = page.clone().reduce(Branching::Drop(0));
     assert_eq!(dropped.document.place, Place::Trunk);
     assert_eq!(text(&dropped), famous::RUNS[1].script());
     let back = dropped.reduce(Action::Undo);
@@ -171,10 +183,11 @@ fn a_branch_is_named_and_dropped_and_undo_brings_it_back() {
 
 #[test]
 fn a_file_holds_the_branches_and_where_somebody_looked() {
-    let page = page().reduce(at(500_000)).reduce(Action::Act(Command::Crash(NodeId(2))));
-    let page = page.reduce(Action::Pick(Some(Pick::Node(NodeId(4)))));
+    let page =
+        page().reduce(at(500_000)).reduce(Action::Now(Input::Verbatim(Command::Crash(NodeId(2)))));
+    let page = page.reduce(Select::Pick(Some(Pick::Node(NodeId(4)))));
     let saved: Saved = page.saved().to_string().parse().expect("a file");
-    let opened = self::page().reduce(Action::Open(Box::new(saved)));
+    let opened = self::page().reduce(Navigate::Open(Box::new(saved)));
     assert_eq!(opened.document.tree, page.document.tree);
     assert_eq!(opened.playhead(), page.playhead());
     assert_eq!(
@@ -186,10 +199,11 @@ fn a_file_holds_the_branches_and_where_somebody_looked() {
 
 #[test]
 fn a_link_opens_the_same_trace_at_the_same_place() {
-    let page = page().reduce(at(500_000)).reduce(Action::Act(Command::Crash(NodeId(2))));
+    let page =
+        page().reduce(at(500_000)).reduce(Action::Now(Input::Verbatim(Command::Crash(NodeId(2)))));
     let fragment = page.link().fragment().expect("a short run");
     let link = Link::read(&fragment).expect("a run").expect("a sound link");
-    let opened = self::page().reduce(Action::OpenLink(Box::new(link.clone())));
+    let opened = self::page().reduce(Navigate::OpenLink(Box::new(link.clone())));
     assert_eq!(opened.document.run.get().trace().hash(), page.document.run.get().trace().hash());
     assert_eq!(
         (opened.playhead(), &opened.selection.focus),
@@ -199,7 +213,7 @@ fn a_link_opens_the_same_trace_at_the_same_place() {
     // As if an older version had played it otherwise.
     let mut other = link;
     other.recorded.as_mut().expect("marks").marks[3] ^= 1;
-    let told = self::page().reduce(Action::OpenLink(Box::new(other)));
+    let told = self::page().reduce(Navigate::OpenLink(Box::new(other)));
     let notice = told.notice.clone().expect("a sentence");
     assert!(notice.text.contains("it diverges after"), "{}", notice.text);
 }
@@ -209,23 +223,23 @@ fn a_step_forward_and_a_step_back_meet() {
     let mut page = page();
     let mut places = vec![page.playhead()];
     for _ in 0..30 {
-        page = page.reduce(Action::Step(Way::Forward));
+        page = page.reduce(Playback::Step(Way::Forward));
         assert!(page.playhead() > places[places.len() - 1]);
         places.push(page.playhead());
     }
     for place in places.iter().rev().skip(1) {
-        page = page.reduce(Action::Step(Way::Back));
+        page = page.reduce(Playback::Step(Way::Back));
         assert_eq!(page.playhead(), *place);
     }
 }
 
 #[test]
 fn automatic_time_shows_every_event_and_wastes_little_on_silence() {
-    let mut page = page().reduce(Action::Toggle);
+    let mut page = page().reduce(Playback::Toggle);
     let told = page.document.run.index().told.clone();
     let (mut frames, mut shown) = (0, 0);
     while page.player.is_playing() {
-        page = page.reduce(Action::Tick(1000.0 / 60.0));
+        page = page.reduce(Clock::Tick(1000.0 / 60.0));
         frames += 1;
         if told.iter().any(|moment| moment.time == page.playhead().time) {
             shown += 1;
@@ -250,11 +264,11 @@ at 30s crash n3
 until 60s
 ";
     let saved: Saved = text.parse().expect("a script");
-    let mut page = Session::default().begun_by(Action::Open(Box::new(saved)));
-    page = page.reduce(Action::Toggle);
+    let mut page = Session::default().begun_by(Navigate::Open(Box::new(saved)));
+    page = page.reduce(Playback::Toggle);
     let (mut frames, mut at_crash) = (0, None);
     while page.player.is_playing() {
-        page = page.reduce(Action::Tick(1000.0 / 60.0));
+        page = page.reduce(Clock::Tick(1000.0 / 60.0));
         frames += 1;
         assert!(frames < 60 * 240, "a minute of clients takes more than four");
         if !is_up(&page, 3) {
@@ -270,9 +284,9 @@ until 60s
 
 #[test]
 fn behind_the_end_of_the_script_the_world_goes_on() {
-    let mut page = page().reduce(at(8_000_000)).reduce(Action::Toggle);
+    let mut page = page().reduce(at(8_000_000)).reduce(Playback::Toggle);
     for _ in 0..2_000 {
-        page = page.reduce(Action::Tick(100.0));
+        page = page.reduce(Clock::Tick(100.0));
     }
     assert!(
         page.player.is_playing() && page.playhead().time > Time(12_000_000),
@@ -284,7 +298,8 @@ fn behind_the_end_of_the_script_the_world_goes_on() {
 
 #[test]
 fn a_run_that_is_taken_up_again_stands_where_it_was_left() {
-    let left = page().reduce(at(500_000)).reduce(Action::Act(Command::Crash(NodeId(2))));
+    let left =
+        page().reduce(at(500_000)).reduce(Action::Now(Input::Verbatim(Command::Crash(NodeId(2)))));
     let left = left.reduce(at(700_000));
     let again = page().resumed(left.saved(), true);
     assert_eq!(again.saved(), left.saved());
@@ -298,7 +313,9 @@ fn a_run_that_is_taken_up_again_stands_where_it_was_left() {
 }
 
 fn put(value: &str) -> Action {
-    Action::Do(format!("c1 put basket \"{value}\"").parse().expect("a command"))
+    Action::now(
+        format!("c1 put basket \"{value}\"").parse::<dynamo_sim::Command>().expect("a command"),
+    )
 }
 
 /// Lets time pass until it stops.
@@ -332,13 +349,13 @@ fn time_runs_on_until_an_act_has_its_answer_and_everything_rests() {
     assert_eq!(holders(&page), 3, "the last copy is stored after the answer");
     assert!(page.playhead().time < Time(1_000_000), "no time is wasted");
     // A node dies, its copy goes to another one, and comes home when it is back.
-    let page = played(page.reduce(Action::Do(Command::Crash(NodeId(3)))).reduce(put("eggs")));
+    let page = played(page.reduce(Action::now(Command::Crash(NodeId(3)))).reduce(put("eggs")));
     let hints = |page: &Session| {
         let view = page.document.run.get().view_at(page.playhead());
         view.nodes.values().flat_map(|node| node.hints()).count()
     };
     assert_eq!(hints(&page), 1);
-    let page = played(page.reduce(Action::Do(Command::Restart(NodeId(3)))));
+    let page = played(page.reduce(Action::now(Command::Restart(NodeId(3)))));
     assert_eq!(hints(&page), 0);
 }
 
@@ -357,10 +374,10 @@ fn a_request_interrupts_the_last_one_and_the_client_never_conflicts_with_itself(
 fn play_leads_through_a_lesson_step_by_step_and_waits_at_its_questions() {
     let lesson = dynamo_lessons::named("a-write-while-a-node-is-dead").expect("a lesson");
     let study = Study::new(None, lesson.expect("no problem"));
-    let mut page = Session::default().reduce(Action::Study(Box::new(study.clone()), 0));
+    let mut page = Session::default().reduce(Navigate::Study(Box::new(study.clone()), 0));
     // The third step asks for a prediction, and in the fifth the reader acts.
     for (step, plays) in [(0, true), (1, true), (2, false), (2, true), (3, true), (4, false)] {
-        page = page.reduce(Action::Toggle);
+        page = page.reduce(Playback::Toggle);
         assert_eq!(
             (page.document.study().map(|it| it.step), page.player.is_playing()),
             (Some(step), plays)
@@ -370,7 +387,7 @@ fn play_leads_through_a_lesson_step_by_step_and_waits_at_its_questions() {
             assert_eq!(page.playhead(), study.ends(step), "time stops where the step is over");
         }
     }
-    let page = page.reduce(Action::Toggle);
+    let page = page.reduce(Playback::Toggle);
     assert!(
         page.player.is_playing() && page.player.stop().is_none(),
         "here time is the reader's own"
@@ -384,8 +401,8 @@ fn undo_brings_back_a_lesson_with_its_run() {
         Study::new(Some(name.into()), lesson)
     };
     let first = Session::default()
-        .reduce(Action::Study(Box::new(lesson("a-write-while-a-node-is-dead")), 3));
-    let second = first.reduce(Action::Study(Box::new(lesson("two-writers-two-values")), 0));
+        .reduce(Navigate::Study(Box::new(lesson("a-write-while-a-node-is-dead")), 3));
+    let second = first.reduce(Navigate::Study(Box::new(lesson("two-writers-two-values")), 0));
     let back = second.reduce(Action::Undo);
     assert_eq!((text(&back), back.document.study()), (text(&first), first.document.study()));
     assert_eq!(back.playhead(), first.playhead());
@@ -395,7 +412,7 @@ fn undo_brings_back_a_lesson_with_its_run() {
 fn a_load_plays_at_once_and_is_undone_to_the_same_run() {
     let page = Session::default().reduce(put("milk"));
     let load = "workload clients=3 rate=10 reads=0.5 keys=5 skew=0 length=2s";
-    let loaded = page.reduce(Action::Do(load.parse().expect("a command")));
+    let loaded = page.reduce(Action::now(load.parse::<dynamo_sim::Command>().expect("a command")));
     assert!(
         loaded.player.is_playing()
             && loaded.reduce(Action::Undo).document.opened == loaded.document.opened
@@ -414,7 +431,7 @@ fn what_was_done_in_an_empty_cluster_is_not_undone_by_a_reload() {
 fn forms_hear_that_undo_leads_to_another_run() {
     let own = played(Session::default().reduce(put("milk")));
     let other =
-        own.reduce(Action::Open(Box::new(famous::RUNS[2].script().parse().expect("a run"))));
+        own.reduce(Navigate::Open(Box::new(famous::RUNS[2].script().parse().expect("a run"))));
     let back = other.reduce(Action::Undo);
     assert!(text(&back) == text(&own) && back.document.opened != other.document.opened);
 }
@@ -423,7 +440,8 @@ fn forms_hear_that_undo_leads_to_another_run() {
 fn a_run_that_was_changed_has_a_title_of_its_own() {
     let page = page();
     assert_eq!(page.document.title().as_deref(), Some("The write that survives"));
-    let page = page.reduce(at(500_000)).reduce(Action::Act(Command::Crash(NodeId(2))));
+    let page =
+        page.reduce(at(500_000)).reduce(Action::Now(Input::Verbatim(Command::Crash(NodeId(2)))));
     assert_eq!(page.document.title().as_deref(), Some("The write that survives (modified)"));
     assert_eq!(page.link().script.title(), Some("The write that survives (modified)"));
 }

@@ -12,7 +12,7 @@ use dynamo_session::commands::presets::Preset;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::selection::Mode;
 use dynamo_session::selection::why;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Clock, Explain, Navigate, Playback, Select, Session};
 use dynamo_session::shown::sight::Sight;
 use dynamo_session::tour::famous::{self, RUNS};
 use dynamo_session::trace::order::Way;
@@ -33,7 +33,7 @@ fn presented(mut session: Session) -> Vec<String> {
     let last = session.document.run.index().steps.all().last().expect("a step").end;
     while session.playhead() < last {
         // A timer can fire once more after the pause.
-        session = after(&session, Action::Page(Way::Forward)).reduce(Action::Still);
+        session = after(&session, Playback::Page(Way::Forward)).reduce(Clock::Still);
         let (steps, now) = (&session.document.run.index().steps, session.playhead());
         assert!(steps.resting(now).is_some(), "{captions:?}");
         assert_eq!(steps.current(now), Some(steps.over(now) - 1));
@@ -55,9 +55,9 @@ fn the_write_that_survives_takes_five_presses() {
         "c2 gets A, “milk”.",
     ];
     assert_eq!(presented(session.clone()), expected);
-    let mut back = session.reduce(Action::GoTo(5));
+    let mut back = session.reduce(Playback::GoTo(5));
     for expected in expected.iter().rev().skip(1) {
-        back = back.reduce(Action::Page(Way::Back));
+        back = back.reduce(Playback::Page(Way::Back));
         assert_eq!(caption(&back), *expected);
     }
 }
@@ -65,8 +65,8 @@ fn the_write_that_survives_takes_five_presses() {
 #[test]
 fn a_press_during_a_step_finishes_it_and_begins_the_next() {
     let quick = (0..2)
-        .fold(example("the-write-that-survives"), |it, _| it.reduce(Action::Page(Way::Forward)));
-    assert!(caption(&after(&quick, Action::Tick(0.0))).contains("stores A as a hint"));
+        .fold(example("the-write-that-survives"), |it, _| it.reduce(Playback::Page(Way::Forward)));
+    assert!(caption(&after(&quick, Clock::Tick(0.0))).contains("stores A as a hint"));
 }
 
 #[test]
@@ -93,10 +93,10 @@ fn commands_that_belong_together_are_one_step() {
 #[test]
 fn a_command_in_a_pause_is_not_part_of_the_step_before_it() {
     let lines = ["c1 put basket milk", "crash n3", "c1 get basket"];
-    let session = lines
-        .iter()
-        .fold(Session::default(), |it, line| after(&it, Action::Do(line.parse().unwrap())));
-    let put = session.reduce(Action::GoTo(0));
+    let session = lines.iter().fold(Session::default(), |it, line| {
+        after(&it, Action::now(line.parse::<dynamo_sim::Command>().unwrap()))
+    });
+    let put = session.reduce(Playback::GoTo(0));
     assert!(Sight::of(&put, put.playhead()).view.nodes.values().all(|it| it.is_up()));
     assert_eq!(caption(&put), "Put succeeded: write quorum reached.");
 }
@@ -135,10 +135,10 @@ fn opposite_commands_have_different_labels() {
 
 #[test]
 fn all_keys_follows_the_key_of_a_step_and_waits_for_keys_to_travel() {
-    let session = example("a-newcomer-moves-in").reduce(Action::Mode(Mode::Keys));
-    let focus = session.reduce(Action::GoTo(1)).selection.focus.clone();
+    let session = example("a-newcomer-moves-in").reduce(Select::Mode(Mode::Keys));
+    let focus = session.reduce(Playback::GoTo(1)).selection.focus.clone();
     assert_eq!(focus.expect("a key").as_str(), "milk");
-    assert_eq!(caption(&session.reduce(Action::GoTo(4))), "X is joining. Keys can now move.");
+    assert_eq!(caption(&session.reduce(Playback::GoTo(4))), "X is joining. Keys can now move.");
 }
 
 #[test]
@@ -162,14 +162,14 @@ fn lessons() -> impl Iterator<Item = Study> {
 fn every_lesson_can_be_paged_through_without_losing_points() {
     for study in lessons() {
         let (name, count) = (study.id.clone(), study.lesson.steps.len());
-        let mut session = Session::default().reduce(Action::Study(Box::new(study.clone()), 0));
+        let mut session = Session::default().reduce(Navigate::Study(Box::new(study.clone()), 0));
         for _ in 0..4 * count {
-            session = session.reduce(Action::Page(Way::Forward));
+            session = session.reduce(Playback::Page(Way::Forward));
         }
         assert_eq!(session.document.study().unwrap().step, count, "{name}");
         assert!((1..=count).all(|it| !session.results(&study).is_graded(it)), "{name}");
         for _ in 0..count {
-            session = session.reduce(Action::Page(Way::Back));
+            session = session.reduce(Playback::Page(Way::Back));
         }
         assert_eq!(session.document.study().unwrap().step, 0, "{name}");
     }
@@ -180,7 +180,7 @@ fn a_shown_solution_does_not_stop_in_the_middle_of_a_request() {
     for study in lessons() {
         let steps = study.lesson.steps.iter().enumerate();
         for (step, _) in steps.filter(|it| matches!(it.1.act, Act::Goal(_))) {
-            let start = Session::default().reduce(Action::Study(Box::new(study.clone()), step));
+            let start = Session::default().reduce(Navigate::Study(Box::new(study.clone()), step));
             let shown = start.reduce(Action::Read(Reader::GivesUp));
             let (run, end) = (&shown.document.run, shown.player.stop().unwrap().end);
             let open = run.get().view_at(end).under_way;
@@ -209,7 +209,7 @@ fn explained(script: &str) -> (Session, Vec<Reason>, Option<Replay>) {
     let question = Question::Event(last.expect("a response"));
     let reasons = why::find(run, &session.selection, &question).reasons;
     assert!(reasons.len() <= 4 && reasons.is_sorted_by(|one, other| one.moment < other.moment));
-    (session.reduce(Action::Why(Some(question.clone()))), reasons, Replay::find(run, &question))
+    (session.reduce(Explain::Why(question.clone())), reasons, Replay::find(run, &question))
 }
 
 fn outlined(reason: &Reason) -> [Vec<u16>; 2] {
@@ -228,10 +228,10 @@ fn a_stale_read_is_explained_by_quorums_that_do_not_overlap() {
     let titles: Vec<_> = reasons.iter().map(|it| it.title.as_str()).collect();
     assert_eq!(titles, ["The network split", "A fallback counted", "The quorums do not overlap"]);
     assert_eq!(outlined(&reasons[2]), [[3, 4], [1, 2]]);
-    assert_eq!(session.reduce(Action::Page(Way::Back)).playhead(), reasons[1].moment);
+    assert_eq!(session.reduce(Playback::Page(Way::Back)).playhead(), reasons[1].moment);
     let replay = replay.expect("a strict quorum rejects the put");
     assert_eq!(replay.variant.name(), dynamo_words::health::STRICT);
-    assert!(session.reduce(Action::Replay(replay)).document.comparison.is_some());
+    assert!(session.reduce(Explain::Replay(replay)).document.comparison.is_some());
 }
 
 #[test]
@@ -285,21 +285,24 @@ fn a_comment_above_a_command_is_its_caption_and_changes_no_trace() {
 #[test]
 fn an_edited_caption_survives_links_files_and_branches_and_can_be_undone() {
     let branch = after(
-        &opened(NARRATED).reduce(Action::GoTo(0)),
-        Action::Do("c2 get k via n1".parse().unwrap()),
+        &opened(NARRATED).reduce(Playback::GoTo(0)),
+        Action::now("c2 get k via n1".parse::<dynamo_sim::Command>().unwrap()),
     );
     let narrate = |session: &Session, step: usize, text: &str| {
         session
             .with_outline(&|it| it.items[step].caption = text.into(), false)
-            .reduce(Action::GoTo(step))
+            .reduce(Playback::GoTo(step))
     };
     let edited = narrate(&narrate(&branch, 0, " "), 1, "# 1: “größer”\nuntil 1s");
     assert_eq!(caption(&edited), "# 1: “größer” until 1s");
-    assert_eq!(caption(&edited.reduce(Action::GoTo(0))), "n3 crashes.");
+    assert_eq!(caption(&edited.reduce(Playback::GoTo(0))), "n3 crashes.");
     assert!(edited.text().contains("# at 1s crash n2"));
     let link = Link::read(&edited.link().fragment().unwrap()).unwrap().unwrap();
     let file: Saved = edited.text().parse().unwrap();
-    for action in [Action::OpenLink(Box::new(link)), Action::Open(Box::new(file))] {
+    for action in [
+        Action::Navigate(Navigate::OpenLink(Box::new(link))),
+        Action::Navigate(Navigate::Open(Box::new(file))),
+    ] {
         assert_eq!(caption(&Session::default().reduce(action)), caption(&edited));
     }
     assert_eq!(
@@ -313,9 +316,9 @@ fn a_lesson_shows_the_comments_of_its_script() {
     let text =
         format!("# Title\n```dynamo\n{NARRATED}```\n## One\n```dynamo\nuntil crashed\n```\n");
     let session = Session::default()
-        .reduce(Action::Study(Box::new(Study::custom(&text, text.parse().unwrap())), 0));
+        .reduce(Navigate::Study(Box::new(Study::custom(&text, text.parse().unwrap())), 0));
     assert_eq!(
-        caption(&after(&session, Action::Page(Way::Forward))),
+        caption(&after(&session, Playback::Page(Way::Forward))),
         "<b>n3</b> dies, of all nodes."
     );
 }
@@ -324,20 +327,21 @@ fn a_lesson_shows_the_comments_of_its_script() {
 fn the_frame_rate_changes_neither_a_run_nor_its_pauses() {
     let play = |seed: u64| {
         let (mut session, mut chance) = (Session::default(), Seed(seed).draw("frames", &0));
-        let command = |line: &str| Action::Do(line.parse().expect("a command"));
+        let command =
+            |line: &str| Action::now(line.parse::<dynamo_sim::Command>().expect("a command"));
         let actions = [
             command("c1 put basket milk"),
-            Action::Preset(Preset::CrashReplica),
+            Action::now(Preset::CrashReplica),
             command("c1 put basket tea"),
             command("restart n3"),
-            Action::Preset(Preset::Conflict),
+            Action::now(Preset::Conflict),
             command("c1 put basket merged"),
         ];
         actions.map(|action| {
             session = session.reduce(action);
             while session.player.is_playing() {
                 chance = chance.next();
-                session = session.reduce(Action::Tick(chance.below(40 << (seed % 4)) as f64));
+                session = session.reduce(Clock::Tick(chance.below(40 << (seed % 4)) as f64));
             }
             (session.playhead(), caption(&session))
         })

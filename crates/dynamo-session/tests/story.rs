@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use dynamo_core::{ClientId, Duration, Fact, Key, Message, NodeId, RequestId, Timer, wire};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::commands::proposal;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Clock, Navigate, Playback, Session, Touring};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::suggestion::{Mechanism, Step};
 use dynamo_session::trace::cluster::are_connected;
@@ -30,13 +30,13 @@ fn free_play(seed: u64, fields: &[(&'static str, &str)]) -> Session {
     let fields = fields.iter().map(|(name, text)| (*name, text.to_string())).collect_vec();
     let setup = dynamo_session::commands::forms::setup(setup, &fields).expect("a setup");
     Session::default()
-        .begun_by(Action::NewRun(Box::new(setup)))
-        .reduce(Action::Guide(Chapter::Handoff))
+        .begun_by(Navigate::NewRun(Box::new(setup)))
+        .reduce(Touring::Guide(Chapter::Handoff))
 }
 
 /// The tour before its opening put.
 fn tour() -> Session {
-    Session::default().reduce(Action::Guide(Chapter::Handoff))
+    Session::default().reduce(Touring::Guide(Chapter::Handoff))
 }
 
 /// Takes the suggested step. A merge needs a second press, which accepts the form.
@@ -45,19 +45,19 @@ fn press(session: &Session) -> Session {
     let step = session.suggestion().map(|it| it.step);
     match step {
         Some(Step::Enter(Chapter::Quorums)) => {
-            return session.reduce(Action::Guide(Chapter::Conflicts));
+            return session.reduce(Touring::Guide(Chapter::Conflicts));
         }
-        Some(Step::Timestamps) => return session.reduce(Action::Guide(Chapter::Repair)),
-        Some(Step::Enter(chapter)) => return session.reduce(Action::Guide(chapter)),
+        Some(Step::Timestamps) => return session.reduce(Touring::Guide(Chapter::Repair)),
+        Some(Step::Enter(chapter)) => return session.reduce(Touring::Guide(chapter)),
         _ => {}
     }
-    let pressed = session.reduce(Action::Predict(1));
+    let pressed = session.reduce(Touring::Predict(1));
     let has_opened = matches!(step, Some(Step::Merge(_))) && pressed.selection.merging.is_some();
-    if has_opened { pressed.reduce(Action::Next) } else { pressed }
+    if has_opened { pressed.reduce(Touring::Next) } else { pressed }
 }
 
 fn wait(session: &Session, millis: u64) -> Session {
-    session.reduce(Action::Seek(Moment::at(session.playhead().time + Duration::millis(millis))))
+    session.reduce(Playback::Seek(Moment::at(session.playhead().time + Duration::millis(millis))))
 }
 
 /// The changes of `basket` between two states.
@@ -160,12 +160,14 @@ fn detour(session: &Session, draw: &mut impl FnMut(u64) -> u64) -> Session {
         2 => command(&format!("restart n{node}")),
         3 => command(&format!("{client} put basket \"{value}\"")),
         4 => command(&format!("{client} get basket")),
-        5 => Action::Preset(Preset::CrashReplica),
-        6 => Action::Preset(Preset::Partition),
+        5 => Action::now(Preset::CrashReplica),
+        6 => Action::now(Preset::Partition),
         7 => command("heal"),
-        8 => Action::Preset(Preset::Conflict),
+        8 => Action::now(Preset::Conflict),
         9 => Action::Undo,
-        10 => Action::Seek(Moment::at(Time(draw(session.playhead().time.0 + 1)))),
+        10 => {
+            Action::Playback(Playback::Seek(Moment::at(Time(draw(session.playhead().time.0 + 1)))))
+        }
         11 => command(
             ["set mode=strict", "set w=3", "set r=1", "set exchange-every=1s"][draw(4) as usize],
         ),
@@ -181,7 +183,7 @@ fn detour(session: &Session, draw: &mut impl FnMut(u64) -> u64) -> Session {
         _ => {
             let frames = 0..draw(30);
             let next =
-                frames.fold(session.reduce(Action::Next), |it, _| it.reduce(Action::Tick(100.0)));
+                frames.fold(session.reduce(Touring::Next), |it, _| it.reduce(Clock::Tick(100.0)));
             return if next.document.activity.example().is_none() {
                 wait(&next, 0)
             } else {
@@ -257,11 +259,11 @@ fn every_promised_mechanism_acts_after_random_pauses_and_detours() {
 fn the_put_of_the_sloppy_quorum_fails_under_a_strict_one() {
     let mut session = tour();
     while session.suggestion().expect("a step").mechanism != Some(Mechanism::SloppyQuorum) {
-        session = after(&session, Action::Next);
+        session = after(&session, Touring::Next);
     }
     let Step::Do(put) = session.suggestion().expect("a step").step else { panic!("a put") };
     let is_stored = |session: &Session| {
-        let view = view(&after(session, Action::Do(put[0][0].clone())));
+        let view = view(&after(session, Action::now(put[0][0].clone())));
         matches!(last_request(&view).expect("a put").ended, Some((_, Ended::Stored, _)))
     };
     assert!(is_stored(&session) && !is_stored(&after(&session, command("set mode=strict"))));
@@ -314,16 +316,16 @@ fn the_hint_repairs_a_restarted_node_after_any_pause() {
 fn the_conflict_has_two_siblings_and_the_merge_keeps_every_item() {
     let mut session = tour();
     while session.suggestion().expect("a step").mechanism != Some(Mechanism::Merge) {
-        session = after(&session, Action::Next);
+        session = after(&session, Touring::Next);
     }
     let values = |session: &Session, node| {
         let view = view(session);
         let siblings = view.nodes[&NodeId(node)].replica(&basket()).expect("a replica").siblings();
         siblings.filter_map(|(_, it)| it.text().map(String::from)).sorted().collect_vec()
     };
-    let form = after(&session, Action::Next);
+    let form = after(&session, Touring::Next);
     assert!(form.selection.merging.is_some() && script(&form) == script(&session));
-    let merged = after(&form, Action::Next);
+    let merged = after(&form, Touring::Next);
     assert_eq!(merged.selection.merging, None);
     for node in 1..=3 {
         assert_eq!(values(&session, node), ["milk", "milk, tea, jam"]);
@@ -336,7 +338,7 @@ fn the_holder_of_a_hint_is_restarted_before_its_owner() {
     let lines = ["c1 put basket milk", "crash n3", "c1 put basket tea", "crash n4"];
     let session = lines.iter().fold(tour(), |it, line| after(&it, command(line)));
     assert_eq!(session.suggestion().expect("a step").label, "restart n4");
-    let next = after(&session, Action::Next).suggestion().expect("a step");
+    let next = after(&session, Touring::Next).suggestion().expect("a step");
     assert_eq!(
         (next.label.as_str(), next.mechanism),
         ("restart n3", Some(Mechanism::HintedHandoff))
@@ -368,7 +370,7 @@ fn both_clients_can_write_after_partition_or_it_says_why_not() {
             let split = down
                 .iter()
                 .fold(free_play(1, &fields), crash)
-                .reduce(Action::Preset(Preset::Partition));
+                .reduce(Action::now(Preset::Partition));
             let writes = ["c1", "c2"].map(|client| {
                 let view = view(&after(&split, command(&format!("{client} put basket tea"))));
                 matches!(last_request(&view).expect("a put").ended, Some((_, Ended::Stored, _)))
@@ -378,7 +380,7 @@ fn both_clients_can_write_after_partition_or_it_says_why_not() {
             assert!(split.notice.is_none() || down.len() > 1, "{context}");
         }
     }
-    let strict = free_play(1, &[("mode", "strict")]).reduce(Action::Preset(Preset::Partition));
+    let strict = free_play(1, &[("mode", "strict")]).reduce(Action::now(Preset::Partition));
     assert!(
         strict
             .notice

@@ -4,7 +4,7 @@
 use dynamo_session::address::fragment;
 use dynamo_session::address::options::with_options;
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Navigate, Playback, Session, Touring};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::famous::{RUNS, SLOPPY_AGAINST_STRICT};
 use dynamo_session::trace::order::Way;
@@ -30,19 +30,19 @@ fn a_clicker_leads_through_every_chapter_and_a_link_continues_at_its_end() {
     for (chapter, lesson) in Chapter::all().zip(first_lessons) {
         let mut presses = 0;
         while session.has_step(Way::Forward) {
-            (session, presses) = (after(&session, Action::Page(Way::Forward)), presses + 1);
+            (session, presses) = (after(&session, Playback::Page(Way::Forward)), presses + 1);
             assert!(presses < 20 && session.chapter() == Some(chapter));
         }
         assert!(presses >= 3 && chapter.lessons()[0].title == lesson, "{chapter:?}");
         let linked = open(&fragment(&session).expect("a link"));
         assert_eq!((linked.suggestion(), linked.mode()), (session.suggestion(), session.mode()));
-        let next = after(&session, Action::Page(Way::Forward));
-        let mut back = next.reduce(Action::Page(Way::Back));
+        let next = after(&session, Playback::Page(Way::Forward));
+        let mut back = next.reduce(Playback::Page(Way::Back));
         for _ in 0..8 {
             back = if back.chapter() == Some(chapter) {
                 back
             } else {
-                back.reduce(Action::Page(Way::Back))
+                back.reduce(Playback::Page(Way::Back))
             };
         }
         assert_eq!(script(&back), script(&session));
@@ -52,21 +52,21 @@ fn a_clicker_leads_through_every_chapter_and_a_link_continues_at_its_end() {
 
 #[test]
 fn all_controls_continue_the_run_and_replace_no_work() {
-    let tour = after(&open("#chapter=handoff"), Action::Next);
-    let free = tour.reduce(Action::LeaveTour);
+    let tour = after(&open("#chapter=handoff"), Touring::Next);
+    let free = tour.reduce(Touring::Leave);
     assert!(free.is_own() && free.suggestion().is_none());
     assert_eq!(script(&free), script(&tour).replace("# Chapter 1: Hinted handoff\n", ""));
     assert_eq!(open(&fragment(&free).expect("a link")).chapter(), None);
     assert!(
-        after(&free, Action::Do("restart n2".parse().expect("a command")))
+        after(&free, Action::now("restart n2".parse::<dynamo_sim::Command>().expect("a command")))
             .document
             .tree
             .branches()
             .is_empty()
     );
-    assert_eq!(free.reduce(Action::Tour).suggestion(), tour.suggestion());
-    let again = free.reduce(Action::Chapter(Chapter::Gossip)).reduce(Action::LeaveTour);
-    assert_eq!(script(&again.reduce(Action::FreePlay)), script(&free));
+    assert_eq!(free.reduce(Touring::Return).suggestion(), tour.suggestion());
+    let again = free.reduce(Touring::Chapter(Chapter::Gossip)).reduce(Touring::Leave);
+    assert_eq!(script(&again.reduce(Navigate::FreePlay)), script(&free));
 }
 
 #[test]
@@ -74,12 +74,12 @@ fn a_title_changes_nothing() {
     let saved = |text: &str| Box::new(text.parse::<Saved>().expect("a script"));
     let renamed = SLOPPY_AGAINST_STRICT.script().replacen("# ", "# Week 3: ", 1);
     let edited = open("#open=sloppy-against-strict")
-        .reduce(Action::Edit(saved(&renamed.replace("seed=7", "seed=8"))));
-    let file = Session::default().reduce(Action::Open(saved(&renamed)));
+        .reduce(Navigate::Edit(saved(&renamed.replace("seed=7", "seed=8"))));
+    let file = Session::default().reduce(Navigate::Open(saved(&renamed)));
     for session in [open(&fragment(&edited).expect("a link")), edited, file] {
         assert!(session.document.comparison.is_some() && session.mode() == Mode::Keys);
     }
-    for action in [Action::Open, Action::Edit] {
+    for action in [Navigate::Open, Navigate::Edit] {
         let own = Session::default()
             .reduce(action(saved("dynamo 1\n# Chapter 5: Gossip\nsetup nodes=7\n")));
         assert_eq!((own.chapter(), own.mode()), (None, Mode::Key));

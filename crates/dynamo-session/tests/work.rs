@@ -13,7 +13,7 @@ use dynamo_session::course::outline::Role;
 use dynamo_session::course::study::Reader;
 use dynamo_session::document::activity::Activity;
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Branching, Navigate, Playback, Select, Session, Touring};
 use dynamo_session::storage::library::{Scope, Status, Storage};
 use dynamo_session::storage::workspace::{Arrival, UNSTORED};
 use dynamo_session::tour::chapter::Chapter;
@@ -32,17 +32,21 @@ fn titles(tab: &Tab) -> Vec<String> {
 fn branched() -> Tab {
     let mut tab = Tab::first();
     tab.command(PUT).command("c1 put basket tea").command("c1 get basket");
-    tab.act(Action::GoTo(0)).command("crash n5");
+    tab.act(Playback::GoTo(0)).command("crash n5");
     tab
 }
 
 #[test]
 fn only_an_edit_makes_a_document() {
     let mut tab = Tab::first();
-    tab.act(Action::Tour).act(Action::Next).command(PUT).reload(Arrival::Reload).act(Action::Next);
+    tab.act(Touring::Return)
+        .act(Touring::Next)
+        .command(PUT)
+        .reload(Arrival::Reload)
+        .act(Touring::Next);
     tab.follow("#lesson=the-hint-that-comes-home&step=5").command("crash n3");
     tab.act(Action::Read(Reader::GivesUp)).act(Action::Read(Reader::PlaysFreely(true)));
-    tab.act(Action::Reset).follow(EXAMPLE).act(Action::GoTo(1)).reload(Arrival::Reload);
+    tab.act(Navigate::Reset).follow(EXAMPLE).act(Playback::GoTo(1)).reload(Arrival::Reload);
     assert_eq!(tab.list(), []);
     assert_eq!(titles(tab.command(PUT).command(PUT)), ["The write that survives your copy"]);
     assert_eq!(tab.act(Action::Undo).act(Action::Undo).list(), []);
@@ -51,7 +55,7 @@ fn only_an_edit_makes_a_document() {
 #[test]
 fn ten_runs_without_a_text_stay_and_so_does_free_play() {
     let mut tab = Tab::first();
-    tab.title("Week 7").act(Action::Reset).command("crash n1");
+    tab.title("Week 7").act(Navigate::Reset).command("crash n1");
     for number in 0..12 {
         tab.follow(EXAMPLE).command(&format!("c1 put basket v{number}"));
     }
@@ -69,17 +73,17 @@ fn two_tabs_keep_both_versions_and_say_so() {
     let id = &one.list()[0].id;
     _ = (two.open(id), reader.open(id));
     one.command("crash n1");
-    assert_eq!(titles(two.act(Action::Switch(Place::Trunk))), ["Week"]);
+    assert_eq!(titles(two.act(Branching::Switch(Place::Trunk))), ["Week"]);
     assert!(two.command("crash n2").notice().contains("Both versions"));
     assert_eq!(titles(two.command(PUT)), ["Week second version", "Week"]);
-    reader.follow(EXAMPLE).act(Action::FreePlay);
+    reader.follow(EXAMPLE).act(Navigate::FreePlay);
     assert_eq!(reader.session.document.tree, one.session.document.tree);
 }
 
 #[test]
 fn a_full_storage_is_reported_and_catches_up_when_there_is_room() {
     let mut tab = Tab::first();
-    tab.title("Old").act(Action::Reset).title("New").storage.is_full.set(true);
+    tab.title("Old").act(Navigate::Reset).title("New").storage.is_full.set(true);
     assert_eq!(tab.command(PUT).command("crash n1").notice(), UNSTORED);
     assert_eq!(tab.reload(Arrival::Reload).notice(), UNSTORED);
     assert_eq!(titles(&tab.another()), ["New", "Old"]);
@@ -95,7 +99,7 @@ fn a_full_storage_is_reported_and_catches_up_when_there_is_room() {
 #[test]
 fn a_deleted_document_leaves_free_play_and_undo_restores_it() {
     let mut tab = branched();
-    let list = tab.act(Action::Tool(Some(Tool::Work))).list();
+    let list = tab.act(Select::Tool(Some(Tool::Work))).list();
     assert_eq!(*tab.delete(&list[0].id).session.document.tree.trunk(), Session::blank());
     assert_eq!(tab.another().list(), []);
     assert_eq!(tab.act(Action::Undo).list(), list);
@@ -120,7 +124,7 @@ fn an_unreadable_document_is_neither_overwritten_nor_evicted() {
         storage.borrow_mut().values_mut().for_each(|it| *it = it.replace(old, new));
         let mut tab = tab.another();
         assert!(tab.notice().contains("cannot be read: line"), "{}", tab.notice());
-        (0..12).for_each(|_| _ = tab.command("crash n1").act(Action::Reset));
+        (0..12).for_each(|_| _ = tab.command("crash n1").act(Navigate::Reset));
         assert!(tab.list()[10].entry.text.contains("milk"));
     }
 }
@@ -129,7 +133,7 @@ fn an_unreadable_document_is_neither_overwritten_nor_evicted() {
 fn the_start_and_an_edit_read_no_other_document() {
     let reads = |documents| {
         let mut tab = Tab::first();
-        (0..documents).for_each(|_| _ = tab.act(Action::Reset).title("Week"));
+        (0..documents).for_each(|_| _ = tab.act(Navigate::Reset).title("Week"));
         tab.storage.reads.set(0);
         tab.another().command(PUT).storage.reads.get()
     };
@@ -141,10 +145,13 @@ fn a_trial_returns_to_the_latest_list() {
     let mut tab = Tab::first();
     let lesson = tab.follow("#lesson=n-r-and-w").session.handle();
     let trial =
-        tab.act(Action::FreePlay).command(PUT).change(|it| it.trial().unwrap()).session.handle();
-    let tree = tab.act(Action::FreePlay).command(PUT).session.document.tree.clone();
-    assert!(!tab.act(Action::Revisit(lesson)).session.is_trial());
-    assert_eq!(tab.act(Action::Revisit(trial)).act(Action::EndTrial).session.document.tree, tree);
+        tab.act(Navigate::FreePlay).command(PUT).change(|it| it.trial().unwrap()).session.handle();
+    let tree = tab.act(Navigate::FreePlay).command(PUT).session.document.tree.clone();
+    assert!(!tab.act(Navigate::Revisit(lesson)).session.is_trial());
+    assert_eq!(
+        tab.act(Navigate::Revisit(trial)).act(Navigate::EndTrial).session.document.tree,
+        tree
+    );
 }
 
 #[test]
@@ -174,7 +181,7 @@ fn a_script_that_cannot_be_a_revision_starts_a_new_document() {
     {
         let mut tab = branched();
         let text = tab.session.document.run.get().script().to_string().replacen(old, new, 1);
-        let list = tab.act(Action::Edit(Box::new(text.parse().unwrap()))).list();
+        let list = tab.act(Navigate::Edit(Box::new(text.parse().unwrap()))).list();
         assert!(
             list.len() == count && list[count - 1].entry.text.contains("\nbranch "),
             "{list:?}"
@@ -184,7 +191,7 @@ fn a_script_that_cannot_be_a_revision_starts_a_new_document() {
         Box::new("dynamo 1\n# Other\nsetup nodes=3\nat 1s c1 put basket milk\n".parse().unwrap());
     let mut tab = branched();
     assert_eq!(
-        titles(tab.act(Action::Edit(pasted))),
+        titles(tab.act(Navigate::Edit(pasted))),
         ["Other", "put basket “milk”, crash n5, put “tea”, c1 get"]
     );
     assert!(tab.notice().contains("new document"));
@@ -194,7 +201,7 @@ fn a_script_that_cannot_be_a_revision_starts_a_new_document() {
 fn a_small_edit_revises_a_script_of_any_length() {
     let script = |lines: &str| {
         let text = format!("dynamo 1\nsetup nodes=5\n{lines}\n");
-        Action::Edit(Box::new(text.parse().expect(lines)))
+        Action::Navigate(Navigate::Edit(Box::new(text.parse().expect(lines))))
     };
     let long: Vec<_> = (1..=20).map(|it| format!("at {it}s c1 put cart v{it}")).collect();
     for short in [
@@ -216,14 +223,14 @@ fn a_small_edit_revises_a_script_of_any_length() {
 #[test]
 fn runs_are_named_after_their_keys_and_values_and_copies_are_numbered() {
     let mut tab = Tab::first();
-    tab.command(PUT).command("c1 get basket").command("c1 get cart").act(Action::Reset);
+    tab.command(PUT).command("c1 get basket").command("c1 get cart").act(Navigate::Reset);
     tab.command(&format!("c1 put cart {}", "x".repeat(500)));
     let names = titles(&tab);
     assert!(names[0].ends_with("xx…”") && names[0].len() < 60, "{}", names[0]);
     assert_eq!(names[1], "put basket “milk”, c1 get, c1 get cart");
     let link = tab.title("Week 1").session.link();
     for name in ["Week 1 (your copy)", "Week 1 (your copy 2)"] {
-        tab.act(Action::OpenLink(Box::new(link.clone()))).command(PUT).act(Action::Undo);
+        tab.act(Navigate::OpenLink(Box::new(link.clone()))).command(PUT).act(Action::Undo);
         assert_eq!(tab.command(PUT).editing(), Some(name));
         assert_eq!(tab.list()[0].entry.name(), name);
     }

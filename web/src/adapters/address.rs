@@ -4,7 +4,7 @@ use dynamo_session::address::options::with_options;
 use dynamo_session::address::{self, fragment, lesson};
 use dynamo_session::course::progress::Next;
 use dynamo_session::document::route::Route;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Clock, Session, Touring};
 use dynamo_session::storage::workspace::Workspace;
 
 use crate::adapters::{library, package, reload};
@@ -24,7 +24,7 @@ pub fn asked(hash: &str) -> Option<Action> {
 fn home() -> Option<Action> {
     let is_plain = Form::of_the_address() == Form::Page && hash().is_empty();
     Some(match is_plain.then(progress::read).filter(|progress| !progress.is_free())?.next()? {
-        Next::Chapter(chapter) => Action::Chapter(chapter),
+        Next::Chapter(chapter) => Action::Touring(Touring::Chapter(chapter)),
         Next::Lesson(entry, step) => lesson(&entry.name, step),
     })
 }
@@ -46,14 +46,20 @@ fn caught_up(mut session: Session) -> Session {
     let number = |name| root.get_attribute(name).and_then(|it| it.parse::<u32>().ok());
     let presses = number("data-presses").unwrap_or(0);
     // The first chapter has one prediction, and its other steps ignore the answer.
-    let press = number("data-answer").map_or(Action::Next, |it| Action::Predict(it as usize));
+    let press = number("data-answer").map_or(Action::Touring(Touring::Next), |it| {
+        Action::Touring(Touring::Predict(it as usize))
+    });
     for _ in 0..presses {
         session = session.begun_by(press.clone());
     }
     let mut frames =
         0..if presses > 0 { u32::MAX } else { number("data-played").unwrap_or(0) / 20 };
     while session.player.is_playing() && frames.next().is_some() {
-        session = session.reduce(if presses > 0 { Action::Still } else { Action::Tick(20.0) });
+        session = session.reduce(if presses > 0 {
+            Action::Clock(Clock::Still)
+        } else {
+            Action::Clock(Clock::Tick(20.0))
+        });
     }
     session
 }

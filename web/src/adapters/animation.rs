@@ -6,7 +6,7 @@ use dynamo_scene::film::{self, CAPTION, Film};
 use dynamo_scene::layout::Size;
 use dynamo_scene::svg::Picture;
 use dynamo_session::document::player::Speed;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Clock, Playback, Select, Session};
 use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_sim::{Moment, Time};
 
@@ -71,7 +71,7 @@ pub(super) fn with_view(
         if !session.player.is_playing() || film.is_full() {
             break;
         }
-        session = (0..FRAMES).fold(session, |session, _| session.reduce(Action::Tick(FRAME)));
+        session = (0..FRAMES).fold(session, |session, _| session.reduce(Clock::Tick(FRAME)));
     }
     let title = session.document.title().unwrap_or_else(|| dynamo_words::page::NAME.into());
     if stage.is_some() {
@@ -90,8 +90,9 @@ fn started(session: &Session) -> Session {
     let staged = session.document.activity.staging().filter(|it| it.start > Time::ZERO);
     let start =
         if goes_on { Some(session.playhead()) } else { staged.map(|it| Moment::at(it.start)) };
-    let start = start.map_or(Action::Rewind, Action::Seek);
-    let actions =
-        [Action::Pick(None), Action::Speed(Speed::Automatic), start, Action::Pause, Action::Toggle];
-    actions.into_iter().fold(session.clone(), |session, action| session.reduce(action))
+    let start = start.map_or(Playback::Rewind, Playback::Seek);
+    let actions = [Playback::Speed(Speed::Automatic), start, Playback::Pause, Playback::Toggle];
+    actions
+        .into_iter()
+        .fold(session.reduce(Select::Pick(None)), |session, action| session.reduce(action))
 }

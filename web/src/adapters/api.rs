@@ -3,9 +3,10 @@
 
 use std::str::FromStr;
 
-use dynamo_session::session::Action;
+use dynamo_session::host;
+use dynamo_session::session::{Branching, Clock, Navigate};
 use dynamo_session::tour::famous;
-use dynamo_sim::{Command, Moment, ParseError, Place, Run, Saved, Script, Time, transcript};
+use dynamo_sim::{Moment, ParseError, Place, Run, Saved, Script, Time, transcript};
 use dynamo_words as say;
 use js_sys::{Array, BigInt, Error, Map, Number, Object, Reflect};
 use serde::Serialize;
@@ -59,10 +60,10 @@ impl Dynamo {
     /// Opens a run from its text, with its branches if it has some.
     pub fn open(&self, text: &str) -> Result<(), JsValue> {
         let saved: Saved = parse(text)?;
-        self.page.dispatch(Action::Open(Box::new(saved)));
+        self.page.dispatch(Navigate::Open(Box::new(saved)));
         // A program expects the whole run when this returns.
         while self.page.session().is_loading() {
-            self.page.dispatch(Action::LoadOn);
+            self.page.dispatch(Clock::LoadOn);
         }
         Ok(())
     }
@@ -100,7 +101,7 @@ impl Dynamo {
                 .named(&name)
                 .ok_or_else(|| error(say::api::no_branch(format_args!("{name:?}"))))?,
         };
-        self.page.dispatch(Action::Switch(place));
+        self.page.dispatch(Branching::Switch(place));
         Ok(())
     }
 
@@ -183,9 +184,7 @@ impl Dynamo {
 
     /// Applies a command at the current moment, written as in a script: `crash n3`.
     pub fn act(&self, line: &str) -> Result<(), JsValue> {
-        let session = self.page.session();
-        let command = read_act(session.document.run.get().script(), line).map_err(error)?;
-        self.page.replace(session.with_command(command).map_err(error)?);
+        self.page.replace(host::act_verbatim(&self.page.session(), line).map_err(error)?);
         Ok(())
     }
 
@@ -200,21 +199,6 @@ impl Dynamo {
 
 fn hash(run: &Run) -> String {
     format!("{:016x}", run.trace().hash().0)
-}
-
-/// Reads one command. An operation without a number gets the next one of its client.
-fn read_act(script: &Script, line: &str) -> Result<Command, String> {
-    if line.contains(['\n', '\r']) {
-        return Err(say::api::NOT_ONE_ACT.to_string());
-    }
-    let mut command = script.setup.parse_command(line).map_err(|wrong| wrong.to_string())?;
-    if let Command::Operation(operation) = &mut command {
-        let name = line.split_whitespace().next().unwrap_or_default();
-        if !name.contains('.') {
-            operation.request.operation = script.next_operation(operation.request.client);
-        }
-    }
-    Ok(command)
 }
 
 /// Makes a value easy to compare and to print. Numbers become JavaScript numbers if these are

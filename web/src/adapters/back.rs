@@ -1,7 +1,7 @@
 //! A phone's Back button closes a card or a tool, which have no entry in the history. In browsers
 //! without close watchers it goes to the previous entry.
 
-use dynamo_session::session::Action;
+use dynamo_session::session::Select;
 use wasm_bindgen::prelude::*;
 
 use crate::kit::hooks::{WIDE, use_media};
@@ -29,7 +29,7 @@ pub fn use_back_button(open: usize, dispatch: &Dispatch) {
     let dispatch = dispatch.clone();
     use_effect_with(open, move |open| {
         let watcher = (*open > 0).then(CloseWatcher::new).and_then(Result::ok);
-        let close = Closure::<dyn Fn()>::new(move || dispatch.dispatch(Action::Close));
+        let close = Closure::<dyn Fn()>::new(move || dispatch.dispatch(Select::Close));
         if let Some(watcher) = &watcher {
             watcher.set_onclose(close.as_ref());
         }

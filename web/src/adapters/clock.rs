@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use dynamo_session::document::player::STILL_FRAME;
-use dynamo_session::session::Action;
+use dynamo_session::session::{Action, Clock};
 use gloo_render::{AnimationFrame, request_animation_frame};
 use gloo_timers::callback::Interval;
 
@@ -21,10 +21,10 @@ pub fn use_playback(playing: bool, dispatch: &Dispatch) {
     use_effect_with((playing, is_still), move |(playing, is_still)| {
         let still = (*playing && *is_still).then(|| {
             let dispatch = dispatch.clone();
-            Interval::new(STILL_FRAME, move || dispatch.dispatch(Action::Still))
+            Interval::new(STILL_FRAME, move || dispatch.dispatch(Clock::Still))
         });
         let frames = (*playing && !*is_still)
-            .then(|| Frames::new(move |millis| dispatch.dispatch(Action::Tick(millis))));
+            .then(|| Frames::new(move |millis| dispatch.dispatch(Clock::Tick(millis))));
         move || drop((still, frames))
     });
 }

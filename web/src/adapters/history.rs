@@ -7,7 +7,7 @@ use dynamo_session::address::options::with_options;
 use dynamo_session::document::activity::Activity;
 use dynamo_session::document::route::Route;
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Navigate, Select, Session};
 use gloo_utils::window;
 use wasm_bindgen::JsValue;
 
@@ -108,12 +108,17 @@ impl History {
         let visit = self.visits.iter().find(|it| state == self.state(it.run));
         let is_free = asked.is_none() && matches!(Route::parse(&hash()), Some(Ok(Route::Free)));
         let run = match visit {
-            Some(visit) if session.has(visit.run) => Action::Revisit(visit.run),
-            _ if state == self.state(0) || is_free && !is_embedded() => Action::FreePlay,
+            Some(visit) if session.has(visit.run) => Action::Navigate(Navigate::Revisit(visit.run)),
+            _ if state == self.state(0) || is_free && !is_embedded() => {
+                Action::Navigate(Navigate::FreePlay)
+            }
             // A link, or an entry from before a reload.
             _ => return with_options(after(session.clone(), asked), &hash()),
         };
-        let next = after(session.reduce(run), asked.filter(|it| matches!(it, Action::Tool(_))));
+        let next = after(
+            session.reduce(run),
+            asked.filter(|it| matches!(it, Action::Select(Select::Tool(_)))),
+        );
         if state.is_null() { with_options(next, &hash()) } else { next }
     }
 }

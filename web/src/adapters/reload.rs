@@ -8,7 +8,7 @@ use dynamo_core::{ClientId, RequestId};
 use dynamo_session::address::options::{options, with_options};
 use dynamo_session::merge::Draft;
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Action, Merge, Session};
+use dynamo_session::session::{Action, Merge, Select, Session};
 use dynamo_session::storage::workspace::{Arrival, Workspace};
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
@@ -86,7 +86,7 @@ pub fn resumed(begun: Session, workspace: &mut Workspace) -> Session {
         .map(|it| format!("run=&mode={it}"));
     let has_steps = is_restored && storage::read_here(STEPS).is_some_and(|it| !it.is_empty());
     let tool = tool.or(has_steps.then_some(Tool::Steps));
-    let resumed = with_options(resumed, &options.unwrap_or_default()).reduce(Action::Tool(tool));
+    let resumed = with_options(resumed, &options.unwrap_or_default()).reduce(Select::Tool(tool));
     let merge = stored_merge().filter(|_| is_restored).into_iter().flatten();
     merge.fold(resumed, |it, action| it.reduce(Action::Merge(action)))
 }

@@ -7,7 +7,7 @@ use dynamo_session::course::results::Results;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::course::task::{Task, TaskKind, letters, selected};
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::Action;
+use dynamo_session::session::{Action, Select};
 use dynamo_words as say;
 use yew::prelude::*;
 
@@ -99,7 +99,7 @@ fn next(dispatch: &Dispatch, study: &Study) -> Option<(String, Callback<MouseEve
         Some(next) => Some((say::watch::next(onward::title(&next)), onward::open(dispatch, next))),
         None if location::is_embedded() => None,
         None => {
-            Some(("Open the lessons".into(), dispatch.callback(Action::Tool(Some(Tool::Lessons)))))
+            Some(("Open the lessons".into(), dispatch.callback(Select::Tool(Some(Tool::Lessons)))))
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The glossary: all terms on one page, each with a short run.
 
 use dynamo_session::course::study::Study;
-use dynamo_session::session::Action;
+use dynamo_session::session::Navigate;
 use dynamo_words as say;
 
 use crate::kit::prelude::*;
@@ -18,7 +18,7 @@ pub fn Glossary() -> Html {
         let (dispatch, terms) = (dispatch.clone(), terms.clone());
         Callback::from(move |_: MouseEvent| {
             let study = Study::new(None, terms[index].lesson());
-            dispatch.dispatch(Action::Study(Box::new(study), 0));
+            dispatch.dispatch(Navigate::Study(Box::new(study), 0));
         })
     };
     html! {

@@ -9,7 +9,7 @@ use dynamo_session::address::practice_link::seed_of;
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::course::task::{Task, TaskKind};
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Navigate, Session};
 use gloo_timers::callback::Interval;
 use gloo_utils::document;
 use js_sys::{Array, JSON};
@@ -97,7 +97,7 @@ impl Grade {
                 let mut next = Study::of_practice(next);
                 if let Some(Study { step, .. }) = open {
                     dispatch
-                        .replace(session.begun_by(Action::Study(Box::new(next.clone()), *step)));
+                        .replace(session.begun_by(Navigate::Study(Box::new(next.clone()), *step)));
                 }
                 next.step = assigned.step;
                 *assigned = next;

@@ -3,7 +3,7 @@
 use dynamo_lessons::practice::Set;
 use dynamo_session::address::{self, practice_link};
 use dynamo_session::course::progress::Next;
-use dynamo_session::session::Action;
+use dynamo_session::session::{Action, Navigate, Touring};
 use yew::prelude::*;
 
 use crate::platform::random;
@@ -26,10 +26,14 @@ pub fn open(dispatch: &Dispatch, next: Next) -> Callback<MouseEvent> {
         dispatch.dispatch(match &next {
             Next::Lesson(entry, step) => address::lesson(&entry.name, *step),
             Next::Chapter(chapter) => {
-                let left = dispatch.session().reduce(Action::Tour).suggestion();
+                let left = dispatch.session().reduce(Touring::Return).suggestion();
                 let is_left =
                     left.is_some_and(|next| next.chapter == *chapter && !next.step.ends_chapter());
-                if is_left { Action::Tour } else { Action::Chapter(*chapter) }
+                if is_left {
+                    Action::Touring(Touring::Return)
+                } else {
+                    Action::Touring(Touring::Chapter(*chapter))
+                }
             }
         });
     })
@@ -39,6 +43,7 @@ pub fn open(dispatch: &Dispatch, next: Next) -> Callback<MouseEvent> {
 pub fn practise(dispatch: &Dispatch, set: Set) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |_| {
-        dispatch.dispatch(Action::Study(Box::new(practice_link::fresh(set, random::seed(), 0)), 0));
+        dispatch
+            .dispatch(Navigate::Study(Box::new(practice_link::fresh(set, random::seed(), 0)), 0));
     })
 }

@@ -2,7 +2,7 @@
 
 use dynamo_lessons::practice::{Kind, MAX_PER_KIND, Set};
 use dynamo_session::address::practice_link;
-use dynamo_session::session::Action;
+use dynamo_session::session::Navigate;
 
 use crate::kit::fields::on_choose;
 use crate::kit::prelude::*;
@@ -35,8 +35,10 @@ pub fn PracticeForm(props: &PracticeFormProps) -> Html {
     let button = |name: &'static str, class: &'static str, then: Callback<()>| {
         let (dispatch, set) = (dispatch.clone(), *set);
         let onclick = move |_| {
-            dispatch
-                .dispatch(Action::Study(Box::new(practice_link::fresh(set, random::seed(), 0)), 0));
+            dispatch.dispatch(Navigate::Study(
+                Box::new(practice_link::fresh(set, random::seed(), 0)),
+                0,
+            ));
             then.emit(());
         };
         html! { <button type="button" {class} disabled={set.entries().next().is_none()} {onclick}>{ name }</button> }

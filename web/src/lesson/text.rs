@@ -6,7 +6,7 @@ use dynamo_lessons::{Block, Extension, Inline, LiveView, Step};
 use dynamo_scene::Pick;
 use dynamo_scene::letters::hue;
 use dynamo_scene::words::Names;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Select, Session};
 use dynamo_session::shown::written;
 use dynamo_sim::Moment;
 use dynamo_words as say;
@@ -134,7 +134,7 @@ fn version_of(session: &Session, value: &str) -> Option<Chip> {
 }
 
 fn code(dispatch: &Dispatch, name: &str) -> Html {
-    let light = |pick: Option<Pick>| dispatch.callback::<PointerEvent>(Action::Light(pick));
+    let light = |pick: Option<Pick>| dispatch.callback::<PointerEvent>(Select::Light(pick));
     let session = dispatch.session();
     if let Some(chip) = version_of(&session, name) {
         return chip.with_value(Some(name), &[]);
@@ -146,7 +146,7 @@ fn code(dispatch: &Dispatch, name: &str) -> Html {
             // In the option of a question, a press only answers.
             let onclick = move |event: MouseEvent| {
                 if !is_within(&event, ".lesson-answer") {
-                    dispatch.dispatch(Action::Pick(Some(picked.clone())));
+                    dispatch.dispatch(Select::Pick(Some(picked.clone())));
                 }
             };
             html! { <code class="is-on-ring" onpointerenter={light(Some(pick))} onpointerleave={light(None)} {onclick}>{ name }</code> }

@@ -3,7 +3,7 @@
 use dynamo_core::NodeId;
 use dynamo_scene::Pick;
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::Action;
+use dynamo_session::session::{Action, Select};
 use dynamo_session::shown::Shown;
 use dynamo_sim::Command;
 use dynamo_words as say;
@@ -43,8 +43,8 @@ pub fn Card(props: &CardProps) -> Html {
         move |now| {
             let before = before.replace(now.clone());
             if before != *now && is_narrow || has_chart && now.1.is_some() && before.1 != now.1 {
-                dispatch.dispatch(Action::Why(None));
-                dispatch.dispatch(Action::Pick(None));
+                dispatch.dispatch(Select::CloseWhy);
+                dispatch.dispatch(Select::Pick(None));
             }
         }
     });
@@ -63,8 +63,8 @@ pub fn Card(props: &CardProps) -> Html {
         }
     });
     let (close, label) = match shown.why {
-        Some(_) => (Action::Why(None), say::why::WHY),
-        None => (Action::Pick(None), say::room::SELECTED),
+        Some(_) => (Action::Select(Select::CloseWhy), say::why::WHY),
+        None => (Action::Select(Select::Pick(None)), say::room::SELECTED),
     };
     html! {
         <section class="pane" aria-label={label}><div class="pane-body card-room">
@@ -91,7 +91,7 @@ fn use_crash_key(dispatch: &Dispatch, shown: &Shown, node: Option<NodeId>) {
             && !keeps_all_keys(event)
             && let Some(command) = command.clone()
         {
-            dispatch.dispatch(Action::Do(command));
+            dispatch.dispatch(Action::now(command));
         }
     });
 }

@@ -2,7 +2,7 @@
 //! deck; see `web/assets/slides.js`.
 
 use dynamo_session::course::lecture::Presenter;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Playback, Presenting, Session};
 use dynamo_session::trace::order::Way;
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
@@ -43,8 +43,8 @@ pub fn use_lecture(session: &Session, dispatch: &Dispatch) {
     let is_tour = session.chapter().is_some();
     use_effect_with((is_on, session.is_lecture(), session.handle()), move |_| {
         match (presentation::is_on(), dispatch.session().is_lecture()) {
-            (true, false) if !is_tour => dispatch.dispatch(Action::Present(Some(presenter()))),
-            (false, true) => dispatch.dispatch(Action::LeaveSlide),
+            (true, false) if !is_tour => dispatch.dispatch(Presenting::Begin(presenter())),
+            (false, true) => dispatch.dispatch(Presenting::LeaveSlide),
             _ => {}
         }
     });
@@ -52,7 +52,7 @@ pub fn use_lecture(session: &Session, dispatch: &Dispatch) {
 
 fn show_slides(dispatch: &Dispatch) {
     if has_slides(&dispatch.session()) && !presentation::is_on() {
-        dispatch.dispatch(Action::Present(Some(Presenter::Speaker)));
+        dispatch.dispatch(Presenting::Begin(Presenter::Speaker));
         presentation::set_layout(true);
     }
 }
@@ -62,7 +62,7 @@ fn step(dispatch: &Dispatch, way: Way) {
     show_slides(dispatch);
     let session = dispatch.session();
     if session.has_step(way) && !skips_exercise(&session, way) {
-        return dispatch.dispatch(Action::Page(way));
+        return dispatch.dispatch(Playback::Page(way));
     }
     if has_slides(&session) {
         presentation::leave_full_screen();

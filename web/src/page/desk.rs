@@ -1,7 +1,7 @@
 //! The page's text or controls: the tour, a lesson or free play.
 
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Navigate, Session};
 use dynamo_session::shown::Shown;
 
 use crate::kit::pane::pane;
@@ -39,7 +39,7 @@ pub fn desk(
     html! {
         <>
             if session.is_trial() {
-                <p class="trial">{ "Student view" }{ tag::button("button", "Back to the steps", dispatch.callback::<MouseEvent>(Action::EndTrial)) }</p>
+                <p class="trial">{ "Student view" }{ tag::button("button", "Back to the steps", dispatch.callback::<MouseEvent>(Navigate::EndTrial)) }</p>
             }
             if let Some(study) = session.document.study().cloned() {
                 <LessonStep results={session.results(&study)} {study} is_aside={!is_lesson} is_over={session.is_step_over()} {is_playing} credit={Credit::Private} after={after.clone()}>

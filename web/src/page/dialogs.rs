@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Select, Session};
 
 use super::help::Help;
 use super::paper::Preview;
@@ -54,7 +54,7 @@ pub fn dialog(
                 return show(Open::Lesson, &open, &dispatch);
             }
             open.set(None);
-            dispatch.dispatch(Action::Tool(Some(Tool::Steps)));
+            dispatch.dispatch(Select::Tool(Some(Tool::Steps)));
         })
     };
     match **open {

@@ -12,7 +12,7 @@ use std::rc::Rc;
 
 use dynamo_session::address::options;
 use dynamo_session::selection::tab::Tab;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Navigate, Playback, Session};
 use dynamo_session::shown::Shown;
 use dynamo_sim::Time;
 use dynamo_words as say;
@@ -188,7 +188,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
         <>
             { below_ring }
             if is_unplayed && is_timed && room != Room::Presenting && !clicker::is_on() {
-                { tag::button("button is-main invitation", "Watch this run", dispatch.callback::<MouseEvent>(Action::Toggle)) }
+                { tag::button("button is-main invitation", "Watch this run", dispatch.callback::<MouseEvent>(Playback::Toggle)) }
             }
         </>
     };
@@ -272,7 +272,9 @@ fn is_unplayed(session: &Session) -> bool {
 fn reset(dispatch: &Dispatch) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |_| {
-        let opened = dispatch.session().reduce(address::asked(&hash()).unwrap_or(Action::Reset));
+        let opened = dispatch
+            .session()
+            .reduce(address::asked(&hash()).unwrap_or(Action::Navigate(Navigate::Reset)));
         dispatch.replace(options::with_options(opened, &hash()));
     })
 }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use dynamo_scene::Pick;
 use dynamo_scene::layout::Size;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Playback, Session};
 use dynamo_session::shown::sides;
 use dynamo_session::shown::sight::Sight;
 use yew::prelude::*;
@@ -66,9 +66,9 @@ pub fn Figure(FigureProps { session, caption }: &FigureProps) -> Html {
 /// A figure for each step of the open run.
 pub fn of_run(session: &Session) -> Html {
     let end = dynamo_sim::Moment::at(session.document.run.horizon());
-    let session = session.reduce(Action::Seek(end));
+    let session = session.reduce(Playback::Seek(end));
     let count = session.document.run.index().steps.all().len();
-    let figure = |at| html! { <Figure session={Rc::new(session.reduce(Action::GoTo(at)))} /> };
+    let figure = |at| html! { <Figure session={Rc::new(session.reduce(Playback::GoTo(at)))} /> };
     html! {
         <article>
             <h1>{ session.document.title().unwrap_or_else(|| dynamo_words::page::NAME.into()) }</h1>

@@ -1,7 +1,7 @@
 //! The header: the logo, undo and redo, and the navigation.
 
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::Action;
+use dynamo_session::session::{Action, Navigate, Select, Touring};
 use dynamo_words as say;
 use yew::prelude::*;
 
@@ -45,7 +45,7 @@ pub fn use_free_play() -> Callback<MouseEvent> {
         if session.document.study().is_some() || session.chapter().is_some() {
             progress::leave();
         }
-        dispatch.dispatch(Action::FreePlay);
+        dispatch.dispatch(Navigate::FreePlay);
     })
 }
 
@@ -61,7 +61,7 @@ pub fn Header(props: &HeaderProps) -> Html {
     let opener = |name: Html, of: Tool, class: Option<&'static str>| {
         let is_open = tool.is_some_and(|it| includes(of, it));
         let current = section.filter(|it| includes(of, *it)).map(|_| "page");
-        let onclick = dispatch.callback::<MouseEvent>(Action::Tool(Some(of).filter(|_| !is_open)));
+        let onclick = dispatch.callback::<MouseEvent>(Select::Tool(Some(of).filter(|_| !is_open)));
         html! {
             <button type="button" class={classes!("nav-item", class)} aria-current={current}
                 aria-expanded={is_open.to_string()} {onclick}>{ name }</button>
@@ -97,7 +97,7 @@ pub fn Header(props: &HeaderProps) -> Html {
                 </div>
             }
             <nav class="nav">
-                <button type="button" class="nav-item is-wide" aria-current={(section.is_none() && *is_tour).then_some("page")} onclick={dispatch.callback::<MouseEvent>(Action::Tour)}>{ "Tour" }</button>
+                <button type="button" class="nav-item is-wide" aria-current={(section.is_none() && *is_tour).then_some("page")} onclick={dispatch.callback::<MouseEvent>(Touring::Return)}>{ "Tour" }</button>
                 <button type="button" class="nav-item is-wide" aria-current={(section.is_none() && *is_own).then_some("page")} onclick={free_play}>{ FREE_PLAY }</button>
                 { opener(say::lesson::LESSONS.into(), Tool::Lessons, None) }
                 { opener(say::top::RUNS.into(), Tool::Runs, Some("is-wide")) }

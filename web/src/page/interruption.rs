@@ -1,6 +1,6 @@
 //! The bar of a presentation that waits while the lecturer tries something.
 
-use dynamo_session::session::{Action, Interruption, Origin, Session};
+use dynamo_session::session::{Interruption, Origin, Presenting, Session};
 use yew::prelude::*;
 
 use crate::kit::icons::Icon;
@@ -19,7 +19,7 @@ pub fn bar(session: &Session, dispatch: &Dispatch) -> Html {
     let onclick = {
         let dispatch = dispatch.clone();
         move |_| {
-            dispatch.dispatch(Action::ResumeLecture);
+            dispatch.dispatch(Presenting::Resume);
             presentation::set(true);
         }
     };
@@ -27,7 +27,7 @@ pub fn bar(session: &Session, dispatch: &Dispatch) -> Html {
     html! {
         <aside class="interruption" aria-label="Presentation">
             <p data-say="text"><b>{ "Presentation paused." }</b>if is_copy { { " Try anything: this is a copy." } }</p>
-            { tag::button("button is-small is-quiet", end, dispatch.callback::<MouseEvent>(Action::EndInterruption)) }
+            { tag::button("button is-small is-quiet", end, dispatch.callback::<MouseEvent>(Presenting::Abandon)) }
             <button type="button" class="button is-small is-main" title={is_copy.then_some("P or PageDown")} {onclick}>
                 { Icon::Present.html() }{ format!("Resume slide {slide}") }
             </button>

@@ -3,7 +3,7 @@
 
 use std::iter::successors;
 
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Branching, Playback, Select, Session};
 use dynamo_session::trace::order::Way;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
@@ -55,7 +55,7 @@ fn page(event: &KeyboardEvent, way: Way) -> Asked {
             let distance = element.client_height() * if way == Way::Forward { 2 } else { -2 } / 3;
             Asked::Scroll(element, distance)
         }
-        None => Asked::Act(Action::Page(way)),
+        None => Asked::Act(Action::Playback(Playback::Page(way))),
     }
 }
 
@@ -76,11 +76,15 @@ fn asked(event: &KeyboardEvent, session: &Session) -> Option<Asked> {
             return None;
         }
         "PageDown" if turns && resumes => return Some(Asked::Present(true)),
-        "Escape" if presents && clicker::has_slides(session) => return act(Action::Close),
-        " " | "ArrowRight" | "ArrowDown" | "PageDown" if presents => {
-            return act(Action::Page(Way::Forward));
+        "Escape" if presents && clicker::has_slides(session) => {
+            return act(Action::Select(Select::Close));
         }
-        "ArrowLeft" | "ArrowUp" | "PageUp" if presents => return act(Action::Page(Way::Back)),
+        " " | "ArrowRight" | "ArrowDown" | "PageDown" if presents => {
+            return act(Action::Playback(Playback::Page(Way::Forward)));
+        }
+        "ArrowLeft" | "ArrowUp" | "PageUp" if presents => {
+            return act(Action::Playback(Playback::Page(Way::Back)));
+        }
         "PageDown" if turns => return Some(page(event, Way::Forward)),
         "PageUp" if turns => return Some(page(event, Way::Back)),
         "Escape" if presentation::is_on() => return Some(Asked::Present(false)),
@@ -101,17 +105,17 @@ fn asked(event: &KeyboardEvent, session: &Session) -> Option<Asked> {
         };
     }
     match (key.as_str(), event.shift_key()) {
-        (" ", false) if !is_within(event, KEEPS_SPACE) => act(Action::Toggle),
-        ("ArrowRight", false) => act(Action::Step(Way::Forward)),
-        ("ArrowLeft", false) => act(Action::Step(Way::Back)),
-        ("ArrowRight", true) => act(Action::Advance(Way::Forward)),
-        ("ArrowLeft", true) => act(Action::Advance(Way::Back)),
-        ("f", _) => act(Action::Fork),
+        (" ", false) if !is_within(event, KEEPS_SPACE) => act(Action::Playback(Playback::Toggle)),
+        ("ArrowRight", false) => act(Action::Playback(Playback::Step(Way::Forward))),
+        ("ArrowLeft", false) => act(Action::Playback(Playback::Step(Way::Back))),
+        ("ArrowRight", true) => act(Action::Playback(Playback::Advance(Way::Forward))),
+        ("ArrowLeft", true) => act(Action::Playback(Playback::Advance(Way::Back))),
+        ("f", _) => act(Action::Branching(Branching::Fork)),
         ("p", _) if find(".timebar").is_some() => Some(Asked::Present(!presentation::is_on())),
-        ("Home", false) => act(Action::Rewind),
-        ("[", _) => act(Action::SwitchBy(-1)),
-        ("]", _) => act(Action::SwitchBy(1)),
-        ("Escape", _) => act(Action::Close),
+        ("Home", false) => act(Action::Playback(Playback::Rewind)),
+        ("[", _) => act(Action::Branching(Branching::SwitchBy(-1))),
+        ("]", _) => act(Action::Branching(Branching::SwitchBy(1))),
+        ("Escape", _) => act(Action::Select(Select::Close)),
         ("?", _) => Some(Asked::Help),
         _ => None,
     }
@@ -135,10 +139,13 @@ pub fn use_keys(dispatch: &Dispatch, open: UseStateSetter<Option<Open>>, form: F
             return;
         }
         match asked(event, &dispatch.session()) {
-            Some(Asked::Act(Action::Close)) if form == Form::Embed => embed::let_go(),
+            Some(Asked::Act(Action::Select(Select::Close))) if form == Form::Embed => {
+                embed::let_go()
+            }
             // A frame has no room for a comparison or the help.
-            Some(Asked::Act(Action::Fork) | Asked::Help) if form == Form::Embed => {}
-            Some(Asked::Act(Action::Page(way)))
+            Some(Asked::Act(Action::Branching(Branching::Fork)) | Asked::Help)
+                if form == Form::Embed => {}
+            Some(Asked::Act(Action::Playback(Playback::Page(way))))
                 if clicker::skips_exercise(&dispatch.session(), way) =>
             {
                 event.prevent_default();

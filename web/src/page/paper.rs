@@ -2,7 +2,7 @@
 
 use dynamo_lessons::{Entry, Lesson, Question, named, source, syllabus};
 use dynamo_session::course::study::Study;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Navigate, Session};
 use dynamo_words as say;
 use gloo_timers::callback::Timeout;
 use gloo_utils::{document_element, window};
@@ -86,7 +86,7 @@ pub fn Preview(PreviewProps { text }: &PreviewProps) -> Html {
     });
     let unused = use_memo((*settled).clone(), |text| dynamo_session::words::unused_lines(text));
     let body = match &*use_memo((*settled).clone(), |text| dynamo_session::files::opening(text)) {
-        Ok(Action::Study(study, _)) => {
+        Ok(Action::Navigate(Navigate::Study(study, _))) => {
             html! { <Handout study={Study::clone(study)} is_open=false /> }
         }
         Ok(_) => html! {},

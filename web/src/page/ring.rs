@@ -6,7 +6,7 @@ use dynamo_lessons::Act;
 use dynamo_scene::Pick;
 use dynamo_session::document::activity::Activity;
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Select, Session};
 use dynamo_session::shown::Shown;
 use dynamo_words as say;
 
@@ -98,13 +98,14 @@ fn Ring(props: &RingProps) -> Html {
     let is_animated = !use_media(REDUCED_MOTION) && session.player.is_playing();
     let on_pick = {
         let dispatch = dispatch.clone();
-        Callback::from(move |pick: Pick| dispatch.dispatch(Action::Pick(Some(pick))))
+        Callback::from(move |pick: Pick| dispatch.dispatch(Select::Pick(Some(pick))))
     };
     let edit = match props.is_editable {
         true => Callback::from(move |action| dispatch.dispatch(action)),
         false => Callback::noop(),
     };
-    let (on_command, on_cutting) = (edit.reform(Action::Do), edit.reform(Action::Cutting));
+    let (on_command, on_cutting) =
+        (edit.reform(Action::now), edit.reform(|is_on| Select::Cutting(is_on).into()));
     let cutting = session.selection.cutting;
     if let Some(beside) = shown.comparison.clone() {
         return html! { <Rings shown={shown.clone()} {beside} {cutting} {on_cutting} {on_pick} {on_command} /> };

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use dynamo_lessons::practice::{Input, Kind, Part, Problem};
 use dynamo_session::address::practice_link;
 use dynamo_session::course::task::Practice;
-use dynamo_session::session::Action;
+use dynamo_session::session::Navigate;
 
 use crate::kit::fields::switch;
 use crate::kit::prelude::*;
@@ -24,7 +24,8 @@ pub struct SheetProps {
 pub fn Sheet(SheetProps { practice }: &SheetProps) -> Html {
     let (dispatch, is_key, set) = (use_dispatch(), use_state_eq(|| false), practice.set);
     let onclick = move |_| {
-        dispatch.dispatch(Action::Study(Box::new(practice_link::fresh(set, random::seed(), 0)), 0))
+        dispatch
+            .dispatch(Navigate::Study(Box::new(practice_link::fresh(set, random::seed(), 0)), 0))
     };
     let on_change = {
         let is_key = is_key.setter();

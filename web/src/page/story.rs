@@ -1,7 +1,7 @@
 //! The title and the story of the open run, and buttons for its variations and the next example.
 
 use dynamo_session::course::outline;
-use dynamo_session::session::Action;
+use dynamo_session::session::Navigate;
 use dynamo_session::shown::Shown;
 use dynamo_session::tour::famous::Famous;
 use dynamo_sim::Place;
@@ -34,7 +34,7 @@ pub fn Story(props: &StoryProps) -> Html {
         activity.example().filter(|_| shown.place == Place::Trunk && activity.chapter().is_none());
     let (alternatives, next) = example.map(|it| (it.alternatives(), it.next())).unwrap_or_default();
     let button = |label: &str, run: Famous| {
-        tag::button("button", label, dispatch.callback::<MouseEvent>(Action::PlayExample(run)))
+        tag::button("button", label, dispatch.callback::<MouseEvent>(Navigate::PlayExample(run)))
     };
     html! {
         <section class="story" data-say="text">

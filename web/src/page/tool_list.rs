@@ -1,7 +1,7 @@
 //! The list of tools. It repeats nothing that the header shows.
 
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::Action;
+use dynamo_session::session::{Select, Touring};
 use dynamo_words as say;
 
 use super::dialogs::Open;
@@ -30,7 +30,7 @@ pub struct ToolListProps {
 pub fn ToolList(props: &ToolListProps) -> Html {
     let ToolListProps { theme, on_open } = props;
     let dispatch = use_dispatch();
-    let show = |tool: Tool| dispatch.callback::<MouseEvent>(Action::Tool(Some(tool)));
+    let show = |tool: Tool| dispatch.callback::<MouseEvent>(Select::Tool(Some(tool)));
     let tool = |tool: Tool| (tool.name(), show(tool));
     let dialog = |name, what: Open| (name, on_open.reform(move |_: MouseEvent| what));
     let groups = [
@@ -53,7 +53,7 @@ pub fn ToolList(props: &ToolListProps) -> Html {
     let free_play = use_free_play();
     let mut overflow = Vec::new();
     if is_embedded || !is_wide {
-        overflow.extend((!is_embedded).then(|| ("Tour", dispatch.callback(Action::Tour))));
+        overflow.extend((!is_embedded).then(|| ("Tour", dispatch.callback(Touring::Return))));
         overflow.push(if is_embedded { tool(Tool::Lessons) } else { (FREE_PLAY, free_play) });
         overflow.extend([Tool::Runs, Tool::Laboratory].map(tool));
         overflow.push(dialog(say::top::SHARE, Open::Share));

@@ -1,7 +1,7 @@
 //! The tool beside the ring. A tool that was opened stays as it was left.
 
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Select, Session};
 use dynamo_session::shown::Shown;
 use dynamo_sim::Moment;
 use dynamo_words as say;
@@ -67,7 +67,7 @@ pub fn Tools(props: &ToolsProps) -> Html {
     if let Some(tool) = tool.filter(|tool| *tool != Tool::All && !opened.borrow().contains(tool)) {
         opened.borrow_mut().push(tool);
     }
-    let to = |tool: Option<Tool>| dispatch.callback::<MouseEvent>(Action::Tool(tool));
+    let to = |tool: Option<Tool>| dispatch.callback::<MouseEvent>(Select::Tool(tool));
     let opened = opened.borrow().clone();
     // Without an open tool the others still wait, out of sight.
     let (is_open, tool) = (tool.is_some(), tool.unwrap_or(Tool::All));
@@ -77,7 +77,7 @@ pub fn Tools(props: &ToolsProps) -> Html {
     let selected = tabs.iter().position(|it| *it == tool);
     let on_select = {
         let dispatch = dispatch.clone();
-        Callback::from(move |index: usize| dispatch.dispatch(Action::Tool(Some(tabs[index]))))
+        Callback::from(move |index: usize| dispatch.dispatch(Select::Tool(Some(tabs[index]))))
     };
     let tab_id = |index: usize| format!("{PANEL}-tab-{index}");
     let named = tabs.iter().enumerate().map(|(index, it)| (tab_id(index), it.name()));

@@ -3,7 +3,7 @@
 use dynamo_scene::compare::Aspect;
 use dynamo_scene::words::instant;
 use dynamo_scene::words::tally::counter;
-use dynamo_session::session::Action;
+use dynamo_session::session::{Branching, Playback};
 use dynamo_session::shown::pair::{Beside, Count};
 use dynamo_session::shown::{Shown, sides};
 use dynamo_words as say;
@@ -26,7 +26,7 @@ pub fn compare(shown: &Shown, dispatch: &Dispatch) -> Html {
     let names = sides(shown, beside).map(|side| side.name);
     let part = {
         let dispatch = dispatch.clone();
-        Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::Part))
+        Callback::from(move |_: MouseEvent| dispatch.dispatch(Branching::Part))
     };
     html! {
         <div class="twins">
@@ -61,7 +61,7 @@ fn offer(dispatch: &Dispatch) -> Html {
         <div class="twins">
             { tag::hint(say::compare::ABOUT) }
             <div class="actions">
-                <button type="button" class="button" title="F" onclick={dispatch.callback::<MouseEvent>(Action::Fork)}>{ say::compare::FORK }</button>
+                <button type="button" class="button" title="F" onclick={dispatch.callback::<MouseEvent>(Branching::Fork)}>{ say::compare::FORK }</button>
             </div>
         </div>
     }
@@ -111,7 +111,7 @@ fn count_row(count: &Count, other_is_first: bool, dispatch: &Dispatch) -> Html {
             let dispatch = dispatch.clone();
             let label = said::since(&difference, &instant(moment.time));
             let onclick =
-                Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::Seek(moment)));
+                Callback::from(move |_: MouseEvent| dispatch.dispatch(Playback::Seek(moment)));
             html! { <button type="button" class="link" aria-label={label.clone()} title={label} {onclick}>{ difference }</button> }
         }
     };

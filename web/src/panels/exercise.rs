@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use dynamo_core::ClientId;
 use dynamo_lessons::{Act, Lesson};
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Input, Session};
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::exercise::{self, Control, Entries};
 use dynamo_sim::Place;
@@ -53,7 +53,7 @@ fn Exercise(ExerciseProps { lesson, step, shown }: &ExerciseProps) -> Html {
     };
     let (put, get) = (action_of(say::play::PUT), action_of(say::play::GET));
     let client = match put.as_ref().or(get.as_ref()) {
-        Some(Ok(Action::Request(it))) => Some(it.request.client),
+        Some(Ok(Action::Now(Input::Request(it)))) => Some(it.request.client),
         _ => None,
     };
     let main = if put.is_some() { say::play::PUT } else { say::play::GET };

@@ -3,7 +3,7 @@
 use dynamo_scene::steps::explanation::Reason;
 use dynamo_scene::words::instant;
 use dynamo_session::selection::why::Why;
-use dynamo_session::session::Action;
+use dynamo_session::session::{Explain, Playback};
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::replay::Replay;
 use dynamo_sim::explain::Question;
@@ -45,7 +45,7 @@ pub fn Explanation(props: &PanelProps) -> Html {
     let reason = |(index, it): (usize, &Reason)| {
         html! {
             <li>
-                <button type="button" class="reason" onclick={dispatch.callback::<MouseEvent>(Action::Explain(it.moment))}
+                <button type="button" class="reason" onclick={dispatch.callback::<MouseEvent>(Explain::Step(it.moment))}
                     aria-current={(it.moment == shown.view.moment).then_some("step")}>
                     <b>{ format!("{}. {}", index + 1, it.title) }</b>{ " " }<span>{ it.text.join(" ") }</span>
                 </button>
@@ -56,7 +56,7 @@ pub fn Explanation(props: &PanelProps) -> Html {
         let (label, result) = (format!("Replay with {}", it.setting), it.result);
         html! {
             <>
-                { tag::button("button", label, dispatch.callback::<MouseEvent>(Action::Replay(it))) }
+                { tag::button("button", label, dispatch.callback::<MouseEvent>(Explain::Replay(it))) }
                 { tag::hint(result) }
             </>
         }
@@ -78,7 +78,7 @@ fn chain(shown: &Shown, dispatch: &Dispatch, why: &Why) -> Html {
     let moment = |id| run.trace().get(id).map(|record| record.moment).unwrap_or_default();
     let current = why.told.iter().rposition(|told| moment(told.id) <= shown.view.moment);
     let rows = why.told.iter().enumerate().map(|(place, told)| {
-        let onclick = dispatch.callback::<MouseEvent>(Action::Show(told.id, told.pick.clone()));
+        let onclick = dispatch.callback::<MouseEvent>(Playback::Show(told.id, told.pick.clone()));
         html! {
             <li key={told.id.0}>
                 <button type="button" class="log-row chain-row" {onclick}

@@ -11,7 +11,7 @@ use dynamo_core::{Change, Endpoint, NodeId};
 use dynamo_scene::members::standing;
 use dynamo_scene::{NoCut, Stops, cut_off};
 use dynamo_session::commands::offers::{is_offered, zone_has};
-use dynamo_session::session::Action;
+use dynamo_session::session::{Action, Select};
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::index::clients;
 use dynamo_sim::Command;
@@ -125,14 +125,14 @@ fn CutForm(props: &PanelProps) -> Html {
         move || match cut(&shown, &chosen, &way) {
             Ok(command) => {
                 error.set(None);
-                dispatch.dispatch(Action::Do(command));
+                dispatch.dispatch(Action::now(command));
             }
             Err(wrong) => error.set(Some(wrong)),
         }
     };
     let heal = {
         let dispatch = dispatch.clone();
-        Callback::from(move |_| dispatch.dispatch(Action::Do(Command::Heal)))
+        Callback::from(move |_| dispatch.dispatch(Action::now(Command::Heal)))
     };
     let links = shown.view.links.cuts.iter().count();
     let way_field = Field {
@@ -176,7 +176,7 @@ fn CutForm(props: &PanelProps) -> Html {
                 }) }
                 <div class="actions">
                     <button type="submit" class="button is-main">{ say::faults::CUT }</button>
-                    { tag::button("button", say::hand::BY_HAND, dispatch.callback::<MouseEvent>(Action::Cutting(true))) }
+                    { tag::button("button", say::hand::BY_HAND, dispatch.callback::<MouseEvent>(Select::Cutting(true))) }
                     if links > 0 || !shown.view.links.clogs.is_empty() { { tag::button("button", say::faults::HEAL_ALL, heal) } }
                     { tag::hint(if links == 0 { say::faults::NOTHING_CUT.to_string() }
                           else { say::faults::links_cut(say::number::one_way_links(links)) }) }

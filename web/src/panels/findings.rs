@@ -1,7 +1,7 @@
 //! The results of the checks at the current moment.
 
 use dynamo_scene::words::instant;
-use dynamo_session::session::Action;
+use dynamo_session::session::Playback;
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::findings::Findings;
 use dynamo_session::trace::problems;
@@ -87,7 +87,7 @@ fn code((index, part): (usize, &str)) -> Html {
 fn guilty(shown: &Shown, dispatch: &Dispatch, id: EventId) -> Html {
     let at = shown.run.get().trace().get(id).map(|record| record.moment.time).unwrap_or_default();
     let show = dispatch.clone();
-    let onclick = Callback::from(move |_| show.dispatch(Action::Show(id, None)));
+    let onclick = Callback::from(move |_| show.dispatch(Playback::Show(id, None)));
     html! {
         <span key={id.0}>
             { tag::button("link", time(at), onclick) }{ " " }

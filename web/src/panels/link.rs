@@ -49,7 +49,7 @@ pub fn LinkForm(props: &LinkFormProps) -> Html {
             Ok(command) => {
                 error.set(None);
                 form.set(Form { values: Default::default(), ..(*form).clone() });
-                dispatch.dispatch(Action::Do(command));
+                dispatch.dispatch(Action::now(command));
             }
             Err(wrong) => error.set(Some(wrong)),
         }

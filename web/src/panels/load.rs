@@ -5,7 +5,7 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::state::shown::PanelProps;
 use crate::state::store::use_dispatch;
-use dynamo_session::session::Action;
+use dynamo_session::session::{Action, Input};
 use dynamo_sim::Command;
 use dynamo_sim::script::Workload;
 use dynamo_words as say;
@@ -24,7 +24,7 @@ fn all_fields() -> impl Iterator<Item = (&'static str, &'static str, &'static st
 pub fn Load(props: &PanelProps) -> Html {
     let dispatch = &use_dispatch();
     let (loads, now) = (&props.shown.run.index().loads, props.shown.view.moment);
-    let stop = dispatch.callback::<MouseEvent>(Action::Do(Command::Workload(Workload::off())));
+    let stop = dispatch.callback::<MouseEvent>(Action::now(Command::Workload(Workload::off())));
     // The text of the command has fields such as `clients=3`.
     let fields = use_state_eq(|| {
         let usual = loads.next_traffic(now).to_string() + " deletes=0";
@@ -42,9 +42,10 @@ pub fn Load(props: &PanelProps) -> Html {
                 // Traffic with an end would be added to the running traffic, and not replace it.
                 let has_end = matches!(&command, Command::Workload(it) if !it.is_unlimited());
                 if has_end && dispatch.session().is_live() {
-                    dispatch.dispatch(Action::Act(Command::Workload(Workload::off())));
+                    dispatch
+                        .dispatch(Action::Now(Input::Verbatim(Command::Workload(Workload::off()))));
                 }
-                dispatch.dispatch(Action::Do(command));
+                dispatch.dispatch(Action::now(command));
                 // There the percentiles appear.
                 if let Some(top) = top.cast::<Element>() {
                     top.scroll_into_view();

@@ -3,7 +3,7 @@
 
 use dynamo_core::Key;
 use dynamo_scene::Pick;
-use dynamo_session::session::Action;
+use dynamo_session::session::Playback;
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::index::{LogRow, Look};
 use dynamo_session::trace::shared::SharedRun;
@@ -146,7 +146,7 @@ fn row_html(shown: &Shown, dispatch: &Dispatch, row: LogRow) -> Html {
     let ask = is_outcome.then(|| why(dispatch, Question::Event(id), about));
     let is_picked = (pick.is_some() && pick == shown.pick).then_some("is-picked");
     let dispatch = dispatch.clone();
-    let onclick = Callback::from(move |_| dispatch.dispatch(Action::Show(id, pick.clone())));
+    let onclick = Callback::from(move |_| dispatch.dispatch(Playback::Show(id, pick.clone())));
     html! {
         <li key={words.id.0}>
             <button type="button" class={classes!("log-row", look_class(look), is_picked)} {onclick}>

@@ -1,7 +1,7 @@
 //! The switch between the modes of the stage.
 
 use dynamo_session::selection::Mode;
-use dynamo_session::session::Action;
+use dynamo_session::session::Select;
 use yew::prelude::*;
 
 use crate::state::store::use_dispatch;
@@ -20,7 +20,7 @@ pub fn Modes(ModesProps { mode }: &ModesProps) -> Html {
     let segment = |it: Mode| {
         html! {
             <label>
-                <input type="radio" name="mode" value={it.name()} checked={it == *mode} onchange={dispatch.callback::<Event>(Action::Mode(it))} />
+                <input type="radio" name="mode" value={it.name()} checked={it == *mode} onchange={dispatch.callback::<Event>(Select::Mode(it))} />
                 { it.label() }
             </label>
         }

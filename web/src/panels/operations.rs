@@ -4,7 +4,7 @@
 use dynamo_core::ClientId;
 use dynamo_scene::Pick;
 use dynamo_scene::words::{Tone, ended_after_named, tone};
-use dynamo_session::session::Action;
+use dynamo_session::session::Playback;
 use dynamo_session::shown::Shown;
 use dynamo_session::sort::InOrder;
 use dynamo_sim::explain::Question;
@@ -106,7 +106,7 @@ pub fn outcome(shown: &Shown, dispatch: &Dispatch, view: &RequestView, most: usi
     let show = {
         let (dispatch, event) = (dispatch.clone(), *event);
         let pick = Pick::Request(view.started.request);
-        Callback::from(move |_| dispatch.dispatch(Action::Show(event, Some(pick.clone()))))
+        Callback::from(move |_| dispatch.dispatch(Playback::Show(event, Some(pick.clone()))))
     };
     html! {
         <>

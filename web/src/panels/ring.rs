@@ -2,7 +2,7 @@
 
 use dynamo_core::{NodeId, Strategy};
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::session::Action;
+use dynamo_session::session::{Action, Input};
 
 use crate::kit::fields::NumberChoice;
 use crate::kit::prelude::*;
@@ -43,7 +43,7 @@ pub fn RingSettings(props: &RingProps) -> Html {
         let dispatch = dispatch.clone();
         Callback::from(move |weight| {
             changing.set(Some((node, name.clone(), weight)));
-            dispatch.dispatch(Action::Preset(Preset::Weight(node, weight)));
+            dispatch.dispatch(Action::now(Preset::Weight(node, weight)));
         })
     };
     let (tokens, other) = match props.strategy {
@@ -54,7 +54,8 @@ pub fn RingSettings(props: &RingProps) -> Html {
         Strategy::RandomOwners { .. } => (1, Some("strategy 2")),
         Strategy::EqualShares { .. } => (1, Some("strategy 3")),
     };
-    let set_tokens = Callback::from(move |it: u8| dispatch.dispatch(Action::Tokens(it.into())));
+    let set_tokens =
+        Callback::from(move |it: u8| dispatch.dispatch(Action::Now(Input::Tokens(it.into()))));
     html! {
         <>
             <NumberChoice label="Tokens per node" about="Tokens per node" now={tokens} {other} most={u8::MAX} only={TOKENS}

@@ -11,7 +11,7 @@ use dynamo_lab::risks::{Answers, Demonstration, Risk, demonstrate};
 use dynamo_session::commands::plan::Plan;
 use dynamo_session::selection::Mode;
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::Action;
+use dynamo_session::session::{Action, Input, Select};
 use dynamo_session::shown::Shown;
 use dynamo_session::tour::insight::unbroken;
 use dynamo_session::trace::shared::SharedRun;
@@ -40,7 +40,7 @@ pub fn Risks(PanelProps { shown }: &PanelProps) -> Html {
     let undoable = last.borrow().as_ref().filter(|it| it.1.is_same_run(&shown.run)).map(|it| it.0);
     let answers = Answers::of(&shown.run.get().script().setup, &shown.view);
     let link = |tool: Tool, name: &'static str| {
-        let onclick = dispatch.callback::<MouseEvent>(Action::Tool(Some(tool)));
+        let onclick = dispatch.callback::<MouseEvent>(Select::Tool(Some(tool)));
         tag::button("link", name, onclick)
     };
     let Some(answers) = answers else {
@@ -101,12 +101,12 @@ fn show(dispatch: &Dispatch, shown: &Shown, risk: Risk, last: &RefCell<Last>) {
     let Some(plan) = plan(dispatch, shown, risk) else {
         return dispatch.dispatch(Action::Fail(NOT_SHOWN.into()));
     };
-    let mut next = dispatch.session().reduce(Action::Mode(Mode::Key));
-    next = next.reduce(Action::Perform(Rc::new(plan)));
+    let mut next = dispatch.session().reduce(Select::Mode(Mode::Key));
+    next = next.reduce(Action::Now(Input::Plan(Rc::new(plan))));
     let run = &next.document.run;
     last.replace((!run.is_same_run(&shown.run)).then(|| (risk, run.clone())));
     // In an embed the panel lies over the ring.
-    dispatch.replace(if is_embedded() { next.reduce(Action::Tool(None)) } else { next });
+    dispatch.replace(if is_embedded() { next.reduce(Select::Tool(None)) } else { next });
     // A very short window scrolls as a whole, and has the ring at its top.
     gloo_utils::window().scroll_to_with_x_and_y(0.0, 0.0);
 }

@@ -9,7 +9,7 @@ use crate::platform::location::is_embedded;
 use crate::state::store::{Dispatch, use_dispatch};
 use dynamo_session::course::outdated;
 use dynamo_session::files::{Unreadable, opening};
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Navigate, Select, Session};
 use dynamo_session::storage::library::Entry;
 use dynamo_session::storage::workspace::{UNSTORED, Workspace};
 use dynamo_words as say;
@@ -136,11 +136,13 @@ fn checked(text: &str) -> Result<Action, Unreadable> {
 /// A draft of another revision must not overwrite the open one.
 fn applied(session: &Session, action: Action, is_stale: bool) -> Session {
     match action {
-        Action::Open(saved) if !is_stale => session.reduce(Action::Edit(saved)),
-        Action::Study(study, _) if !is_stale => session.with_markdown(*study),
-        Action::Study(study, _)
+        Action::Navigate(Navigate::Open(saved)) if !is_stale => {
+            session.reduce(Navigate::Edit(saved))
+        }
+        Action::Navigate(Navigate::Study(study, _)) if !is_stale => session.with_markdown(*study),
+        Action::Navigate(Navigate::Study(study, _))
             if let Some(list) =
-                study.source().and_then(|it| session.reduce(Action::Tool(None)).with_list(it)) =>
+                study.source().and_then(|it| session.reduce(Select::Tool(None)).with_list(it)) =>
         {
             list.into_work()
         }

@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use dynamo_lab::{CounterexampleSearch, Found, Goal, SearchStatus};
-use dynamo_session::session::Action;
+use dynamo_session::session::{Action, Explain, Navigate};
 use dynamo_session::shown::Shown;
 use dynamo_sim::explain::Question;
 use dynamo_sim::swarm::FaultKind;
@@ -269,6 +269,6 @@ fn open(found: Found, goal: Goal, dispatch: &Dispatch) {
     let pick = event.request.and_then(|request| PickName::new(&request.to_string()));
     let (moment, key) = (event.moment, Some(event.key));
     let bookmark = Some(Bookmark { moment, key, pick, eyes: None });
-    dispatch.dispatch(Action::Open(Box::new(Saved { bookmark, ..script.into() })));
-    dispatch.dispatch(Action::Why(Some(Question::Event(event.id))));
+    dispatch.dispatch(Navigate::Open(Box::new(Saved { bookmark, ..script.into() })));
+    dispatch.dispatch(Explain::Why(Question::Event(event.id)));
 }

@@ -1,7 +1,7 @@
 //! The form with all settings. Its changes apply to the running cluster, or start a new run.
 
 use dynamo_session::commands::forms;
-use dynamo_session::session::Action;
+use dynamo_session::session::{Action, Navigate};
 use dynamo_session::trace::timeouts::{Misfit, misfit};
 use dynamo_sim::script::{SETTINGS, SettingGroup, SettingSpec};
 use dynamo_sim::{Script, Seed, Setup};
@@ -85,15 +85,17 @@ fn submit(how: Use, draft: &Draft, dispatch: &Dispatch, members: usize) -> Optio
     let commands = draft.commands(members, |spec| how == Use::Apply || spec.field.is_none())?;
     match how {
         Use::Apply => {}
-        Use::Start => dispatch.dispatch(Action::NewRun(Box::new(draft.apply(draft.base.clone())?))),
+        Use::Start => {
+            dispatch.dispatch(Navigate::NewRun(Box::new(draft.apply(draft.base.clone())?)))
+        }
         Use::Replay | Use::NextSeed => {
             let mut setup = draft.apply(script.setup.clone())?;
             setup.seed = Seed(setup.seed.0.wrapping_add((how == Use::NextSeed).into()));
-            dispatch.dispatch(Action::Edit(Box::new(Script { setup, ..script }.into())));
+            dispatch.dispatch(Navigate::Edit(Box::new(Script { setup, ..script }.into())));
         }
     }
     for command in commands {
-        dispatch.dispatch(Action::Do(command));
+        dispatch.dispatch(Action::now(command));
         // The notice says why, and what was typed stays.
         dispatch.session().notice.as_ref().is_none_or(|it| !it.is_error).then_some(())?;
     }

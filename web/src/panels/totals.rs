@@ -8,7 +8,7 @@ use dynamo_lab::csv;
 use dynamo_lab::health::{Interval, Timeline, chart, describe};
 use dynamo_lab::picture::time;
 use dynamo_scene::words::instant;
-use dynamo_session::session::Action;
+use dynamo_session::session::{Action, Branching};
 use dynamo_session::shown::health::{ADDED, Report};
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::{EventId, Time, TraceEvent};
@@ -44,7 +44,9 @@ pub fn Totals(TotalsProps { report }: &TotalsProps) -> Html {
         let (dispatch, variants) = (dispatch.clone(), report.variants.clone());
         Callback::from(move |name: String| {
             let variant = variants.iter().find(|it| it.name() == name);
-            dispatch.dispatch(variant.map_or(Action::Part, |it| Action::Vary(*it)));
+            dispatch.dispatch(variant.map_or(Action::Branching(Branching::Part), |it| {
+                Action::Branching(Branching::Vary(*it))
+            }));
         })
     };
     let (select, onchange) =

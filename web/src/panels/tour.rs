@@ -1,6 +1,6 @@
 //! The tour: what the picture shows, the next question with its button or answers, and the chapters.
 
-use dynamo_session::session::Action;
+use dynamo_session::session::Touring;
 use dynamo_session::shown::Shown;
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::insight::{Insight, Piece, pieces, unbroken};
@@ -69,19 +69,19 @@ pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html
     let button = |(index, label): (usize, &&str)| {
         let (answer, is_first) = (answers.map(|_| index), index == 0);
         let spoken = is_first.then(|| answers.unwrap_or_default().join(", or "));
-        let onclick = dispatch.callback::<MouseEvent>(answer.map_or(Action::Next, Action::Predict));
+        let onclick =
+            dispatch.callback::<MouseEvent>(answer.map_or(Touring::Next, Touring::Predict));
         let mut label = unbroken(label);
         label.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
         html! {
             <button key={index} type="button" class={classes!("button", "is-main", is_first.then_some("next"))} data-next={spoken} data-answer={answer.map(|it| it.to_string())} {onclick}>{ label }</button>
         }
     };
-    let leave =
-        dispatch.callback::<()>(Action::LeaveTour).reform(|_: MouseEvent| progress::leave());
+    let leave = dispatch.callback::<()>(Touring::Leave).reform(|_: MouseEvent| progress::leave());
     let entry = |it: Chapter| {
         let is_done = stored.has_finished(it) && it != *chapter;
         html! {
-            <button type="button" aria-current={(it == *chapter).then_some("step")} data-link={format!("#chapter={}", it.name())} onclick={dispatch.callback::<MouseEvent>(Action::Chapter(it))}>
+            <button type="button" aria-current={(it == *chapter).then_some("step")} data-link={format!("#chapter={}", it.name())} onclick={dispatch.callback::<MouseEvent>(Touring::Chapter(it))}>
                 if is_done { <i class="is-done" role="img" aria-label="Finished">{ "✓" }</i> } else { <i>{ it.number() }</i> }
                 { " " }<b>{ it.row().heading }</b>{ " " }<small>{ it.row().subjects }</small>
             </button>

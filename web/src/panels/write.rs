@@ -10,7 +10,7 @@ use dynamo_scene::replicas::latest_request;
 use dynamo_session::commands::forms::{OperationErrors, OperationForm, Verb};
 use dynamo_session::commands::proposal;
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Input, Select, Session};
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::index::FIRST_WORKLOAD_KEY;
 use dynamo_session::trace::problems;
@@ -105,7 +105,7 @@ pub fn Write(props: &WriteProps) -> Html {
         Some(*client).filter(|it| shown.mode == Mode::Keys && shown.client != Some(*it)),
         {
             let dispatch = dispatch.clone();
-            move |client| client.iter().for_each(|it| dispatch.dispatch(Action::Client(*it)))
+            move |client| client.iter().for_each(|it| dispatch.dispatch(Select::Client(*it)))
         },
     );
     // The form follows the focused key, which is the one that the ring shows.
@@ -155,7 +155,8 @@ pub fn Write(props: &WriteProps) -> Html {
                         errors.set(OperationErrors::default());
                         on_request.emit(verb);
                         let Command::Operation(request) = command else { return };
-                        let (action, session) = (Action::Request(request), dispatch.session());
+                        let (action, session) =
+                            (Action::Now(Input::Request(request)), dispatch.session());
                         if verb == Verb::Delete && lacks_context(&session, action.clone()) {
                             unread.set(Some((session.document.run.clone(), *client, form.clone())));
                         } else {

@@ -1,6 +1,6 @@
 //! The button that gives the stage to a view or the message diagram, and back to the ring.
 
-use dynamo_session::session::Action;
+use dynamo_session::session::Select;
 use yew::prelude::*;
 
 use crate::kit::icons::Icon;
@@ -8,7 +8,7 @@ use crate::state::store::Dispatch;
 
 /// The button, for a view that has the stage or not.
 pub fn size_button(dispatch: &Dispatch, is_large: bool) -> Html {
-    let onclick = dispatch.callback::<MouseEvent>(Action::Enlarge(!is_large));
+    let onclick = dispatch.callback::<MouseEvent>(Select::Enlarge(!is_large));
     let (name, icon) = if is_large {
         ("Shrink this view", Icon::Shrink)
     } else {

@@ -33,7 +33,7 @@ pub fn caption(session: &Session, shown: &Shown, dispatch: &Dispatch) -> Option<
         return None;
     }
     let link = |label: &str, command| {
-        tag::button("link", label, dispatch.callback::<MouseEvent>(Action::Do(command)))
+        tag::button("link", label, dispatch.callback::<MouseEvent>(Action::now(command)))
     };
     let get = link("a get", get_through(shown.client.unwrap_or(ClientId(1)), key, node));
     Some(html! {

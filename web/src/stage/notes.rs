@@ -1,6 +1,6 @@
 //! A note in place of the caption, if the stage does not show the actual state of the user's run.
 
-use dynamo_session::session::Action;
+use dynamo_session::session::Select;
 use dynamo_words as say;
 use yew::prelude::*;
 
@@ -18,7 +18,7 @@ pub fn Notes(props: &PanelProps) -> Html {
         if let Some(node) = shown.eyes {
             <p class="eyes-said" data-say="text">
                 { inspect::eyes(&shown.view, shown.focus.as_ref(), node) }{ " " }
-                { tag::button("link", say::eyes::SEE_ALL, dispatch.callback::<MouseEvent>(Action::Eyes(None))) }
+                { tag::button("link", say::eyes::SEE_ALL, dispatch.callback::<MouseEvent>(Select::Eyes(None))) }
             </p>
         } else if let Some(variant) = dispatch.session().document.shown_variant() {
             <p class="eyes-said" data-say="text">{ say::health::shows_other(variant.name()) }</p>

@@ -5,7 +5,7 @@
 use std::rc::Rc;
 
 use dynamo_scene::Pick;
-use dynamo_session::session::Action;
+use dynamo_session::session::Branching;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::health::counts;
 use dynamo_session::shown::pair::Beside;
@@ -50,7 +50,7 @@ pub fn Rings(props: &RingsProps) -> Html {
             let dispatch = dispatch.clone();
             move || {
                 if !is_shown && !is_variant {
-                    dispatch.dispatch(Action::Swap);
+                    dispatch.dispatch(Branching::Swap);
                 }
             }
         };

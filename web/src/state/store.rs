@@ -27,7 +27,11 @@ impl PartialEq for Dispatch {
 
 impl Dispatch {
     /// Applies an action to the session.
-    pub fn dispatch(&self, action: Action) {
+    pub fn dispatch(&self, action: impl Into<Action>) {
+        self.apply(action.into());
+    }
+
+    fn apply(&self, action: Action) {
         // Not in place: after a panic in a reducer, the last state must still be readable.
         let session = self.session();
         let is_done = self.workspace().intercept(&session, &action);
@@ -58,7 +62,12 @@ impl Dispatch {
     }
 
     /// A callback that dispatches this action.
-    pub fn callback<E: 'static>(&self, action: Action) -> Callback<E> {
+    pub fn callback<E: 'static>(&self, action: impl Into<Action>) -> Callback<E> {
+        self.callback_of(action.into())
+    }
+
+    /// Apart from `callback`, so that it is not compiled again for each subject.
+    fn callback_of<E: 'static>(&self, action: Action) -> Callback<E> {
         let dispatch = self.clone();
         Callback::from(move |_| dispatch.dispatch(action.clone()))
     }

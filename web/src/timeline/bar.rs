@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use dynamo_session::selection::Mode;
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Playback, Presenting, Session};
 use dynamo_session::trace::order::Way;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::{Moment, Time};
@@ -94,7 +94,7 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
         let (dispatch, axis, run) = (dispatch.clone(), axis.clone(), run.clone());
         on_type(move |text| {
             let value = js_sys::parse_float(&text).max(0.0);
-            dispatch.dispatch(Action::Aim(match *axis {
+            dispatch.dispatch(Playback::Aim(match *axis {
                 Axis::Linear(..) => Moment::at(Time(value as u64)),
                 Axis::Steps(..) => axis.moment(&run.index().steps, value),
             }));
@@ -111,7 +111,7 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
             press.set(
                 (event.type_() == "pointerdown").then(|| (event.client_x(), current.unwrap_or(0))),
             );
-            step.into_iter().for_each(|it| dispatch.dispatch(Action::GoTo(it)));
+            step.into_iter().for_each(|it| dispatch.dispatch(Playback::GoTo(it)));
         })
     };
     let onpress = onpointer.reform(|it: PointerEvent| it.into());
@@ -124,7 +124,7 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
     html! {
         <section class={classes!("timebar", kind)} aria-label={say::time::TIME}>
             <Transport playing={session.player.is_playing()} is_first={is_tour && session.is_first_screen()} />
-            if !is_tour { <SpeedChoice speed={session.player.speed()} /> }
+            if !is_tour { <SpeedChoice speed={session.speed()} /> }
             <div class="scrubber" ref={scrubber}>
                 if !has_chart { <Incidents run={run.clone()} axis={axis.clone()} labels={labels.clone()} known={known.min(labelled)} {current} /> }
                 <svg class="time-track" aria-hidden="true">
@@ -181,7 +181,7 @@ fn Transport(props: &TransportProps) -> Html {
     let step = |way: Way, name: &'static str, icon: &'static str| {
         let dispatch = dispatch.clone();
         let onclick = move |_| {
-            let action = if presentation::is_on() { Action::Page } else { Action::Advance };
+            let action = if presentation::is_on() { Playback::Page } else { Playback::Advance };
             dispatch.dispatch(action(way));
         };
         html! {
@@ -192,7 +192,7 @@ fn Transport(props: &TransportProps) -> Html {
     html! {
         <div class={classes!("transport", props.is_first.then_some("is-first"))} role="group" aria-label={say::time::TRANSPORT}>
             <button type="button" class="button is-main is-play" title={say::keyboard::SPACE}
-                onclick={dispatch.callback::<MouseEvent>(Action::Toggle)}>
+                onclick={dispatch.callback::<MouseEvent>(Playback::Toggle)}>
                 { icon_html(icon) }<span>{ name }</span>
             </button>
             { step(Way::Back, "Previous step", BACK) }
@@ -205,7 +205,7 @@ fn Transport(props: &TransportProps) -> Html {
 
 /// Begins to present.
 pub fn present(dispatch: &Dispatch) {
-    dispatch.dispatch(Action::Present(Some(presentation::presenter())));
+    dispatch.dispatch(Presenting::Begin(presentation::presenter()));
     presentation::set(true);
 }
 

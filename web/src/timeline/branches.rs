@@ -1,6 +1,6 @@
 //! The list of runs: the one that was opened, and its branches.
 
-use dynamo_session::session::Action;
+use dynamo_session::session::Branching;
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::problems::{does_not_apply, refusals};
 use dynamo_sim::Place;
@@ -35,11 +35,11 @@ fn row(shown: &Shown, dispatch: &Dispatch, place: Place, depth: usize) -> Html {
     let is_shown = place == shown.place;
     let switch = {
         let dispatch = dispatch.clone();
-        Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::Switch(place)))
+        Callback::from(move |_: MouseEvent| dispatch.dispatch(Branching::Switch(place)))
     };
     let compare = {
         let dispatch = dispatch.clone();
-        Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::Compare(place)))
+        Callback::from(move |_: MouseEvent| dispatch.dispatch(Branching::Compare(place)))
     };
     let name = words::run_name(&shown.tree, place);
     let branch = shown.tree.branch(place);
@@ -99,12 +99,12 @@ fn Edit(props: &EditProps) -> Html {
         let (dispatch, value, typed) = (dispatch.clone(), value.clone(), typed.clone());
         move || {
             typed.set(None);
-            dispatch.dispatch(Action::Rename(index, value.clone()));
+            dispatch.dispatch(Branching::Rename(index, value.clone()));
         }
     };
     let drop = {
         let dispatch = dispatch.clone();
-        Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::Drop(index)))
+        Callback::from(move |_: MouseEvent| dispatch.dispatch(Branching::Drop(index)))
     };
     let oninput = on_type(move |text| typed.set(Some(text)));
     let whose = format!("{} “{name}”", say::runs::BRANCH_NAME);

@@ -15,7 +15,7 @@ use dynamo_core::Key;
 use dynamo_scene::steps::lines;
 use dynamo_session::course::outline::{self, Outline, Role};
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Playback, Select, Session};
 use dynamo_session::trace::order::{Way, neighbour};
 use dynamo_session::trace::problems::refusals;
 use dynamo_session::trace::shared::SharedRun;
@@ -56,7 +56,7 @@ pub struct StepListProps {
 
 /// The button on the time bar that opens and closes the list.
 pub fn opener(dispatch: &Dispatch, is_open: bool) -> Html {
-    let onclick = dispatch.callback::<MouseEvent>(Action::Tool((!is_open).then_some(Tool::Steps)));
+    let onclick = dispatch.callback::<MouseEvent>(Select::Tool((!is_open).then_some(Tool::Steps)));
     html! {
         <button type="button" class="button is-quiet is-icon step-edit" aria-label={Tool::Steps.name()} aria-expanded={is_open.to_string()}
             title="Caption or change the steps, and make a lesson of them" {onclick}>{ Icon::Edit.html() }</button>
@@ -120,7 +120,7 @@ pub fn StepList(props: &StepListProps) -> Html {
             let (dispatch, chosen) = (dispatch.clone(), chosen.setter());
             move |_| {
                 chosen.set(index);
-                dispatch.dispatch(Action::GoTo(index));
+                dispatch.dispatch(Playback::GoTo(index));
             }
         };
         html! {
@@ -157,7 +157,7 @@ pub fn StepList(props: &StepListProps) -> Html {
         Rc::new(|session| {
             session.trial().unwrap_or_else(|(step, why)| {
                 let shown =
-                    step.map_or_else(|| session.clone(), |it| session.reduce(Action::GoTo(it)));
+                    step.map_or_else(|| session.clone(), |it| session.reduce(Playback::GoTo(it)));
                 shown.reduce(Action::Fail(why))
             })
         }),
@@ -171,7 +171,7 @@ pub fn StepList(props: &StepListProps) -> Html {
                 { super::missing::notes(run, &dispatch) }
                 if steps.is_empty() { { tag::hint("Each put, get or fault becomes a step here. You can then caption it, or make it a question for students.") } }
                 <ol class="plain">{ for rows }</ol>
-                { tag::button("link steps-add", open.filter(|it| it + 1 < steps.len()).map_or("Add steps".into(), |it| format!("Add steps after step {}", it + 1)), dispatch.callback::<MouseEvent>(Action::Tool(None))) }
+                { tag::button("link steps-add", open.filter(|it| it + 1 < steps.len()).map_or("Add steps".into(), |it| format!("Add steps after step {}", it + 1)), dispatch.callback::<MouseEvent>(Select::Tool(None))) }
             </div>
             if !steps.is_empty() {
                 <div class="pane-foot actions steps-foot">

@@ -1,6 +1,6 @@
 //! The time tool: the exact time, single steps, and running on until an event happens.
 
-use dynamo_session::session::Action;
+use dynamo_session::session::{Action, Playback};
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::order::Way;
 use dynamo_sim::transcript::millis;
@@ -31,11 +31,11 @@ pub fn time_tools(shown: &Shown, dispatch: &Dispatch) -> Html {
             <section>
                 { tag::heading(say::time::STEPS) }
                 <div class="actions">
-                    { button(say::time::EVENT_BACK, "←", Action::Step(Way::Back)) }
-                    { button(say::time::EVENT_ON, "→", Action::Step(Way::Forward)) }
-                    { button("Step back", "PageUp", Action::Advance(Way::Back)) }
-                    { button("Step forward", "PageDown", Action::Advance(Way::Forward)) }
-                    { button(say::time::TO_START, say::keyboard::HOME, Action::Rewind) }
+                    { button(say::time::EVENT_BACK, "←", Action::Playback(Playback::Step(Way::Back))) }
+                    { button(say::time::EVENT_ON, "→", Action::Playback(Playback::Step(Way::Forward))) }
+                    { button("Step back", "PageUp", Action::Playback(Playback::Advance(Way::Back))) }
+                    { button("Step forward", "PageDown", Action::Playback(Playback::Advance(Way::Forward))) }
+                    { button(say::time::TO_START, say::keyboard::HOME, Action::Playback(Playback::Rewind)) }
                 </div>
             </section>
             <section>

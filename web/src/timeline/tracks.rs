@@ -4,7 +4,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use dynamo_session::session::Action;
+use dynamo_session::session::Branching;
 use dynamo_sim::script::Trigger;
 use dynamo_sim::{Moment, Place, Time, Tree};
 use dynamo_words as say;
@@ -120,7 +120,7 @@ impl TracksProps {
                 let share = (f64::from(event.client_x()) - area.left()) / area.width().max(1.0);
                 let micros = share.clamp(0.0, 1.0) * end.as_micros() as f64;
                 let place = row_at(&rows, &lines, event.client_y());
-                dispatch.dispatch(Action::Visit(place, Moment::at(Time(micros as u64))));
+                dispatch.dispatch(Branching::Visit(place, Moment::at(Time(micros as u64))));
             }
         })
     }
@@ -132,7 +132,7 @@ impl TracksProps {
         Callback::from(move |event: PointerEvent| {
             let Some(press) = press.borrow_mut().take() else { return };
             if let Some(lines) = lines.cast::<Element>().filter(|_| !press.is_drag) {
-                dispatch.dispatch(Action::Switch(row_at(&rows, &lines, event.client_y())));
+                dispatch.dispatch(Branching::Switch(row_at(&rows, &lines, event.client_y())));
             }
         })
     }
@@ -143,7 +143,7 @@ impl TracksProps {
 
     fn switch(&self, place: Place) -> Callback<MouseEvent> {
         let dispatch = self.dispatch.clone();
-        Callback::from(move |_| dispatch.dispatch(Action::Switch(place)))
+        Callback::from(move |_| dispatch.dispatch(Branching::Switch(place)))
     }
 
     fn at(&self, moment: Moment) -> f64 {

@@ -2,7 +2,7 @@
 
 use dynamo_core::NodeId;
 use dynamo_scene::words::until::{Group, until};
-use dynamo_session::session::Action;
+use dynamo_session::session::Playback;
 use dynamo_session::trace::search::Search;
 use dynamo_sim::Time;
 use dynamo_sim::until::{Condition, names};
@@ -35,7 +35,7 @@ pub fn RunUntil(props: &RunUntilProps) -> Html {
     let run = {
         let dispatch = dispatch.clone();
         let condition = Condition { name: *name, node: *node };
-        on_submit(move || dispatch.dispatch(Action::RunUntil(condition)))
+        on_submit(move || dispatch.dispatch(Playback::RunUntil(condition)))
     };
     let choose = {
         let name = name.clone();
@@ -53,7 +53,7 @@ pub fn RunUntil(props: &RunUntilProps) -> Html {
     };
     let stop = {
         let dispatch = dispatch.clone();
-        Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::Pause))
+        Callback::from(move |_: MouseEvent| dispatch.dispatch(Playback::Pause))
     };
     html! {
         <form id="until" class="until" onsubmit={run} aria-label={say::run_until::RUN_UNTIL}>

@@ -3,7 +3,7 @@
 use dynamo_core::Key;
 use dynamo_scene::overview::Damage;
 use dynamo_scene::replicas::{Status, statuses};
-use dynamo_session::session::Action;
+use dynamo_session::session::Select;
 use dynamo_words as say;
 
 use super::summary::{nothing, summary};
@@ -62,7 +62,7 @@ pub fn AllKeys(PanelProps { shown }: &PanelProps) -> Html {
         html! {
             <tr key={key.as_str()} class={(shown.focus.as_ref() == Some(key)).then_some("is-selected")}>
                 <th scope="row">
-                    { tag::button("link", text(key.as_str()), dispatch.callback::<MouseEvent>(Action::Focus(key.clone()))) }
+                    { tag::button("link", text(key.as_str()), dispatch.callback::<MouseEvent>(Select::Focus(key.clone()))) }
                 </th>
                 { for view.nodes.keys().map(|node| html! { <td>{ for status(*node) }</td> }) }
             </tr>

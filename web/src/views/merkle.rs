@@ -8,7 +8,7 @@ use dynamo_scene::search::Search;
 use dynamo_scene::steps::Repair;
 use dynamo_scene::svg::Picture;
 use dynamo_scene::words::instant;
-use dynamo_session::session::Action;
+use dynamo_session::session::{Action, Navigate};
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::sight::Sight;
 use dynamo_session::tour::famous::MERKLE_REPAIR;
@@ -130,8 +130,8 @@ fn Trees(PanelProps { shown }: &PanelProps) -> Html {
                 <span class="hint">{ note }</span>
                 if dispatch.session().is_own() {
                     <div class="actions">
-                        if !is_periodic { { offer("Turn on anti-entropy", Action::Do(Command::Set(on))) } }
-                        { offer("See it with many keys", Action::PlayExample(MERKLE_REPAIR)) }
+                        if !is_periodic { { offer("Turn on anti-entropy", Action::now(Command::Set(on))) } }
+                        { offer("See it with many keys", Action::Navigate(Navigate::PlayExample(MERKLE_REPAIR))) }
                     </div>
                 }
             </div>

@@ -7,7 +7,7 @@ use dynamo_scene::ladder::{Context, Events, Page, Scope, Source};
 use dynamo_scene::shape::Point;
 use dynamo_scene::words::Names;
 use dynamo_scene::{Item, Pick};
-use dynamo_session::session::Action;
+use dynamo_session::session::Select;
 use dynamo_session::shown::sight::Sight;
 use dynamo_session::trace::flags;
 use dynamo_sim::EventId;
@@ -86,7 +86,7 @@ pub fn Messages(PanelProps { shown }: &PanelProps) -> Html {
         let (to, turned, dispatch) = (to?, turned.setter(), dispatch.clone());
         Some(Callback::from(move |_| {
             turned.set(Some((events, to)));
-            dispatch.dispatch(Action::Pick(None));
+            dispatch.dispatch(Select::Pick(None));
         }))
     };
     let unread = (records / PART + 2) * PART;
@@ -133,7 +133,7 @@ pub fn Messages(PanelProps { shown }: &PanelProps) -> Html {
             };
             event.prevent_default();
             if next.is_some() {
-                dispatch.dispatch(Action::Pick(next.cloned()));
+                dispatch.dispatch(Select::Pick(next.cloned()));
             }
         })
     };
@@ -147,7 +147,7 @@ pub fn Messages(PanelProps { shown }: &PanelProps) -> Html {
                 f64::from(event.client_x()) - area.left(),
                 f64::from(event.client_y()) - area.top(),
             );
-            dispatch.dispatch(Action::Pick(
+            dispatch.dispatch(Select::Pick(
                 page.pick_at(Point::new(x / scale, y / scale), REACH).cloned(),
             ));
         })

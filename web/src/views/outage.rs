@@ -2,7 +2,7 @@
 
 use dynamo_core::{Key, RequestId, Strictness};
 use dynamo_scene::overview::{Inventory, Outage, Placement, Prediction, Predictions, Risk};
-use dynamo_session::session::Action;
+use dynamo_session::session::{Action, Input, Select};
 use dynamo_sim::script::{OperationCommand, OperationKind, Setting};
 use dynamo_sim::{Command, View};
 use dynamo_words::{self as say, number};
@@ -43,9 +43,9 @@ fn button(
     let onclick = Callback::from(move |_: MouseEvent| {
         // The button disappears with its view.
         focus_first("#view");
-        dispatch.dispatch(Action::Focus(key.clone()));
+        dispatch.dispatch(Select::Focus(key.clone()));
         if let Some(request) = then.clone() {
-            dispatch.dispatch(Action::Request(request));
+            dispatch.dispatch(Action::Now(Input::Request(request)));
         }
     });
     html! { <button type="button" {class} {title} {onclick}>{ text }</button> }
@@ -138,7 +138,7 @@ fn working(view: &View, inventory: &Inventory, outage: &Outage, dispatch: &Dispa
         button(dispatch, "button", "Get one of them".into(), key, Some(request))
     });
     let (send, is_free) = (dispatch.clone(), dispatch.session().has_shortcuts());
-    let set = Callback::from(move |it| send.dispatch(Action::Do(Command::Set(it))));
+    let set = Callback::from(move |it| send.dispatch(Action::now(Command::Set(it))));
     let choice = |label: &'static str, about: &'static str, now: u8, setting: fn(u8) -> Setting| {
         html! { <NumberChoice {label} {about} {now} most={n.min(requested)} on_choose={set.reform(setting)} /> }
     };

@@ -6,7 +6,7 @@ use dynamo_scene::Pick;
 use dynamo_scene::replicas::{Notation, Role, Row, Status, Version, rows};
 use dynamo_scene::words::Names;
 use dynamo_session::selection::Mode;
-use dynamo_session::session::Action;
+use dynamo_session::session::Explain;
 use dynamo_session::shown::Shown;
 use dynamo_sim::View;
 use dynamo_sim::explain::Question;
@@ -143,7 +143,7 @@ fn Replica(props: &ReplicaProps) -> Html {
         let (dispatch, node, key) = (dispatch.clone(), row.node, of.clone());
         Callback::from(move |_: MouseEvent| {
             let at = dispatch.session().playhead();
-            dispatch.dispatch(Action::Why(Some(Question::Replica { node, key: key.clone(), at })));
+            dispatch.dispatch(Explain::Why(Question::Replica { node, key: key.clone(), at }));
         })
     };
     html! {

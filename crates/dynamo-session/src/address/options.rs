@@ -6,7 +6,7 @@ use dynamo_words as say;
 use crate::document::route::{part, unknown, variant_name};
 use crate::selection::Mode;
 use crate::selection::tab::Tab;
-use crate::session::{Action, Session};
+use crate::session::{Action, Branching, Select, Session, Touring};
 use crate::tour::chapter::Chapter;
 use crate::words::text;
 
@@ -14,20 +14,20 @@ use crate::words::text;
 pub fn view(name: &str) -> Action {
     let names = || Tab::ALL.map(Tab::name).join(", ");
     let unknown = || Action::Fail(say::views::unknown(text(name), names()));
-    Tab::named(name).map_or_else(unknown, Action::View)
+    Tab::named(name).map_or_else(unknown, |view| Select::View(view).into())
 }
 
 /// The action that selects a mode of the stage by its name.
 pub fn mode(name: &str) -> Action {
     let unknown = || Action::Fail(unknown("mode", name, &Mode::ALL.map(Mode::name)));
-    Mode::named(name).map_or_else(unknown, Action::Mode)
+    Mode::named(name).map_or_else(unknown, |mode| Select::Mode(mode).into())
 }
 
 fn comparison(session: &Session, name: &str) -> Action {
     let all = Variant::all(session.document.run.get().script());
     let names: Vec<_> = all.iter().copied().map(variant_name).collect();
     match names.iter().position(|it| it == name) {
-        Some(index) => Action::Vary(all[index]),
+        Some(index) => Action::Branching(Branching::Vary(all[index])),
         None => Action::Fail(unknown("comparison", name, &[&names.join(", ")])),
     }
 }
@@ -35,7 +35,10 @@ fn comparison(session: &Session, name: &str) -> Action {
 /// Applies the options of a hash: `&chapter=repair&compare=strict&mode=keys&view=load`.
 pub fn with_options(session: Session, hash: &str) -> Session {
     let options = [
-        part(hash, "run").and(part(hash, "chapter")).and_then(Chapter::named).map(Action::Guide),
+        part(hash, "run")
+            .and(part(hash, "chapter"))
+            .and_then(Chapter::named)
+            .map(|chapter| Touring::Guide(chapter).into()),
         part(hash, "compare").map(|name| comparison(&session, name)),
         part(hash, "mode").map(mode),
         part(hash, "view").map(view),

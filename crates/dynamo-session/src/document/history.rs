@@ -6,7 +6,7 @@ use std::rc::Rc;
 use dynamo_core::Key;
 use dynamo_sim::{Bookmark, Saved};
 
-use super::player::Player;
+use super::player::Position;
 use super::{Handle, Shelved};
 use crate::selection::Selection;
 use crate::selection::opening::plain_mode;
@@ -19,17 +19,21 @@ const UNDO_STEPS: usize = 100;
 /// Browsers keep about half as many history entries.
 const MOST_SHELVED: usize = 100;
 
-/// A state that can be returned to.
+/// A state that can be returned to. It has no run, so it is small.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Snapshot {
     pub document: Shelved,
-    pub player: Player,
+    pub position: Position,
     pub selection: Rc<Selection>,
     /// The document of free play.
     pub own: Handle,
 }
 
 impl Snapshot {
+    pub fn handle(&self) -> Handle {
+        self.document.identity.handle
+    }
+
     /// A stored run, which is not simulated until it is restored.
     pub fn of(saved: Saved, opened: u32) -> Self {
         let Bookmark { moment, key, .. } = saved.bookmark.unwrap_or_default();
@@ -38,7 +42,7 @@ impl Snapshot {
         let focus = key.or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok());
         Snapshot {
             document: Shelved::own(saved.tree, saved.shown, moment.time, opened),
-            player: Player::at(moment),
+            position: moment.into(),
             selection: Rc::new(Selection { mode, focus, ..Selection::default() }),
             own: opened,
         }
@@ -63,13 +67,13 @@ impl History {
 
     /// The document that Undo leads to.
     pub fn previous(&self) -> Option<Handle> {
-        self.undo.last().map(|snapshot| snapshot.document.identity.handle)
+        self.undo.last().map(|snapshot| snapshot.handle())
     }
 
     /// Records the state before a change.
     pub fn record(&mut self, mut snapshot: Snapshot) {
         // Otherwise undo would continue a compound action that was interrupted.
-        snapshot.player.take_stages();
+        snapshot.position.take_stages();
         self.redo.clear();
         self.undo.push(Rc::new(snapshot));
         if self.undo.len() > UNDO_STEPS {
@@ -87,30 +91,38 @@ impl History {
     }
 }
 
-/// The documents that were open, each as it was left. Free play, the tour, a trial and the browser's
-/// history hold only a handle, so none of them can bring back an older state.
+/// The ways back to earlier states. It survives everything, except that a lecture leaves no trace.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Shelf(Rc<Vec<Rc<Snapshot>>>);
+pub struct Trail {
+    pub history: Rc<History>,
+    /// The documents that were open, each as it was left. Free play, the tour, a trial and the
+    /// browser's history hold only a handle, so none of them can bring back an older state.
+    shelf: Rc<Vec<Rc<Snapshot>>>,
+    /// The document of free play.
+    pub own: Handle,
+    /// The chapter of the tour that was left last.
+    pub tour: Option<Handle>,
+}
 
-impl Shelf {
-    pub fn get(&self, handle: Handle) -> Option<Rc<Snapshot>> {
-        self.0.iter().find(|it| it.document.identity.handle == handle).cloned()
+impl Trail {
+    pub fn shelved(&self, handle: Handle) -> Option<Rc<Snapshot>> {
+        self.shelf.iter().find(|snapshot| snapshot.handle() == handle).cloned()
     }
 
-    /// Replaces the state of a document, and forgets the oldest ones that are not `pinned`.
-    pub fn put(&mut self, snapshot: Snapshot, pinned: [Option<Handle>; 2]) {
-        let shelf = Rc::make_mut(&mut self.0);
+    /// Replaces the state of a document, and forgets the oldest ones except free play and the tour.
+    pub fn shelve(&mut self, snapshot: Snapshot) {
+        let shelf = Rc::make_mut(&mut self.shelf);
         let mut ages = (0..shelf.len()).rev();
         shelf.retain(|old| {
-            let (handle, is_recent) =
-                (old.document.identity.handle, ages.next() < Some(MOST_SHELVED));
-            handle != snapshot.document.identity.handle
-                && (is_recent || pinned.contains(&Some(handle)))
+            let is_recent = ages.next() < Some(MOST_SHELVED);
+            let is_pinned = old.handle() == self.own || Some(old.handle()) == self.tour;
+            old.handle() != snapshot.handle() && (is_recent || is_pinned)
         });
         shelf.push(Rc::new(snapshot));
     }
 
-    pub fn remove(&mut self, handle: Handle) {
-        Rc::make_mut(&mut self.0).retain(|it| it.document.identity.handle != handle);
+    pub fn forget(&mut self, handle: Handle) {
+        Rc::make_mut(&mut self.shelf).retain(|snapshot| snapshot.handle() != handle);
+        self.tour.take_if(|tour| *tour == handle);
     }
 }

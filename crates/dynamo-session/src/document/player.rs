@@ -8,7 +8,7 @@ mod scheduled;
 mod speed;
 
 use std::collections::VecDeque;
-use std::mem::{replace, take};
+use std::mem::take;
 use std::rc::Rc;
 
 use dynamo_core::RequestId;
@@ -24,20 +24,47 @@ pub use speed::{Rate, STILL_FRAME, Speed};
 /// The only part of the state that changes with every frame.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Player {
-    playhead: Moment,
-    transport: Transport,
-    speed: Speed,
+    position: Position,
     rate: Rate,
-    /// The user's last request, and the end of its effects.
-    request: Option<(RequestId, Moment)>,
     reading: Reading,
     progress: Option<Progress>,
-    /// The captions and motions that the user has watched.
-    seen: Rc<Vec<Topic>>,
     /// The action of free play that is playing.
     click: Option<Click>,
     /// Where no schedule applies, the real time that is left for that action, in milliseconds.
     deadline: Option<f64>,
+}
+
+/// Where the player is, and where it is going. A snapshot keeps no more of it.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Position {
+    playhead: Moment,
+    transport: Transport,
+    /// The user's last request, and the end of its effects.
+    request: Option<(RequestId, Moment)>,
+}
+
+impl From<Moment> for Position {
+    fn from(playhead: Moment) -> Self {
+        Position { playhead, ..Position::default() }
+    }
+}
+
+impl Position {
+    /// Removes the stages that have not begun.
+    pub fn take_stages(&mut self) -> Stages {
+        match &mut self.transport {
+            Transport::To(course) | Transport::Paused(Some(course)) => take(&mut course.queue),
+            _ => Stages::new(),
+        }
+    }
+}
+
+/// How the user watches any run.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Habits {
+    pub speed: Speed,
+    /// The captions and motions that they have watched.
+    seen: Rc<Vec<Topic>>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -68,24 +95,27 @@ struct Course {
 pub type Stages = VecDeque<Vec<Command>>;
 
 impl Player {
-    /// Paused at a moment.
-    pub(crate) fn at(playhead: Moment) -> Self {
-        Player { playhead, ..Player::default() }
+    pub(crate) fn at(position: Position) -> Self {
+        Player { position, ..Player::default() }
+    }
+
+    pub(crate) fn position(&self) -> Position {
+        self.position.clone()
     }
 
     /// The current moment.
     pub fn playhead(&self) -> Moment {
-        self.playhead
+        self.position.playhead
     }
 
     /// Whether playback runs.
     pub fn is_playing(&self) -> bool {
-        matches!(self.transport, Transport::Free | Transport::To(_))
+        matches!(self.position.transport, Transport::Free | Transport::To(_))
     }
 
     /// Whether it runs without a stop.
     pub(crate) fn is_free(&self) -> bool {
-        self.transport == Transport::Free
+        self.position.transport == Transport::Free
     }
 
     /// The stop that playback runs to, or has been paused before.
@@ -100,12 +130,7 @@ impl Player {
 
     /// The running search for an event to stop at.
     pub fn search(&self) -> Option<Search> {
-        if let Transport::Searching(search) = self.transport { Some(search) } else { None }
-    }
-
-    /// The chosen speed.
-    pub fn speed(&self) -> Speed {
-        self.speed
+        if let Transport::Searching(search) = self.position.transport { Some(search) } else { None }
     }
 
     /// The rate at which time passes now.
@@ -115,11 +140,14 @@ impl Player {
 
     /// The user's last request, until its effects are over. Its result is the one that is shown.
     pub fn request(&self) -> Option<RequestId> {
-        self.request.filter(|(_, end)| self.playhead <= *end).map(|(request, _)| request)
+        self.position
+            .request
+            .filter(|(_, end)| self.position.playhead <= *end)
+            .map(|(request, _)| request)
     }
 
     fn course(&self) -> Option<&Course> {
-        match &self.transport {
+        match &self.position.transport {
             Transport::To(course) | Transport::Paused(Some(course)) => Some(course),
             _ => None,
         }
@@ -127,14 +155,14 @@ impl Player {
 
     /// Leaves the player paused without a stop.
     fn take_course(&mut self) -> Option<Course> {
-        match take(&mut self.transport) {
+        match take(&mut self.position.transport) {
             Transport::To(course) | Transport::Paused(Some(course)) => Some(course),
             _ => None,
         }
     }
 
     fn set_course(&mut self, course: Option<Course>, is_playing: bool) {
-        self.transport = match (course, is_playing) {
+        self.position.transport = match (course, is_playing) {
             (Some(course), true) => Transport::To(course),
             (None, true) => Transport::Free,
             (course, false) => Transport::Paused(course),
@@ -162,31 +190,28 @@ impl Player {
     pub(crate) fn play_to(&mut self, stop: Stop) {
         let queue = self.take_stages();
         self.clear_stop();
-        self.transport = Transport::To(Course { stop, queue });
+        self.position.transport = Transport::To(Course { stop, queue });
     }
 
     /// Removes the stages that have not begun.
     pub(crate) fn take_stages(&mut self) -> Stages {
-        match &mut self.transport {
-            Transport::To(course) | Transport::Paused(Some(course)) => take(&mut course.queue),
-            _ => Stages::new(),
-        }
+        self.position.take_stages()
     }
 
     /// Moves the playhead, and keeps the stop.
     pub(crate) fn move_to(&mut self, moment: Moment) {
-        self.playhead = moment;
+        self.position.playhead = moment;
     }
 
     /// The same, but never backward.
     pub(crate) fn skip_to(&mut self, moment: Moment) {
-        self.playhead = self.playhead.max(moment);
+        self.position.playhead = self.position.playhead.max(moment);
     }
 
     /// Moves to a moment and stops waiting for a result.
     pub(crate) fn jump(&mut self, moment: Moment) {
         self.clear_stop();
-        (self.playhead, self.request) = (moment, None);
+        (self.position.playhead, self.position.request) = (moment, None);
         self.progress = None;
         self.reading.clear();
     }
@@ -194,31 +219,14 @@ impl Player {
     /// Begins or continues a search, or ends it.
     pub(crate) fn set_search(&mut self, search: Option<Search>) {
         match search {
-            Some(search) => self.transport = Transport::Searching(search),
-            None if self.search().is_some() => self.transport = Transport::default(),
+            Some(search) => self.position.transport = Transport::Searching(search),
+            None if self.search().is_some() => self.position.transport = Transport::default(),
             None => {}
         }
     }
 
-    pub(crate) fn set_speed(&mut self, speed: Speed) {
-        self.speed = speed;
-    }
-
     /// Notes the user's request, whose effects end at the stop.
     pub(crate) fn follow(&mut self, request: Option<RequestId>) {
-        self.request = request.zip(self.stop().map(|it| it.end));
-    }
-
-    /// Takes over what belongs to the user and not to a run: the speed, and what has been read.
-    pub(crate) fn keep_habits(&mut self, other: &Player) {
-        self.speed = other.speed;
-        self.seen = other.seen.clone();
-    }
-
-    /// Returns to an earlier state. An action that was playing runs on to its result.
-    pub(crate) fn restore(&mut self, earlier: &Player) {
-        let present = replace(self, earlier.clone());
-        self.keep_habits(&present);
-        self.set_playing(matches!(earlier.transport, Transport::To(_)));
+        self.position.request = request.zip(self.stop().map(|it| it.end));
     }
 }

@@ -16,7 +16,8 @@ pub struct Shelved {
     place: Place,
     known_until: Time,
     comparison: Option<(Place, bool, Option<Variant>)>,
-    activity: Activity,
+    /// What the run is part of.
+    pub activity: Activity,
     opened: u32,
     is_edited: bool,
     /// Which document it is.

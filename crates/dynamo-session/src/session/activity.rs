@@ -78,9 +78,7 @@ impl Session {
         let selection = self.selection_mut();
         (selection.tool, selection.view) = (None, None);
         // The opening step is part of the chapter, and not something to undo.
-        let history = self.history.clone();
-        self.attempt(Session::follow_suggestion);
-        self.history = history;
+        self.without_undo(|session| session.attempt(Session::follow_suggestion));
     }
 
     /// Continues the open run as a chapter.
@@ -93,7 +91,7 @@ impl Session {
     }
 
     pub(super) fn return_to_tour(&mut self) {
-        match self.tour {
+        match self.trail.tour {
             _ if self.chapter().is_some() => self.selection_mut().tool = None,
             Some(tour) => self.revisit(tour),
             None => self.enter(Chapter::Handoff),
@@ -106,7 +104,7 @@ impl Session {
         let example = self.document.activity.example().map(Activity::Example);
         let plain = if self.has_run_aside() { Activity::Opened } else { Activity::Own };
         self.detach();
-        self.change(Edit::Adopt(example.unwrap_or(plain), self.opened));
+        self.change(Edit::Adopt(example.unwrap_or(plain), self.user.opened));
         // With the chapter's title, a link to the run would open the tour again.
         if Chapter::of(self.document.tree.trunk()).is_some() {
             self.change(Edit::Replace(self.document.tree.titled(Vec::new()), self.document.place));

@@ -29,14 +29,15 @@ impl Session {
 
     /// The state after the author has checked one.
     pub fn with_answer_checked(&self, checked: &Predicted) -> Session {
-        let mut next = Session { notice: None, ..self.clone() };
-        Rc::make_mut(&mut next.answered)
-            .retain(|old| old.document != self.handle() || !old.result.asks_like(checked));
-        next
+        self.changed(|next| {
+            next.notice = None;
+            Rc::make_mut(&mut next.user.answered)
+                .retain(|old| old.document != self.handle() || !old.result.asks_like(checked));
+        })
     }
 
     fn answered_results(&self) -> impl Iterator<Item = &Predicted> {
-        self.answered.iter().filter(|old| old.document == self.handle()).map(|old| &old.result)
+        self.user.answered.iter().filter(|old| old.document == self.handle()).map(|old| &old.result)
     }
 
     /// Notes the results that an edit has changed.
@@ -55,7 +56,7 @@ impl Session {
             return;
         }
         changed.retain(|old| self.answered_results().all(|known| !known.asks_like(old)));
-        Rc::make_mut(&mut self.answered)
+        Rc::make_mut(&mut self.user.answered)
             .extend(changed.into_iter().map(|result| Answered { document, result }));
         let unchecked = self.unchecked_answers();
         if !unchecked.is_empty() && self.notice.as_ref().is_none_or(|notice| !notice.is_error) {

@@ -1,6 +1,6 @@
 //! The ways between a list of steps and its lesson.
 
-use super::{Action, Session};
+use super::{Navigate, Playback, Select, Session};
 use crate::course::outdated;
 use crate::course::outline::Outline;
 use crate::course::study::Study;
@@ -15,9 +15,7 @@ const MOST_WARNINGS: usize = 2;
 impl Session {
     /// The state in which a new document is open as a list of steps.
     pub fn with_new_lesson(&self) -> Session {
-        let mut next = self.clone();
-        next.reset_own();
-        next.reduce(Action::Tool(Some(Tool::Steps)))
+        self.changed(Session::reset_own).reduce(Select::Tool(Some(Tool::Steps)))
     }
 
     /// The state in which a document that was just opened shows its list of steps, if it has questions.
@@ -25,7 +23,7 @@ impl Session {
         let is_list = self.selection.tool.is_none()
             && !self.document.is_lesson()
             && self.outline().has_questions();
-        if is_list { self.reduce(Action::Tool(Some(Tool::Steps))) } else { self }
+        if is_list { self.reduce(Select::Tool(Some(Tool::Steps))) } else { self }
     }
 
     /// The state in which the author of a lesson file that was just opened is told of its outdated
@@ -75,8 +73,8 @@ impl Session {
         let text = self.markdown();
         let study = Study::custom(&text, text.parse().map_err(|it| (None, format!("{it}")))?);
         let mut next = self.clone();
-        next.grades.forget(&study);
-        next = next.reduce(Action::Study(Box::new(study), 0));
+        next.user.grades.forget(&study);
+        next = next.reduce(Navigate::Study(Box::new(study), 0));
         next.document_mut().identity_mut().trial_of = Some(self.handle());
         Ok(next)
     }
@@ -97,21 +95,21 @@ impl Session {
     /// A list that is open is edited.
     pub fn with_list(&self, text: &str) -> Option<Session> {
         if self.is_trial() && self.document.study()?.source() == Some(text) {
-            return Some(self.reduce(Action::EndTrial));
+            return Some(self.reduce(Navigate::EndTrial));
         }
-        let (mut next, script) = (self.clone(), Outline::script_of(text)?);
-        let saved = extensible(script);
+        let saved = extensible(Outline::script_of(text)?);
         let is_edit = self.selection.tool == Some(Tool::Steps) && !self.document.is_lesson();
-        if is_edit {
-            next.edit(saved);
-            next = next.with_outline(&|new| new.keep_unused(&self.outline()), true);
-        } else {
-            next.open(saved, Activity::Opened);
-        }
-        next.notice.take_if(|it| it.is_error);
-        next.follow_answers(self);
-        next.selection_mut().tool = Some(Tool::Steps);
-        Some(next.reduce(Action::GoTo(self.current_step().filter(|_| is_edit).unwrap_or(0))))
+        let next = self.changed(|next| {
+            if is_edit {
+                next.edit(saved);
+                next.change_outline(&|new| new.keep_unused(&self.outline()), true);
+            } else {
+                next.open(saved, Activity::Opened);
+            }
+            next.notice.take_if(|it| it.is_error);
+            next.selection_mut().tool = Some(Tool::Steps);
+        });
+        Some(next.reduce(Playback::GoTo(self.current_step().filter(|_| is_edit).unwrap_or(0))))
     }
 
     /// The state after the user has applied a lesson's Markdown. One that came from the list of steps
@@ -125,7 +123,7 @@ impl Session {
             return list;
         }
         let is_revision = self.document.custom_lesson().is_some_and(|old| study.revises(old));
-        let mut next = self.reduce(Action::Study(Box::new(study), 0)).into_work();
+        let mut next = self.reduce(Navigate::Study(Box::new(study), 0)).into_work();
         if is_revision && self.document.identity.is_work {
             *next.document_mut().identity_mut() = self.document.identity;
         } else if has_list {

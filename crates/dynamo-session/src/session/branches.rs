@@ -2,14 +2,61 @@
 
 use dynamo_lab::health::variant::Variant;
 use dynamo_sim::explain::Question;
-use dynamo_sim::{EventId, Place};
+use dynamo_sim::{EventId, Moment, Place};
 use dynamo_words as say;
 
 use super::Session;
 use crate::document::Edit;
 use crate::words;
 
+/// A change of the branches, or of the runs that are shown.
+#[derive(Clone, Debug)]
+pub enum Branching {
+    /// Shows another run of the tree.
+    Switch(Place),
+    /// Shows a run of the tree at another moment, while a track is dragged.
+    Visit(Place, Moment),
+    /// Shows the run this many rows further down in the list of branches.
+    SwitchBy(isize),
+    /// Renames a branch.
+    Rename(usize, String),
+    /// Drops a branch and all that branch from it.
+    Drop(usize),
+    /// Compares the shown run with itself. The two are equal until something is changed.
+    Fork,
+    /// Compares the shown run with another one of the tree.
+    Compare(Place),
+    /// Compares the shown run with itself under another setting.
+    Vary(Variant),
+    /// Swaps the two runs, so that commands go to the other one.
+    Swap,
+    /// Ends the comparison. The run that commands go to stays.
+    Part,
+}
+
 impl Session {
+    pub(super) fn branch(&mut self, action: Branching) -> Result<(), String> {
+        match action {
+            Branching::Switch(place) => self.switch(place),
+            Branching::Visit(place, moment) => {
+                self.switch(place);
+                self.pause_at(moment);
+            }
+            Branching::SwitchBy(rows) => self.switch_by(rows),
+            Branching::Rename(index, name) => self.rename(index, name)?,
+            Branching::Drop(index) => self.drop_branch(index),
+            Branching::Fork => self.fork(),
+            Branching::Compare(place) => self.compare(place),
+            Branching::Vary(variant) => self.vary(variant)?,
+            Branching::Swap => self.swap(),
+            Branching::Part => {
+                self.leave_variant();
+                self.change(Edit::Part);
+            }
+        }
+        Ok(())
+    }
+
     /// Shows another branch at the same moment.
     pub(super) fn switch(&mut self, place: Place) {
         if place == self.document.place || self.document.row(place).is_none() {
@@ -26,7 +73,7 @@ impl Session {
         }
     }
 
-    pub(super) fn switch_by(&mut self, rows: isize) {
+    fn switch_by(&mut self, rows: isize) {
         let document = &self.document;
         let next = document.row(document.place).and_then(|row| row.checked_add_signed(rows));
         if let Some(place) = next.and_then(|row| Some(document.tree.places().get(row)?.0)) {
@@ -34,7 +81,7 @@ impl Session {
         }
     }
 
-    pub(super) fn rename(&mut self, index: usize, name: String) -> Result<(), String> {
+    fn rename(&mut self, index: usize, name: String) -> Result<(), String> {
         let mut next = self.clone();
         next.checkpoint();
         next.document_mut().apply(Edit::Rename(index, name))?;
@@ -44,7 +91,7 @@ impl Session {
         Ok(())
     }
 
-    pub(super) fn drop_branch(&mut self, index: usize) {
+    fn drop_branch(&mut self, index: usize) {
         let old = self.document.clone();
         let Some(branch) = old.tree.branches().get(index) else { return };
         self.checkpoint();
@@ -55,14 +102,14 @@ impl Session {
         self.say(words::dropped(&branch.name), false);
     }
 
-    pub(super) fn fork(&mut self) {
+    fn fork(&mut self) {
         self.leave_variant();
         self.change(Edit::Compare(self.document.place));
         self.player.set_playing(false);
         self.say(say::compare::FORKED.to_string(), false);
     }
 
-    pub(super) fn compare(&mut self, place: Place) {
+    fn compare(&mut self, place: Place) {
         self.leave_variant();
         if place != self.document.place && self.document.row(place).is_some() {
             self.change(Edit::Compare(place));
@@ -71,7 +118,7 @@ impl Session {
     }
 
     /// Lets commands go to the other of two compared branches.
-    pub(super) fn swap(&mut self) {
+    fn swap(&mut self) {
         if self.document.comparison.as_ref().is_some_and(|it| it.place != self.document.place) {
             self.change(Edit::Swap);
         }

@@ -15,25 +15,9 @@ use crate::trace::stops::{self, Awaited, Stop};
 use crate::trace::{cluster, hold, order, problems};
 
 impl Session {
-    /// The state after a command, without any time passing.
-    ///
-    /// # Errors
-    ///
-    /// The reason why the command is rejected.
-    pub fn with_command(&self, command: Command) -> Result<Session, String> {
-        let mut next = self.clone();
-        next.act(command)?;
-        next.follow_lesson();
-        next.follow_loading(self);
-        Ok(next)
-    }
-
     /// The state at the result of the action that is playing, with all of its stages.
     pub fn at_result(&self) -> Session {
-        let mut next = self.clone();
-        next.skip_to_result();
-        next.follow_lesson();
-        next
+        self.changed(Session::skip_to_result)
     }
 
     pub(super) fn act(&mut self, command: Command) -> Result<(), String> {
@@ -126,7 +110,7 @@ impl Session {
     /// Begins to show an action. In free play that is short, because the user repeats it.
     pub(super) fn present(&mut self) {
         if self.chapter().is_none() && !self.document.is_lesson() {
-            self.player.begin_click();
+            self.player.begin_click(&self.user.habits);
         }
         self.player.restart_caption(&self.document.run);
     }

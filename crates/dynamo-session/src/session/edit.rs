@@ -2,7 +2,7 @@
 
 use dynamo_sim::{Command, Moment, Script};
 
-use super::Session;
+use super::{Interrupts, Session};
 use crate::course::loose_notes::LooseNote;
 use crate::course::outline::{self, Outline};
 use crate::document::Edit;
@@ -40,7 +40,7 @@ impl Session {
     }
 
     fn editable(&self) -> Session {
-        let mut next = self.clone();
+        let mut next = self.interrupted(Interrupts::Playback);
         next.checkpoint();
         next.leave_text();
         next
@@ -61,19 +61,14 @@ impl Session {
         self.pause_at(Moment::default());
         step.into_iter().for_each(|it| self.go_to(it));
         self.follow_look(look);
-        self.sync_comparison();
-        let mut next = self.into_work();
-        next.follow_answers(&before);
-        next
+        self.into_work().finish(&before)
     }
 
     /// The state after the user has deleted a note whose step is missing.
     pub fn without_note(&self, note: &LooseNote) -> Session {
-        let (mut next, mut script) = (self.clone(), self.document.own_run().get().script().clone());
+        let mut script = self.document.own_run().get().script().clone();
         note.remove(&mut script);
-        next.checkpoint();
-        next.change(Edit::Annotate(Box::new(script)));
-        next
+        self.changed(|next| next.annotate(script, false))
     }
 
     /// The steps of the shown run with their notes.
@@ -84,25 +79,26 @@ impl Session {
     /// The state after the texts, questions or looks of the outline have changed. If it `continues`
     /// the last change, as the next key in a field does, one Undo reverts both.
     pub fn with_outline(&self, change: &dyn Fn(&mut Outline), continues: bool) -> Session {
-        let (old, mut next) = (self.outline(), self.clone());
+        self.changed(|next| next.change_outline(change, continues))
+    }
+
+    pub(super) fn change_outline(&mut self, change: &dyn Fn(&mut Outline), continues: bool) {
+        let (old, look) = (self.outline(), self.step_look());
         let mut new = old.clone();
         change(&mut new);
         let script = new.annotated(&old, self.document.own_run());
         if script != *self.document.own_run().get().script() {
-            next.annotate(script, continues);
-            next.player.set_playing(false);
-            next.follow_look(self.step_look());
+            self.annotate(script, continues);
+            self.player.set_playing(false);
+            self.follow_look(look);
         }
-        next
     }
 
     /// The state after the title or the description of the run has changed.
     pub fn with_title(&self, title: &str, description: &str, continues: bool) -> Session {
         let about = outline::about(title, description);
         let script = Script { about, ..self.document.own_run().get().script().clone() };
-        let mut next = self.clone();
-        next.annotate(script, continues);
-        next
+        self.changed(|next| next.annotate(script, continues))
     }
 
     fn annotate(&mut self, script: Script, continues: bool) {

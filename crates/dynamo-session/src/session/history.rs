@@ -5,10 +5,11 @@ use std::rc::Rc;
 use dynamo_sim::{Bookmark, Saved};
 use dynamo_words as say;
 
-use super::Session;
-use crate::document::Handle;
+use super::{Pending, Session};
 use crate::document::activity::Activity;
 use crate::document::history::Snapshot;
+use crate::document::player::Player;
+use crate::document::{Document, Handle};
 use crate::selection::Selection;
 use crate::trace::order::Way;
 
@@ -17,21 +18,29 @@ impl Session {
     pub fn can_undo(&self) -> bool {
         // One press too many would show the hall where the author last was, such as a solution.
         let leads_to_source =
-            self.is_slide_copy() && self.history.previous() == self.lecture_source();
-        self.history.has(Way::Back) && !leads_to_source
+            self.is_slide_copy() && self.trail.history.previous() == self.lecture_source();
+        self.trail.history.has(Way::Back) && !leads_to_source
     }
 
     /// Whether there is something to redo.
     pub fn can_redo(&self) -> bool {
-        self.history.has(Way::Forward)
+        self.trail.history.has(Way::Forward)
     }
 
     /// Records the state before a change of the document.
     pub(super) fn checkpoint(&mut self) {
         self.leave_variant();
         let snapshot = self.snapshot();
-        Rc::make_mut(&mut self.history).record(snapshot);
+        Rc::make_mut(&mut self.trail.history).record(snapshot);
         self.notice = None;
+    }
+
+    /// Makes a change that adds nothing to undo.
+    pub(super) fn without_undo<T>(&mut self, change: impl FnOnce(&mut Session) -> T) -> T {
+        let history = self.trail.history.clone();
+        let result = change(self);
+        self.trail.history = history;
+        result
     }
 
     pub(super) fn undo(&mut self) {
@@ -47,11 +56,20 @@ impl Session {
 
     fn travel(&mut self, way: Way) -> bool {
         let current = self.snapshot();
-        let Some(snapshot) = Rc::make_mut(&mut self.history).travel(way, current) else {
+        let Some(snapshot) = Rc::make_mut(&mut self.trail.history).travel(way, current) else {
             return false;
         };
+        let (opened, mut selection) = (self.document.opened, Selection::clone(&self.selection));
+        self.shelve();
         self.restore(&snapshot);
-        self.own = snapshot.own;
+        self.trail.own = snapshot.own;
+        self.player.set_playing(self.player.is_playing() && self.player.stop().is_some());
+        // The open panels and the mode are no change of a document, so they stay.
+        if self.document.opened != opened {
+            selection.show_mode(self.mode());
+        }
+        let focus = self.selection.focus.clone();
+        self.selection = Rc::new(Selection { focus, pick: None, why: None, ..selection });
         true
     }
 
@@ -59,25 +77,25 @@ impl Session {
     pub(super) fn snapshot(&self) -> Snapshot {
         Snapshot {
             document: self.document.shelve(),
-            player: self.player.clone(),
+            position: self.player.position(),
             selection: self.selection.clone(),
-            own: self.own,
+            own: self.trail.own,
         }
     }
 
     pub(super) fn restore(&mut self, snapshot: &Snapshot) {
-        self.shelve();
-        let document = snapshot.document.restore();
-        // The mode belongs to a document, and is not a change of it.
-        if document.opened != self.document.opened {
-            self.selection_mut().show_mode(snapshot.selection.mode);
+        self.set_document(snapshot.document.restore(), Player::at(snapshot.position.clone()));
+        self.selection = snapshot.selection.clone();
+        if self.player.stop().is_some() && !self.is_unloaded(self.playhead()) {
+            self.present();
         }
-        self.document = Rc::new(document);
-        self.follow_interruption();
-        self.player.restore(&snapshot.player);
-        let selection = self.selection_mut();
-        selection.focus = snapshot.selection.focus.clone();
-        (selection.pick, selection.why) = (None, None);
+    }
+
+    /// Replaces the open document, and ends all that was under way in it.
+    pub(super) fn set_document(&mut self, document: Document, player: Player) {
+        self.presentation.follow(self.handle(), &document);
+        (self.document, self.player) = (Rc::new(document), player);
+        self.pending = Pending::default();
     }
 
     /// The open document.
@@ -87,7 +105,7 @@ impl Session {
 
     /// The document of free play.
     pub fn own(&self) -> Handle {
-        self.own
+        self.trail.own
     }
 
     /// Whether that one is open.
@@ -97,7 +115,7 @@ impl Session {
 
     /// Whether a document can be returned to.
     pub fn has(&self, handle: Handle) -> bool {
-        handle == self.handle() || self.shelf.get(handle).is_some()
+        handle == self.handle() || self.trail.shelved(handle).is_some()
     }
 
     /// The run at the result of the last action, with all of its stages. Unlike [`Session::saved`], it
@@ -119,9 +137,9 @@ impl Session {
 
     /// The same state, with a stored run waiting in free play.
     pub fn with_own(mut self, saved: Saved) -> Session {
-        self.opened += 1;
-        self.own = self.opened;
-        self.shelf.put(Snapshot::of(saved, self.opened), [Some(self.own), self.tour]);
+        self.user.opened += 1;
+        self.trail.own = self.user.opened;
+        self.trail.shelve(Snapshot::of(saved, self.user.opened));
         self
     }
 
@@ -132,40 +150,40 @@ impl Session {
         let activity = if is_own { Activity::Own } else { Activity::of(&saved) };
         next.open(saved, activity);
         next.follow_look(None);
-        next.sync_comparison();
-        next.into_work()
+        next.finish(self).into_work()
     }
 
     /// The same state as a correction of another one, which adds nothing to undo.
     pub fn in_place_of(mut self, other: &Session) -> Session {
         self.selection_mut().tool = other.selection.tool;
-        Session { history: other.history.clone(), ..self }
+        self.trail.history = other.trail.history.clone();
+        self
     }
 
     /// The state after a document was deleted. Only Undo leads back to it.
     pub fn without(&self, handle: Handle) -> Session {
         let mut next = self.clone();
         // After Undo, free play can refer to a document that was deleted earlier.
-        if handle == self.own || !self.has(self.own) {
+        if handle == self.trail.own || !self.has(self.trail.own) {
             next.reset_own();
         }
-        next.revisit(if handle == self.handle() { next.own } else { self.handle() });
-        next.shelf.remove(handle);
-        next.tour.take_if(|it| *it == handle);
-        next.in_place_of(self)
+        next.revisit(if handle == self.handle() { next.trail.own } else { self.handle() });
+        next.trail.forget(handle);
+        next.finish(self).in_place_of(self)
     }
 
     /// Whether a run with commands waits in free play.
     pub(super) fn has_run_aside(&self) -> bool {
-        !self.is_own() && self.shelf.get(self.own).is_some_and(|it| it.document.has_commands())
+        !self.is_own()
+            && self.trail.shelved(self.trail.own).is_some_and(|it| it.document.has_commands())
     }
 
     /// Records the state of the open document, before another one takes its place.
     pub(super) fn shelve(&mut self) {
         if self.chapter().is_some() {
-            self.tour = Some(self.handle());
+            self.trail.tour = Some(self.handle());
         }
-        self.shelf.put(self.snapshot(), [Some(self.own), self.tour]);
+        self.trail.shelve(self.snapshot());
     }
 
     /// Continues the open run as a new document, and leaves the old one as it is.
@@ -175,8 +193,8 @@ impl Session {
     }
 
     fn renew_handle(&mut self) {
-        self.opened += 1;
-        let handle = self.opened;
+        self.user.opened += 1;
+        let handle = self.user.opened;
         let identity = self.document_mut().identity_mut();
         (identity.handle, identity.is_work) = (handle, false);
     }
@@ -189,7 +207,7 @@ impl Session {
             let mut left = before.clone();
             left.shelve();
             left.checkpoint();
-            (self.shelf, self.history) = (left.shelf, left.history);
+            self.trail = left.trail;
             self.renew_handle();
         }
     }
@@ -204,13 +222,13 @@ impl Session {
 
     pub(super) fn note_own(&mut self) {
         if self.is_own() {
-            self.own = self.handle();
+            self.trail.own = self.handle();
         }
     }
 
     pub(super) fn return_to_own(&mut self) {
-        match self.has(self.own) {
-            true => self.revisit(self.own),
+        match self.has(self.trail.own) {
+            true => self.revisit(self.trail.own),
             false => self.reset_own(),
         }
         self.selection_mut().tool = None;
@@ -219,10 +237,11 @@ impl Session {
     /// Restores a document with its view. An action that was interrupted plays on to its result.
     pub(super) fn revisit(&mut self, handle: Handle) {
         self.selection_mut().tool = None;
-        let Some(snapshot) = self.shelf.get(handle).filter(|_| handle != self.handle()) else {
+        let Some(snapshot) = self.trail.shelved(handle).filter(|_| handle != self.handle()) else {
             return;
         };
         self.checkpoint();
+        self.shelve();
         self.restore(&snapshot);
         self.note_own();
         self.player.set_playing(self.player.stop().is_some());

@@ -8,10 +8,12 @@ use std::rc::Rc;
 use dynamo_sim::{Bookmark, Saved};
 
 use super::Session;
+use super::lecture::{Lecture, Presentation};
 use crate::course::lecture::{self, Presenter};
 use crate::document::Handle;
 use crate::document::activity::Activity;
 use crate::document::file::extensible;
+use crate::document::history::{History, Snapshot};
 use crate::selection::tool::Tool;
 
 /// A presentation that waits.
@@ -34,85 +36,91 @@ pub enum Origin {
     Editor,
 }
 
+/// The slide that the lecturer has left, and can return to.
+#[derive(Debug, PartialEq)]
+pub(super) struct LeftSlide {
+    lecture: Rc<Lecture>,
+    slide: Snapshot,
+    history: Rc<History>,
+    index: usize,
+    copy: Handle,
+}
+
 impl Session {
+    fn left_slide(&self) -> Option<&Rc<LeftSlide>> {
+        if let Presentation::Interrupted(left) = &self.presentation { Some(left) } else { None }
+    }
+
     /// The presentation that can be resumed.
     pub fn interruption(&self) -> Option<Interruption> {
-        let left = self.interrupted.as_ref()?;
-        let lecture = left.lecture.as_ref()?;
-        let of_lesson = left.document.followed_lesson().map(|study| study.step + study.question);
-        let origin = match lecture.origin {
-            Some(Tool::Work) => Origin::YourWork,
-            _ if lecture.before.document.is_lesson() => Origin::Lesson,
+        let left = self.left_slide()?;
+        let origin = match (left.lecture.origin, &left.lecture.before.document.activity) {
+            (Some(Tool::Work), _) => Origin::YourWork,
+            (_, Activity::Lesson(_)) => Origin::Lesson,
             _ => Origin::Editor,
         };
-        Some(Interruption { slide: of_lesson.or(left.current_step()).unwrap_or(0) + 1, origin })
+        Some(Interruption { slide: left.index + 1, origin })
     }
 
     /// Whether the copy of its slide is open, or a new cluster in place of that.
     pub fn is_slide_copy(&self) -> bool {
-        self.interrupted.is_some() && matches!(self.document.activity, Activity::Opened)
-    }
-
-    /// The state in which stored work opens, which must not pass for the copy of a slide.
-    pub(crate) fn without_interruption(&self) -> Session {
-        Session { interrupted: None, ..self.clone() }
+        self.left_slide().is_some_and(|left| self.document.identity.slide == Some(left.copy))
     }
 
     /// The state that a reload returns to: the document, and not its copy for presenting.
-    pub(crate) fn behind_copy(&self) -> &Session {
-        let lecture = self.lecture.as_ref().filter(|_| self.document.identity.is_presented);
-        lecture.map_or(self, |lecture| &lecture.before)
+    pub(crate) fn behind_copy(&self) -> Session {
+        if self.document.identity.is_presented {
+            self.changed(Session::end_lecture)
+        } else {
+            self.clone()
+        }
     }
 
     /// The document that was open when that presentation was started.
     pub(super) fn lecture_source(&self) -> Option<Handle> {
-        Some(self.interrupted.as_ref()?.lecture.as_ref()?.before.handle())
+        Some(self.left_slide()?.lecture.before.handle())
     }
 
     /// On the full page, continues at the moment on screen with a copy. Elsewhere, ends the lecture.
     pub(super) fn leave_slide(&mut self) {
-        let mut slide = self.clone();
-        self.end_lecture();
-        let is_teacher =
-            slide.lecture.as_ref().is_some_and(|lecture| lecture.presenter == Presenter::Teacher);
-        let is_practice = slide.document.study().is_some_and(|study| study.practice.is_some());
-        if !is_teacher || is_practice {
-            return;
+        let Some(lecture) = self.lecture().cloned() else { return };
+        let is_practice = self.document.study().is_some_and(|study| study.practice.is_some());
+        if lecture.presenter != Presenter::Teacher || is_practice {
+            return self.end_lecture();
         }
-        slide.player.set_playing(false);
-        let script = lecture::script_until(slide.document.own_run(), slide.playhead());
-        let bookmark = Some(Bookmark { pick: None, ..slide.bookmark() });
+        self.leave_variant();
+        self.player.set_playing(false);
+        let (slide, history) = (self.snapshot(), self.trail.history.clone());
+        let of_lesson = self.document.followed_lesson().map(|study| study.step + study.question);
+        let index = of_lesson.or(self.current_step()).unwrap_or(0);
+        let script = lecture::script_until(&self.document.run, self.playhead());
+        let bookmark = Some(Bookmark { pick: None, ..self.bookmark() });
+        self.end_lecture();
         self.open(Saved { bookmark, ..extensible(script) }, Activity::Opened);
-        self.player.keep_habits(&slide.player);
         self.selection_mut().show(slide.selection.look());
         self.notice = None;
-        self.interrupted = Some(Rc::new(slide));
+        let left = LeftSlide { lecture, slide, history, index, copy: self.handle() };
+        self.document_mut().identity_mut().slide = Some(left.copy);
+        self.presentation = Presentation::Interrupted(Rc::new(left));
     }
 
     /// Returns to the slide as it was left.
     pub(super) fn resume_lecture(&mut self) {
-        let Some(slide) = self.interrupted.clone() else { return };
+        let Some(left) = self.left_slide().cloned() else { return };
         self.end_interruption();
         self.selection_mut().tool = None;
-        let Session { document, player, selection, history, mut lecture, .. } =
-            Session::clone(&slide);
-        if let Some(lecture) = &mut lecture {
-            Rc::make_mut(lecture).before = self.clone();
-        }
-        *self =
-            Session { document, player, selection, history, lecture, notice: None, ..self.clone() };
+        let mut lecture = Lecture::clone(&left.lecture);
+        (lecture.before, lecture.trail) = (self.snapshot(), self.trail.clone());
+        self.restore(&left.slide);
+        (self.trail.history, self.notice) = (left.history.clone(), None);
+        self.presentation = Presentation::Showing(Rc::new(lecture));
     }
 
     /// Returns to where the presentation was started.
     pub(super) fn end_interruption(&mut self) {
-        if let Some(lecture) = self.interrupted.take().and_then(|slide| slide.lecture.clone()) {
-            self.revisit(lecture.before.handle());
-            self.selection_mut().tool = lecture.origin;
-        }
-    }
-
-    /// A presentation waits through examples and free play, but not while a lesson is read or edited.
-    pub(super) fn follow_interruption(&mut self) {
-        self.interrupted.take_if(|_| self.document.is_lesson() || self.document.has_own_text());
+        let Some(left) = self.left_slide().cloned() else { return };
+        self.presentation = Presentation::Off;
+        self.revisit(left.lecture.before.handle());
+        self.selection_mut().tool = left.lecture.origin;
     }
 }

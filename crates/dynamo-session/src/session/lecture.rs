@@ -8,24 +8,64 @@ use std::rc::Rc;
 use dynamo_lessons::Act;
 use dynamo_sim::{Moment, Place};
 
-use super::{Action, Session};
+use super::interruption::LeftSlide;
+use super::{Action, Playback, Select, Session};
 use crate::course::lecture::{self, Click, Deck, Position, Presenter};
 use crate::course::outline::{Outline, Role};
 use crate::course::paging::{Phase, Turn};
 use crate::course::slide::Slide;
 use crate::course::study::{Reader, Study};
-use crate::document::Document;
 use crate::document::activity::Activity;
+use crate::document::history::{Snapshot, Trail};
+use crate::document::{Document, Handle};
 use crate::selection::step_view::StepView;
 use crate::selection::tool::Tool;
 use crate::trace::order::Way;
+
+/// A transition between the states of a presentation.
+#[derive(Clone, Debug)]
+pub enum Presenting {
+    /// Begins to present the open document.
+    Begin(Presenter),
+    /// Returns to the state before that.
+    End,
+    /// Stops presenting. On the full page, a copy of the slide stays open.
+    LeaveSlide,
+    /// Returns to that slide.
+    Resume,
+    /// Returns to where that presentation was started.
+    Abandon,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Presentation {
+    Off,
+    Showing(Rc<Lecture>),
+    Interrupted(Rc<LeftSlide>),
+}
+
+impl Presentation {
+    /// Another document ends a lecture. One that is interrupted waits through examples and free
+    /// play, but not while a lesson is read or edited.
+    pub fn follow(&mut self, old: Handle, new: &Document) {
+        let ends = match self {
+            Presentation::Off => false,
+            Presentation::Showing(_) => new.identity.handle != old,
+            Presentation::Interrupted(_) => new.is_lesson() || new.has_own_text(),
+        };
+        if ends {
+            *self = Presentation::Off;
+        }
+    }
+}
 
 /// What is being presented.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Lecture {
     pub presenter: Presenter,
     /// The state to return to.
-    pub before: Session,
+    pub before: Snapshot,
+    pub trail: Trail,
     /// The list from which it was started: that of its steps, or Your work.
     pub origin: Option<Tool>,
     /// Where each step of the revealed solution ends.
@@ -35,9 +75,23 @@ pub(super) struct Lecture {
 }
 
 impl Session {
+    pub(super) fn change_presentation(&mut self, action: Presenting) {
+        match action {
+            Presenting::Begin(presenter) => self.begin_lecture(presenter),
+            Presenting::End => self.end_lecture(),
+            Presenting::LeaveSlide => self.leave_slide(),
+            Presenting::Resume => self.resume_lecture(),
+            Presenting::Abandon => self.end_interruption(),
+        }
+    }
+
+    pub(super) fn lecture(&self) -> Option<&Rc<Lecture>> {
+        if let Presentation::Showing(lecture) = &self.presentation { Some(lecture) } else { None }
+    }
+
     /// Whether a lesson or an authored run is being presented.
     pub fn is_lecture(&self) -> bool {
-        self.lecture.is_some()
+        self.lecture().is_some()
     }
 
     /// Whether its slide has no run to show.
@@ -57,13 +111,13 @@ impl Session {
 
     /// Whether the lesson is at an exercise without a result. Later steps may show its solution.
     pub fn is_before_solution(&self) -> bool {
-        self.document.followed_lesson().is_some_and(|it| self.grades.is_exercise_open(it))
+        self.document.followed_lesson().is_some_and(|it| self.user.grades.is_exercise_open(it))
     }
 
     /// Whether the slide is an exercise that can be solved on it, for its point.
     pub fn is_solvable_slide(&self) -> bool {
         let is_open = |study: &Study| study.is_at_exercise() && !study.is_revealed;
-        self.lecture.as_ref().is_some_and(|lecture| lecture.presenter == Presenter::Speaker)
+        self.lecture().is_some_and(|lecture| lecture.presenter == Presenter::Speaker)
             && self.document.followed_lesson().is_some_and(is_open)
     }
 
@@ -73,12 +127,12 @@ impl Session {
     }
 
     pub(super) fn deck(&self) -> Option<Deck<'_>> {
-        let lecture = self.lecture.as_ref()?;
+        let lecture = self.lecture()?;
         let has_acted = self.document.place != Place::Trunk;
         Some(Deck {
             presenter: lecture.presenter,
             study: self.document.followed_lesson()?,
-            grades: &self.grades,
+            grades: &self.user.grades,
             now: self.playhead(),
             is_playing: self.player.is_playing(),
             solution: if self.is_revealing() { &lecture.solution } else { &[] },
@@ -89,14 +143,14 @@ impl Session {
     /// The state in which a document of Your work is presented from its start, given the action that
     /// shows it. It is not opened for editing.
     pub fn presenting(&self, show: Action) -> Session {
-        let actions = [show, Action::Rewind, Action::Present(Some(Presenter::Teacher))];
-        let mut next =
-            actions.into_iter().fold(self.clone(), |session, action| session.reduce(action));
-        if let Some(lecture) = next.lecture.as_mut().map(Rc::make_mut) {
-            lecture.before = Session { interrupted: None, ..self.reduce(Action::Tool(None)) };
-            lecture.origin = Some(Tool::Work);
+        let mut next = self.reduce(show).reduce(Playback::Rewind);
+        next.begin_lecture(Presenter::Teacher);
+        if let Presentation::Showing(lecture) = &mut next.presentation {
+            let lecture = Rc::make_mut(lecture);
+            lecture.before = self.reduce(Select::Tool(None)).snapshot();
+            (lecture.trail, lecture.origin) = (self.trail.clone(), Some(Tool::Work));
         }
-        next
+        next.finish(self)
     }
 
     /// Begins to present the open lesson, the one that the open run's questions make, or that run.
@@ -108,21 +162,22 @@ impl Session {
         }
         // A tool has the place of the views.
         let origin = self.selection_mut().tool.take().filter(|tool| *tool == Tool::Steps);
-        let before = Session { interrupted: None, ..self.clone() };
+        self.leave_variant();
+        let (before, trail, notice) = (self.snapshot(), self.trail.clone(), self.notice.clone());
         let is_teacher = presenter == Presenter::Teacher;
         // Outside the editor, the end of a run is only where its author has stopped.
         let has_selection = is_teacher && (origin.is_some() || self.has_step(Way::Forward));
         let start = self.open_questions(self.current_step().filter(|_| has_selection));
         if !self.document.is_lesson() {
             if !is_teacher || !self.document.has_own_text() {
-                self.notice = before.notice;
+                self.notice = notice;
                 return;
             }
             self.copy_for_presenting();
         }
         let document = self.document.clone();
-        let lecture = Lecture { presenter, before, origin, solution: Vec::new(), document };
-        (self.lecture, self.interrupted) = (Some(Rc::new(lecture)), None);
+        let lecture = Lecture { presenter, before, trail, origin, solution: Vec::new(), document };
+        self.presentation = Presentation::Showing(Rc::new(lecture));
         if let Some(study) = self.document.followed_lesson() {
             self.open_slide(
                 lecture::position(study, start.step.unwrap_or(study.step)),
@@ -159,32 +214,21 @@ impl Session {
             self.document_mut().set_activity(Activity::Opened);
         }
         self.document_mut().identity_mut().is_presented = true;
-        self.history = Rc::default();
+        self.trail.history = Rc::default();
     }
 
     /// Returns to the reader's own state, or else to the start of the step that was presented last.
     pub(super) fn end_lecture(&mut self) {
-        let Some(lecture) = self.lecture.clone() else { return };
+        let Some(lecture) = self.lecture().cloned() else { return };
         let step = self.document.study().map_or(0, |it| it.step);
-        let Session { grades, opened, notices, .. } = self.clone();
-        // Results stay frozen while the page is turned.
-        *self = Session {
-            grades,
-            opened,
-            notices,
-            lecture: Some(lecture.clone()),
-            ..lecture.before.clone()
-        };
-        let own = lecture
-            .before
-            .document
-            .followed_lesson()
-            .filter(|_| lecture.origin != Some(Tool::Work));
+        self.restore(&lecture.before);
+        (self.trail, self.notice) = (lecture.trail.clone(), None);
+        self.presentation = Presentation::Off;
+        let own = self.document.followed_lesson().filter(|_| lecture.origin != Some(Tool::Work));
         if let Some(step) = own.and_then(|it| lecture::continuation(it, step)) {
             self.turn_to(step);
             self.document_mut().change_study(&|it| it.is_skipped_to = true);
         }
-        self.lecture = None;
     }
 
     /// Whether something else has taken the place of the lesson that `before` presents.
@@ -225,7 +269,7 @@ impl Session {
     }
 
     fn show_slide(&mut self, (step, question): Position) {
-        let Some(lecture) = self.lecture.clone() else { return };
+        let Some(lecture) = self.lecture().cloned() else { return };
         let Some(study) = lecture.document.study() else { return };
         self.document = lecture.document.clone();
         self.set_solution(Vec::new());
@@ -235,7 +279,7 @@ impl Session {
             self.turn_to(step);
         }
         self.document_mut().change_study(&|it| (it.step, it.question) = (step, question));
-        (self.history, self.notice) = Default::default();
+        (self.trail.history, self.notice) = Default::default();
         let selection = self.selection_mut();
         selection.view = StepView::of(&study.lesson, step).tab_on_slide();
         (selection.enlarged, selection.tool, selection.merging) = (None, None, None);
@@ -264,11 +308,11 @@ impl Session {
             }
             _ => {}
         }
-        (self.history, self.notice) = Default::default();
+        (self.trail.history, self.notice) = Default::default();
     }
 
     fn set_solution(&mut self, stops: Vec<Moment>) {
-        if let Some(lecture) = &mut self.lecture {
+        if let Presentation::Showing(lecture) = &mut self.presentation {
             Rc::make_mut(lecture).solution = stops;
         }
     }

@@ -65,13 +65,13 @@ impl Session {
         self.extend(run);
         if let Some(end) = end {
             self.play_to(end);
-            self.player.begin_click();
+            self.player.begin_click(&self.user.habits);
         }
     }
 
     pub(super) fn turn_to(&mut self, step: usize) {
         let Some(mut study) = self.document.study().cloned() else { return };
-        study.turn_to(step, self.grades.hints(&study, step));
+        study.turn_to(step, self.user.grades.hints(&study, step));
         self.document_mut().set_activity(Activity::Lesson(study.clone()));
         if study.practice.is_some() {
             return self.load_problem();
@@ -83,10 +83,8 @@ impl Session {
         self.pause_at(moment);
         if let Some(exercise) = view.solution.and_then(|it| Exercise::at(&study, it)) {
             // Turning a page is nothing to undo.
-            let history = self.history.clone();
-            let end = self.solve(&exercise);
+            let end = self.without_undo(|session| session.solve(&exercise));
             self.pause_at(end);
-            self.history = history;
         }
         let selection = self.selection_mut();
         selection.focus = key.or(selection.focus.take());
@@ -171,12 +169,9 @@ impl Session {
                 self.switch(Place::Trunk);
                 self.pause_at(start);
             }
-            Reader::Leaves => {
-                // A newcomer who skips the first lesson has nothing to undo.
-                let history = (!self.can_undo()).then(|| self.history.clone());
-                self.return_to_own();
-                self.history = history.unwrap_or_else(|| self.history.clone());
-            }
+            Reader::Leaves if self.can_undo() => self.return_to_own(),
+            // A newcomer who skips the first lesson has nothing to undo.
+            Reader::Leaves => self.without_undo(Session::return_to_own),
             Reader::PlaysFreely(true) => self.document_mut().set_activity(Activity::Sandbox(study)),
             Reader::PlaysFreely(false) => self.turn_to(step),
             Reader::GoesOn => {
@@ -211,7 +206,8 @@ impl Session {
             self.seek(at);
             let command = exercise::renumbered(command, self.document.run.get().script());
             // Being rejected may be the point of a command.
-            if let Ok(next) = self.with_command(command) {
+            let mut next = self.clone();
+            if next.act(command).is_ok() {
                 *self = next;
             }
         }
@@ -220,12 +216,12 @@ impl Session {
 
     /// The results of a lesson, which need not be open.
     pub fn results(&self, study: &Study) -> Rc<Results> {
-        self.grades.of(study)
+        self.user.grades.of(study)
     }
 
     /// Whether a practice problem is open and unanswered. Its run is not loaded until then.
     pub fn is_asking(&self) -> bool {
-        self.document.study().is_some_and(|it| self.grades.is_problem_open(it))
+        self.document.study().is_some_and(|it| self.user.grades.is_problem_open(it))
     }
 
     /// Whether there is no run to show: at an open problem, a set's results, or review questions.
@@ -241,13 +237,13 @@ impl Session {
     /// exercise. An exercise also earns its point while its text is put aside.
     pub fn has_shortcuts(&self) -> bool {
         !self.document.is_lesson()
-            && !self.document.study().is_some_and(|it| self.grades.is_exercise_open(it))
+            && !self.document.study().is_some_and(|it| self.user.grades.is_exercise_open(it))
     }
 
     /// Changes the results of the open lesson, unless it is being presented.
     pub(super) fn grade(&mut self, change: &dyn Fn(&mut Results)) {
         if let Some(study) = self.document.study().filter(|_| !self.is_lecture()) {
-            self.grades.change(study, change);
+            self.user.grades.change(study, change);
         }
     }
 
@@ -255,20 +251,20 @@ impl Session {
     pub(super) fn follow_lesson(&mut self) {
         let counts = !self.is_lecture() || self.deck().is_some_and(|deck| deck.is_solved);
         if let Some(study) = self.document.study().filter(|_| counts) {
-            self.grades.follow(study, &self.document.run, self.player.playhead());
+            self.user.grades.follow(study, &self.document.run, self.player.playhead());
         }
     }
 
     pub(super) fn restore_results(&mut self, id: Rc<str>, stored: Results) {
         let was_asking = self.is_asking();
-        self.grades.restore(id, stored);
+        self.user.grades.restore(id, stored);
         if was_asking != self.is_asking() {
             self.load_problem();
         }
     }
 
     pub(super) fn forget_results(&mut self) {
-        self.grades = Gradebook::default();
+        self.user.grades = Gradebook::default();
         self.load_problem();
     }
 
@@ -280,9 +276,9 @@ impl Session {
         };
         let problem: Option<&Problem> = study.problem().filter(|_| !self.is_asking());
         let script = Script::clone(problem.map_or(&study.lesson.script, |it| &it.script));
-        let (history, end) = (self.history.clone(), Moment::end_of(script.horizon()));
-        self.open(Saved::from(script), self.document.activity.clone());
-        (self.history, self.notice) = (history, None);
+        let (activity, end) = (self.document.activity.clone(), Moment::end_of(script.horizon()));
+        self.without_undo(|session| session.open(Saved::from(script), activity));
+        self.notice = None;
         let selection = self.selection_mut();
         (selection.focus, selection.view) =
             problem.map(|it| (it.key.clone(), it.view.into())).unzip();

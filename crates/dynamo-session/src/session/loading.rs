@@ -34,32 +34,31 @@ impl PartialEq for Loading {
 }
 
 impl Session {
-    /// Whether [`Action::LoadOn`] has work to do.
+    /// Whether [`super::Clock::LoadOn`] has work to do.
     pub fn is_loading(&self) -> bool {
-        self.loading.is_some()
+        self.pending.loading.is_some()
     }
 
     pub(super) fn begin_loading(&mut self, bookmark: Option<Moment>, recorded: Option<Recorded>) {
-        self.notices += 1;
-        let (run, notice, from) = (self.document.run.clone(), self.notices, self.playhead());
+        self.user.notices += 1;
+        let (run, notice, from) = (self.document.run.clone(), self.user.notices, self.playhead());
         let waiting = Vec::new();
-        self.loading = Some(Rc::new(Loading { run, notice, from, bookmark, recorded, waiting }));
+        self.pending.loading =
+            Some(Rc::new(Loading { run, notice, from, bookmark, recorded, waiting }));
     }
 
     /// The moment that the playhead goes to as soon as it has been simulated.
     pub(super) fn awaited(&self) -> Option<Moment> {
-        let loading = self.loading.as_ref().filter(|it| it.from == self.playhead())?;
+        let loading = self.pending.loading.as_ref().filter(|it| it.from == self.playhead())?;
         loading.bookmark.filter(|it| self.is_unloaded(*it))
     }
 
-    /// The state in which a command waits for that moment.
-    pub(super) fn with_waiting(&self, action: Action) -> Session {
-        let mut next = Session { notice: None, ..self.clone() };
-        if let Some(loading) = &mut next.loading {
+    /// Lets a command wait for that moment.
+    pub(super) fn wait_for_loading(&mut self, action: Action) {
+        self.notice = None;
+        if let Some(loading) = &mut self.pending.loading {
             Rc::make_mut(loading).waiting.push(action);
         }
-        next.follow_loading(self);
-        next
     }
 
     /// Whether a moment is in the part of a large run that has yet to be simulated.
@@ -73,14 +72,14 @@ impl Session {
             return self.pause_at(moment);
         }
         self.player.set_playing(false);
-        let recorded = self.loading.as_ref().and_then(|it| it.recorded.clone());
+        let recorded = self.pending.loading.as_ref().and_then(|it| it.recorded.clone());
         self.begin_loading(Some(moment), recorded);
     }
 
     /// After an action, loads the run that is shown now. Other notices go before its progress.
     pub(super) fn follow_loading(&mut self, before: &Session) {
         let run = self.document.run.clone();
-        self.loading.take_if(|it| !it.run.is_same_run(&run));
+        self.pending.loading.take_if(|it| !it.run.is_same_run(&run));
         if self.is_unloaded(self.playhead()) {
             // Undo, Back and a change of branch return to a moment that has to be simulated again.
             let moment = self.playhead();
@@ -91,7 +90,7 @@ impl Session {
             self.begin_loading(None, None);
         }
         self.notice.take_if(|it| it.percent.is_some());
-        if let (Some(loading), None) = (&self.loading, &self.notice) {
+        if let (Some(loading), None) = (&self.pending.loading, &self.notice) {
             let (mut text, percent) =
                 (String::from("Simulating a large run…"), Some(run.percent()));
             if !loading.waiting.is_empty() && self.awaited().is_some() {
@@ -102,17 +101,18 @@ impl Session {
     }
 
     pub(super) fn load_on(&mut self) {
-        let Some(loading) = self.loading.clone() else { return };
+        let Some(loading) = self.pending.loading.clone() else { return };
         let run = &self.document.run;
         self.extend(run.clone().towards(run.horizon(), SLICE));
         let is_due = |it: &Moment| self.playhead() == loading.from && !self.is_unloaded(*it);
         let due = loading.bookmark.filter(is_due);
         if let Some(moment) = due {
             self.pause_at(moment);
-            self.loading = Some(Rc::new(Loading { bookmark: None, ..Loading::clone(&loading) }));
+            self.pending.loading =
+                Some(Rc::new(Loading { bookmark: None, ..Loading::clone(&loading) }));
         }
         if !self.document.run.is_partial() {
-            self.loading = None;
+            self.pending.loading = None;
             self.report_problems(loading.recorded.as_ref());
         }
         for action in loading.waiting.iter().filter(|_| due.is_some()) {
@@ -123,6 +123,6 @@ impl Session {
     /// Dismisses a notice. That of the progress also stops loading; playback still simulates on.
     pub(super) fn dismiss(&mut self, number: u32) {
         self.notice.take_if(|it| it.number == number);
-        self.loading.take_if(|it| it.notice == number);
+        self.pending.loading.take_if(|it| it.notice == number);
     }
 }

@@ -12,8 +12,6 @@ use crate::merge::{Draft, Merging, put};
 /// What the user does about a conflict.
 #[derive(Clone, Debug)]
 pub enum Merge {
-    /// Has two clients put these values concurrently.
-    Create([Value; 2]),
     /// Opens the table for the siblings of a get.
     Open(RequestId),
     /// Replaces the choices.
@@ -29,15 +27,11 @@ pub enum Merge {
 impl Session {
     pub(super) fn merge(&mut self, action: Merge) -> Result<(), String> {
         match action {
-            Merge::Create(values) => {
-                let Some((view, key)) = self.conflict_start() else { return Ok(()) };
-                self.submit_all(presets::conflict(&view, &key, values.map(Some))?)?;
-            }
             Merge::Open(read) => self.open_merge(read),
             Merge::Choose(draft) => self.selection_mut().choose(draft),
             Merge::Put => {
                 let Some(it) = self.selection_mut().merging.take() else { return Ok(()) };
-                self.submit(put(it.read.client, &it.key, it.comparison().value(&it.draft)?))?;
+                self.give(put(it.read.client, &it.key, it.comparison().value(&it.draft)?).into())?;
             }
             Merge::Close => self.selection_mut().merging = None,
             Merge::Cancel => {
@@ -46,6 +40,11 @@ impl Session {
             }
         }
         Ok(())
+    }
+
+    pub(super) fn create_conflict(&mut self, values: [Value; 2]) -> Result<(), String> {
+        let Some((view, key)) = self.conflict_start() else { return Ok(()) };
+        self.submit_all(presets::conflict(&view, &key, values.map(Some))?)
     }
 
     /// Skips to where a conflict would begin, and returns the state there and the key.

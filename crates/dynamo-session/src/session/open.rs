@@ -8,56 +8,92 @@ use dynamo_sim::recorded::Recorded;
 use dynamo_sim::{Bookmark, Moment, Saved, Script, Setup};
 use dynamo_words as say;
 
-use super::{Action, Session};
-use crate::course::gradebook::Gradebook;
+use super::lecture::Presentation;
+use super::{Action, Pending, Session, User};
 use crate::course::outdated;
+use crate::course::study::Study;
 use crate::document::activity::Activity;
 use crate::document::file::{default_mode, fresh};
-use crate::document::history::Shelf;
+use crate::document::history::Trail;
 use crate::document::player::Player;
 use crate::document::revision::Revised;
-use crate::document::{Document, Edit};
+use crate::document::{Document, Edit, Handle};
 use crate::selection::{Mode, Selection};
 use crate::tour::chapter::free_play;
 use crate::tour::famous::{Famous, Staging};
 use crate::trace::index::FIRST_WORKLOAD_KEY;
 use crate::trace::problems;
 
+/// A way to another document.
+#[derive(Clone, Debug)]
+pub enum Navigate {
+    /// Opens a run at its bookmark or at its start. The user's own run is put aside.
+    Open(Box<Saved>),
+    /// Opens the run of a link.
+    OpenLink(Box<Link>),
+    /// Replaces the open run with an edited version of it.
+    Edit(Box<Saved>),
+    /// Opens an example and plays it.
+    PlayExample(Famous),
+    /// Opens a lesson at a step.
+    Study(Box<Study>, usize),
+    /// Starts a new document with this setup.
+    NewRun(Box<Setup>),
+    /// Starts a new document with the default cluster.
+    Reset,
+    /// Returns to the user's own run.
+    FreePlay,
+    /// Returns to a run that was open earlier.
+    Revisit(Handle),
+    /// Returns from trying a lesson to its list of steps.
+    EndTrial,
+}
+
 impl Default for Session {
     /// A healthy, empty cluster.
     fn default() -> Self {
-        Session::of(fresh(free_play()), Activity::Own, 0)
+        let Saved { tree, shown, .. } = fresh(free_play());
+        let selection = Selection::opening(tree.trunk(), Bookmark::default(), None);
+        let document = Document::open(tree, shown, Activity::Own, 0);
+        Session {
+            user: User::default(),
+            trail: Trail::default(),
+            presentation: Presentation::Off,
+            player: Player::at(document.run.start().into()),
+            document: Rc::new(document),
+            selection: Rc::new(selection),
+            pending: Pending::default(),
+            notice: None,
+        }
     }
 }
 
 impl Session {
-    fn of(saved: Saved, activity: Activity, opened: u32) -> Self {
-        let Saved { tree, shown: place, bookmark, .. } = saved;
-        let (bookmark, mode) =
-            (bookmark.unwrap_or_default(), activity.chapter().map(|it| it.row().mode));
-        let (document, moment) = (Document::open(tree, place, activity, opened), bookmark.moment);
-        let selection = Selection::opening(document.run.get().script(), bookmark, mode);
-        let mut session = Session {
-            document: Rc::new(document),
-            player: Player::default(),
-            selection: Rc::new(selection),
-            notice: None,
-            notices: 0,
-            loading: None,
-            history: Rc::default(),
-            shelf: Shelf::default(),
-            own: opened,
-            tour: None,
-            asked: None,
-            guess: None,
-            opened,
-            grades: Gradebook::default(),
-            answered: Rc::default(),
-            lecture: None,
-            interrupted: None,
-        };
-        session.pause_at(if session.is_unloaded(moment) { Moment::default() } else { moment });
-        session
+    pub(super) fn navigate(&mut self, action: Navigate) -> Result<(), String> {
+        match action {
+            Navigate::Open(saved) => self.show_run(*saved),
+            Navigate::OpenLink(link) => {
+                let Link { script, bookmark, recorded } = *link;
+                self.show_run(Saved { bookmark, recorded, ..script.into() });
+            }
+            Navigate::Edit(saved) => self.edit(*saved),
+            Navigate::PlayExample(example) => self.play_example(example)?,
+            Navigate::Study(study, step) => self.open_lesson(*study, step),
+            Navigate::NewRun(setup) => self.begin(*setup),
+            Navigate::Reset => self.reset(),
+            Navigate::FreePlay => self.return_to_own(),
+            Navigate::Revisit(handle) => self.revisit(handle),
+            Navigate::EndTrial => self.end_trial(),
+        }
+        Ok(())
+    }
+
+    /// Opens a run, and closes a gallery that would cover it.
+    fn show_run(&mut self, saved: Saved) {
+        self.selection_mut().tool.take_if(|tool| tool.is_gallery());
+        let activity = Activity::of(&saved);
+        self.open(saved, activity);
+        self.follow_look(None);
     }
 
     /// The script of a new document.
@@ -66,8 +102,10 @@ impl Session {
     }
 
     /// The state after an initial action, which cannot be undone.
-    pub fn begun_by(&self, action: Action) -> Session {
-        Session { history: Rc::default(), ..self.reduce(action) }
+    pub fn begun_by(&self, action: impl Into<Action>) -> Session {
+        let mut next = self.reduce(action);
+        next.trail.history = Rc::default();
+        next
     }
 
     /// The state after a reload. If the URL asks for another run than the saved one, undo leads to
@@ -89,15 +127,17 @@ impl Session {
         }
         // An empty cluster is nothing to go back to.
         if is_same || self.document.run.get().script().lines.is_empty() {
-            next.history = Rc::default();
+            next.trail.history = Rc::default();
         }
-        next
+        next.finish(self)
     }
 
     /// Opens a cluster without commands. The key stays focused, so it is the next to be written.
     pub(super) fn begin(&mut self, setup: Setup) {
         let (focus, mode) = (self.selection.focus.clone(), self.mode());
-        self.open_as_new(fresh(setup));
+        let slide = self.document.identity.slide;
+        self.open_work(fresh(setup), if self.is_own() { Activity::Own } else { Activity::Opened });
+        self.document_mut().identity_mut().slide = slide;
         self.selection_mut().focus = focus;
         self.selection_mut().show_mode(mode);
     }
@@ -112,7 +152,9 @@ impl Session {
         if !self.has_run_aside() {
             return self.reset_own();
         }
+        let slide = self.document.identity.slide;
         self.open(fresh(free_play()), Activity::Opened);
+        self.document_mut().identity_mut().slide = slide;
         self.say("This is a new cluster. Your own run is still in Free play.".into(), false);
     }
 
@@ -123,24 +165,24 @@ impl Session {
 
     /// Opens another document. Shows a notice if the run differs from its recording.
     pub(super) fn open(&mut self, saved: Saved, activity: Activity) {
-        let (recorded, has_bookmark) = (saved.recorded.clone(), saved.bookmark.is_some());
-        let moment = saved.bookmark.as_ref().map(|it| it.moment);
-        let mut next = Session::of(saved, activity, self.opened + 1);
         self.checkpoint();
         self.shelve();
-        next.shelf = self.shelf.clone();
-        next.answered = self.answered.clone();
-        next.interrupted = self.interrupted.clone();
-        next.follow_interruption();
-        if !next.is_own() {
-            next.own = self.own;
-        }
-        next.player.keep_habits(&self.player);
-        next.selection_mut().keep_panels(&self.selection);
-        let (history, grades) = (self.history.clone(), self.grades.clone());
-        *self = Session { history, grades, tour: self.tour, notices: self.notices, ..next };
+        self.user.opened += 1;
+        let Saved { tree, shown, bookmark, recorded } = saved;
+        let moment = bookmark.as_ref().map(|bookmark| bookmark.moment);
+        let mode = activity.chapter().map(|chapter| chapter.row().mode);
+        let mut selection =
+            Selection::opening(&tree.script(shown), bookmark.unwrap_or_default(), mode);
+        selection.keep_panels(&self.selection);
+        self.selection = Rc::new(selection);
+        self.set_document(
+            Document::open(tree, shown, activity, self.user.opened),
+            Player::default(),
+        );
+        self.note_own();
+        self.pause_at(moment.filter(|moment| !self.is_unloaded(*moment)).unwrap_or_default());
         if let Some(staging) = self.document.activity.staging() {
-            self.stage(staging, has_bookmark);
+            self.stage(staging, moment.is_some());
         }
         match self.document.run.is_partial() {
             true => self.begin_loading(moment, recorded),
@@ -205,11 +247,12 @@ impl Session {
 
     /// Replaces the script of the shown run, or all runs if it comes with branches.
     pub(super) fn edit(&mut self, saved: Saved) {
-        let handle = self.handle();
+        let old = self.document.identity;
         let Revised { saved, activity, is_same, notice } = self.document.revised(saved);
         self.open_work(saved, activity);
         if is_same {
-            self.document_mut().identity_mut().handle = handle;
+            let identity = self.document_mut().identity_mut();
+            (identity.handle, identity.slide) = (old.handle, old.slide);
             self.note_own();
         }
         if let (None, Some(text)) = (&self.notice, notice) {
@@ -217,14 +260,9 @@ impl Session {
         }
     }
 
-    /// Starts a new document with a run that the user has made.
-    pub(super) fn open_as_new(&mut self, saved: Saved) {
-        self.open_work(saved, if self.is_own() { Activity::Own } else { Activity::Opened });
-    }
-
     fn open_work(&mut self, saved: Saved, activity: Activity) {
         self.open(saved, activity.clone());
-        self.change(Edit::Adopt(activity, self.opened));
+        self.change(Edit::Adopt(activity, self.user.opened));
         self.document_mut().identity_mut().is_work = true;
     }
 }

@@ -19,9 +19,7 @@ const ON_A_COPY: &str = "This demonstration runs on a copy. Undo returns to your
 impl Session {
     /// The state after the last command of the run and its results, where a [`Plan`] begins.
     pub fn at_end(&self) -> Session {
-        let mut next = self.clone();
-        next.go_to_end();
-        next
+        self.changed(Session::go_to_end)
     }
 
     fn go_to_end(&mut self) {

@@ -6,21 +6,91 @@ use dynamo_sim::until::Condition;
 use dynamo_sim::{EventId, Moment, Time};
 
 use super::Session;
+use crate::document::player::Speed;
 use crate::trace::order::{self, Way, nearest_event};
 use crate::trace::search::{Progress, Search};
 use crate::trace::shared::SharedRun;
 use crate::trace::stops::{self, Stop};
 use crate::words::until as words;
 
+/// A control of the time bar.
+#[derive(Clone, Debug)]
+pub enum Playback {
+    /// Goes to a moment.
+    Seek(Moment),
+    /// Like `Seek`, but does not wait for a large run to be simulated that far.
+    Aim(Moment),
+    /// Goes to a record, and selects something if given.
+    Show(EventId, Option<Pick>),
+    /// Goes to the next event in this direction.
+    Step(Way),
+    /// Plays the next step of the run, or returns to the end of the previous one.
+    Advance(Way),
+    /// The same for a presenter, who also moves through a lesson or an explanation.
+    Page(Way),
+    /// Goes to the end of the step with this index.
+    GoTo(usize),
+    /// Goes to the start.
+    Rewind,
+    /// Starts or pauses playback.
+    Toggle,
+    /// Pauses playback.
+    Pause,
+    /// Sets the speed of playback.
+    Speed(Speed),
+    /// Runs on to the first event that fulfils a condition, slice by slice.
+    RunUntil(Condition),
+}
+
+/// What continues by itself as real time passes.
+#[derive(Clone, Debug)]
+pub enum Clock {
+    /// Plays on for so many milliseconds of real time.
+    Tick(f64),
+    /// Jumps to the next caption, for people who prefer reduced motion.
+    Still,
+    /// Continues the search for an event by one slice.
+    SearchOn,
+    /// Simulates one more slice of a large run.
+    LoadOn,
+}
+
 impl Session {
+    pub(super) fn control_playback(&mut self, action: Playback) {
+        match action {
+            Playback::Seek(moment) => self.pause_at(moment),
+            Playback::Aim(moment) => self.aim_at(moment),
+            Playback::Show(id, pick) => self.show(id, pick),
+            Playback::Step(way) => self.step(way),
+            Playback::Advance(way) if self.chapter().is_none() => self.advance(way),
+            Playback::Advance(way) | Playback::Page(way) => self.page(way),
+            Playback::GoTo(step) => self.go_to(step),
+            Playback::Rewind => self.pause_at(Moment::default()),
+            Playback::Toggle => self.toggle(),
+            Playback::Pause => self.player.set_playing(false),
+            Playback::Speed(speed) => self.user.habits.speed = speed,
+            Playback::RunUntil(condition) => {
+                self.player.set_playing(false);
+                self.look(Search::new(condition, &self.document.run, self.playhead()));
+            }
+        }
+    }
+
+    pub(super) fn follow_clock(&mut self, action: Clock) {
+        match action {
+            Clock::Tick(millis) => self.play_on(Some(millis)),
+            Clock::Still => self.play_on(None),
+            Clock::SearchOn => self.search_on(),
+            Clock::LoadOn => self.load_on(),
+        }
+    }
+
     /// The state at exactly this moment, even if that is before the nodes have started.
     pub fn paused_at(&self, moment: Moment) -> Session {
-        let mut next = self.clone();
-        next.seek(moment);
-        next.player.set_playing(false);
-        next.sync_comparison();
-        next.follow_lesson();
-        next
+        self.changed(|next| {
+            next.seek(moment);
+            next.player.set_playing(false);
+        })
     }
 
     /// Adopts a handle of the shown run that has been simulated further.
@@ -52,7 +122,7 @@ impl Session {
     }
 
     /// Goes to the nearest event in either of the compared runs.
-    pub(super) fn step(&mut self, way: Way) {
+    fn step(&mut self, way: Way) {
         let find = |session: &Session| {
             let other = session.document.comparison.as_ref().filter(|it| it.variant.is_none());
             nearest_event(&session.document.run, other.map(|it| &it.run), session.playhead(), way)
@@ -79,21 +149,21 @@ impl Session {
     }
 
     /// Plays on for so many milliseconds of real time, or else to the next still picture.
-    pub(super) fn play_on(&mut self, millis: Option<f64>) {
+    fn play_on(&mut self, millis: Option<f64>) {
         if !self.player.is_playing() {
             return;
         }
-        let mode = self.mode();
+        let (mode, habits) = (self.mode(), &mut self.user.habits);
         let run = match millis {
-            Some(millis) => self.player.tick(&self.document, mode, millis),
-            None => self.player.still(&self.document, mode),
+            Some(millis) => self.player.tick(&self.document, habits, mode, millis),
+            None => self.player.still(&self.document, habits, mode),
         };
         self.extend(run);
         self.settle();
         self.player.release_caption();
     }
 
-    pub(super) fn show(&mut self, id: EventId, pick: Option<Pick>) {
+    fn show(&mut self, id: EventId, pick: Option<Pick>) {
         let moment = self.document.run.get().trace().get(id).map(|record| record.moment);
         if let Some(moment) = moment {
             self.seek(moment);
@@ -148,14 +218,8 @@ impl Session {
         self.follow_look(None);
     }
 
-    /// Searches the played part of the run. The rest is played and searched slice by slice.
-    pub(super) fn run_until(&mut self, condition: Condition) {
-        self.player.set_playing(false);
-        self.look(Search::new(condition, &self.document.run, self.playhead()));
-    }
-
     /// Plays and searches one more slice.
-    pub(super) fn search_on(&mut self) {
+    fn search_on(&mut self) {
         let Some(search) = self.player.search() else { return };
         self.simulate_to(self.document.run.known_until() + Duration::micros(1));
         let reached = Moment::at(self.document.run.known_until().min(search.bound));

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use dynamo_core::NodeId;
 use dynamo_sim::{Command, EventId, Moment, View};
 
-use super::{Merge, Session};
+use super::{Input, Merge, Session};
 use crate::document::activity::Activity;
 use crate::document::file::extensible;
 use crate::selection::tool::Tool;
@@ -18,7 +18,36 @@ use crate::trace::order::Way;
 use crate::trace::shared::SharedRun;
 use crate::trace::stops::Stop;
 
+/// A move within the tour.
+#[derive(Clone, Debug)]
+pub enum Touring {
+    /// Takes the suggested next step.
+    Next,
+    /// Takes it with this answer to its prediction, if it has one.
+    Predict(usize),
+    /// Starts a chapter.
+    Chapter(Chapter),
+    /// Continues the open run as a chapter.
+    Guide(Chapter),
+    /// Returns to the tour, or starts it.
+    Return,
+    /// Continues the run of the tour with all controls.
+    Leave,
+}
+
 impl Session {
+    pub(super) fn tour(&mut self, action: Touring) -> Result<(), String> {
+        match action {
+            Touring::Next => self.follow_suggestion()?,
+            Touring::Predict(answer) => self.follow_with(Some(answer))?,
+            Touring::Chapter(chapter) => self.enter(chapter),
+            Touring::Guide(chapter) => self.guide(chapter),
+            Touring::Return => self.return_to_tour(),
+            Touring::Leave => self.leave_tour(),
+        }
+        Ok(())
+    }
+
     /// The step that follows the result of the action that is playing.
     pub fn suggestion(&self) -> Option<Suggestion> {
         let Activity::Chapter(chapter, example) = self.document.activity else { return None };
@@ -45,7 +74,7 @@ impl Session {
     pub fn insight(&self) -> Option<Insight> {
         let (chapter, run) = (self.chapter()?, &self.document.run);
         Some(if self.player.is_playing() {
-            let heading = self.asked.unwrap_or(chapter.row().heading).into();
+            let heading = self.pending.asked.unwrap_or(chapter.row().heading).into();
             if self.is_first_screen() {
                 Insight::opening()
             } else {
@@ -54,7 +83,7 @@ impl Session {
         } else if self.selection.merging.as_ref().is_some_and(|it| self.is_merging(it.read)) {
             Insight::merging()
         } else {
-            let verdict = self.guess.as_ref().and_then(|it| it.at(run, self.playhead()));
+            let verdict = self.pending.guess.as_ref().and_then(|it| it.at(run, self.playhead()));
             let key = self.selection.focus.as_ref()?;
             Insight { verdict, ..Insight::of(run, &self.view(), key, chapter) }
         })
@@ -74,11 +103,11 @@ impl Session {
         self.selection_mut().show(look);
         let asked = suggestion.prediction.zip(answer).map(|it| (it, self.view()));
         // These only complete a step that was paused or rewound.
-        self.guess.take_if(|_| !matches!(suggestion.step, Step::Resume | Step::Advance));
+        self.pending.guess.take_if(|_| !matches!(suggestion.step, Step::Resume | Step::Advance));
         self.take(suggestion.step, suggestion.chapter)?;
-        self.asked = Some(suggestion.question);
+        self.pending.asked = Some(suggestion.question);
         if let Some(((prediction, answer), before)) = asked {
-            self.guess = self.judge(prediction, answer, &before).map(Rc::new);
+            self.pending.guess = self.judge(prediction, answer, &before).map(Rc::new);
         }
         Ok(())
     }
@@ -91,7 +120,7 @@ impl Session {
 
     fn take(&mut self, step: Step, chapter: Chapter) -> Result<(), String> {
         match step {
-            Step::Do(stages) => return self.submit_all(stages),
+            Step::Do(stages) => return self.give(Input::Stages(stages)),
             Step::Race => return self.race(1, false),
             Step::Repeat => return self.enter_with(Chapter::Quorums, |it| it.race(2, true)),
             // In a new run, the coordinator suspects nobody and tries the put.
@@ -99,8 +128,8 @@ impl Session {
             Step::Timestamps => return self.replay_with_timestamps(),
             Step::Merge(read) if self.is_merging(read) => return self.merge(Merge::Put),
             Step::Merge(read) => return self.open_union(read),
-            Step::Preset(preset) => return self.submit_preset(preset),
-            Step::AddKeys(count) => return self.add_keys(count),
+            Step::Preset(preset) => return self.give(preset.into()),
+            Step::AddKeys(count) => return self.give(Input::AddKeys(count)),
             Step::Resume => self.resume(),
             Step::Advance => self.advance(Way::Forward),
             Step::Enter(chapter) => self.enter(chapter),
@@ -128,10 +157,7 @@ impl Session {
     ) -> Result<(), String> {
         self.enter(chapter);
         self.skip_to_result();
-        let history = self.history.clone();
-        step(self)?;
-        self.history = history;
-        Ok(())
+        self.without_undo(step)
     }
 
     fn race(&mut self, quorum: u8, reads: bool) -> Result<(), String> {
@@ -146,7 +172,7 @@ impl Session {
 
     fn time_out(&mut self) -> Result<(), String> {
         let Some(key) = self.preset_key() else { return Ok(()) };
-        self.submit_all(vec![staged::timeout(&self.view(), &key)])
+        self.give(Input::Stages(vec![staged::timeout(&self.view(), &key)]))
     }
 
     /// Detours are left out, because they may have no conflict.
@@ -173,15 +199,15 @@ impl Rehearsal for Session {
     }
 
     fn give(&mut self, stages: Vec<Vec<Command>>) -> Result<(), String> {
-        self.submit_all(stages)
+        self.give(Input::Stages(stages))
     }
 
     fn request(&mut self, request: Command) -> Result<(), String> {
-        self.submit(request)
+        self.give(request.into())
     }
 
     fn hold_message(&mut self, sent: EventId) -> Result<(), String> {
-        self.hold(sent)
+        self.give(Input::Hold(sent))
     }
 
     fn finish(&mut self) -> Moment {

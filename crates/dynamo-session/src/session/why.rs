@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use dynamo_sim::Moment;
 use dynamo_sim::explain::Question;
+use dynamo_sim::{EventId, Moment};
 
 use super::Session;
 use crate::selection::why;
@@ -12,7 +12,35 @@ use crate::trace::order::Way;
 use crate::trace::replay::Replay;
 use crate::trace::stops;
 
+/// A request for an explanation.
+#[derive(Clone, Debug)]
+pub enum Explain {
+    /// Explains something.
+    Why(Question),
+    /// Shows the second run, and explains one of its responses.
+    WhyInOther(EventId),
+    /// Shows the step of the open explanation that has this moment.
+    Step(Moment),
+    /// Plays a request again, beside the same one under another setting.
+    Replay(Replay),
+}
+
 impl Session {
+    pub(super) fn explain(&mut self, action: Explain) -> Result<(), String> {
+        match action {
+            Explain::Why(question) => self.ask_why(question),
+            Explain::WhyInOther(id) => self.ask_why_in_other(id),
+            Explain::Step(moment) => self.show_reason(moment),
+            Explain::Replay(replay) => {
+                self.vary(replay.variant)?;
+                self.selection_mut().show_mode(Mode::Key);
+                self.pause_at(replay.span[0]);
+                self.play_to(replay.span[1]);
+            }
+        }
+        Ok(())
+    }
+
     /// Opens an explanation at its moment.
     pub(super) fn ask_why(&mut self, question: Question) {
         self.close_why();
@@ -37,7 +65,7 @@ impl Session {
     }
 
     /// Shows a step of the open explanation.
-    pub(super) fn explain(&mut self, moment: Moment) {
+    fn show_reason(&mut self, moment: Moment) {
         self.player.move_to(moment);
         self.player.set_playing(false);
         self.selection_mut().before_why.explained = moment;
@@ -50,20 +78,11 @@ impl Session {
         let mut moments = why.reasons.iter().map(|it| it.moment);
         match way {
             Way::Forward => match moments.find(|it| *it > now) {
-                Some(next) => self.explain(next),
+                Some(next) => self.show_reason(next),
                 None => self.close_why(),
             },
-            Way::Back => self.explain(moments.rfind(|it| *it < now).unwrap_or(now)),
+            Way::Back => self.show_reason(moments.rfind(|it| *it < now).unwrap_or(now)),
         }
         true
-    }
-
-    /// Plays a request again, beside the same one under another setting.
-    pub(super) fn replay(&mut self, replay: &Replay) -> Result<(), String> {
-        self.vary(replay.variant)?;
-        self.selection_mut().show_mode(Mode::Key);
-        self.pause_at(replay.span[0]);
-        self.play_to(replay.span[1]);
-        Ok(())
     }
 }

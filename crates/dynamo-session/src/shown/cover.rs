@@ -13,7 +13,7 @@ use crate::selection::opening::first_key;
 use crate::selection::step_view::StepView;
 use crate::selection::tab::Tab;
 use crate::selection::{Mode, Selection};
-use crate::session::{Action, Session};
+use crate::session::{Action, Playback, Session};
 use crate::shown::sight::Sight;
 use crate::trace::cluster::is_changing;
 use crate::trace::shared::SharedRun;
@@ -63,10 +63,10 @@ pub fn of_session(session: &Session) -> Session {
     let differs =
         run.index().steps.all().iter().position(|step| step.subject == Subject::TreesDiffer);
     session.reduce(match differs.filter(|_| is_merkle(session)) {
-        Some(step) => Action::GoTo(step),
+        Some(step) => Action::Playback(Playback::GoTo(step)),
         None => {
             let script = run.get().script().clone();
-            Action::Seek(of_script(script, PRINTED_RECORDS).view.moment)
+            Action::Playback(Playback::Seek(of_script(script, PRINTED_RECORDS).view.moment))
         }
     })
 }
@@ -78,10 +78,10 @@ pub fn of_step(session: &Session, step: usize) -> Session {
     if !matches!(study.lesson.steps[step].act, Act::Goal(_)) {
         // Views withhold their verdict until something is predicted.
         let answered = start.reduce(Action::Read(Reader::Predicts(Vec::new())));
-        return answered.reduce(Action::Seek(study.ends(step)));
+        return answered.reduce(Playback::Seek(study.ends(step)));
     }
     let solved = start.reduce(Action::Read(Reader::GivesUp));
-    solved.reduce(Action::Seek(solved.player.stop().map_or(solved.playhead(), |it| it.end)))
+    solved.reduce(Playback::Seek(solved.player.stop().map_or(solved.playhead(), |it| it.end)))
 }
 
 /// How much there is to see: faults, hints, and versions of the key that differ.

@@ -12,7 +12,7 @@ use dynamo_words as say;
 
 use crate::document::Document;
 use crate::selection::step_view::StepView;
-use crate::session::{Action, Session};
+use crate::session::{Action, Explain, Session};
 use crate::trace::index::{has_workload, workloads};
 use crate::trace::shared::SharedRun;
 use crate::words;
@@ -178,8 +178,8 @@ impl Report {
     pub fn why(&self, run: usize, response: EventId) -> Action {
         match run == self.shown {
             _ if self.is_added => Action::Say(ADDED.into()),
-            true => Action::Why(Some(Question::Event(response))),
-            false => Action::WhyInOther(response),
+            true => Action::Explain(Explain::Why(Question::Event(response))),
+            false => Action::Explain(Explain::WhyInOther(response)),
         }
     }
 

@@ -15,7 +15,7 @@ use dynamo_sim::{Place, Tree};
 use crate::course::study::Study;
 use crate::document::{Document, Handle};
 use crate::selection::tool::Tool;
-use crate::session::{Action, Notice, Session};
+use crate::session::{Action, Navigate, Notice, Select, Session};
 use crate::storage::library::{Content, Entry, FREE_PLAY, Kind, Library, Scope, Version};
 pub use draft::Draft;
 pub use start::Arrival;
@@ -198,7 +198,6 @@ impl Workspace {
 
     /// The state in which the latest version of a document is open.
     pub fn open(&mut self, session: &Session, id: &str) -> Session {
-        let session = &session.without_interruption();
         let Some(entry) = self.library.get(id) else {
             return session.reduce(Action::Fail(DELETED.into()));
         };
@@ -206,14 +205,14 @@ impl Workspace {
         if let Some(known) =
             self.bindings.iter().find(|it| it.version == version && session.has(it.handle))
         {
-            return session.reduce(Action::Revisit(known.handle));
+            return session.reduce(Navigate::Revisit(known.handle));
         }
         let next = match entry.content() {
             Ok(Content::Run(saved)) => {
-                session.reduce(Action::Tool(None)).with_stored(*saved, entry.kind == Kind::Own)
+                session.reduce(Select::Tool(None)).with_stored(*saved, entry.kind == Kind::Own)
             }
             Ok(Content::Lesson(lesson)) => session
-                .reduce(Action::Study(Box::new(Study::custom(&entry.text, *lesson)), 0))
+                .reduce(Navigate::Study(Box::new(Study::custom(&entry.text, *lesson)), 0))
                 .into_work()
                 .with_author_warned(),
             Err(why) => return session.reduce(unreadable(&why)),
@@ -224,14 +223,13 @@ impl Workspace {
 
     /// The state in which a document is presented. It gets no binding, and so cannot be written.
     pub fn present(&self, session: &Session, id: &str) -> Session {
-        let session = &session.without_interruption();
         let Some(entry) = self.library.get(id) else {
             return session.reduce(Action::Fail(DELETED.into()));
         };
         session.presenting(match entry.content() {
-            Ok(Content::Run(saved)) => Action::Open(saved),
+            Ok(Content::Run(saved)) => Action::Navigate(Navigate::Open(saved)),
             Ok(Content::Lesson(lesson)) => {
-                Action::Study(Box::new(Study::custom(&entry.text, *lesson)), 0)
+                Action::Navigate(Navigate::Study(Box::new(Study::custom(&entry.text, *lesson)), 0))
             }
             Err(why) => return session.reduce(unreadable(&why)),
         })

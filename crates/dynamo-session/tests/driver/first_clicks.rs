@@ -12,7 +12,7 @@ use dynamo_session::commands::offers::{obstacle, slow_replica};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::commands::proposal;
 use dynamo_session::commands::versioning::with_versioning;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Navigate, Session};
 use dynamo_session::trace::problems::lacks_context;
 use dynamo_sim::{Command, View};
 use itertools::Itertools;
@@ -62,7 +62,7 @@ impl Click {
         let key = key();
         let preset = |preset| {
             let obstacle = obstacle(&session.document.run, view, &key, preset);
-            obstacle.is_none().then_some(Action::Preset(preset))
+            obstacle.is_none().then_some(Action::now(preset))
         };
         Some(match self {
             Click::Put(client) => {
@@ -73,11 +73,11 @@ impl Click {
             }
             Click::Get(client) => submitted(&format!("c{client} get {key}")),
             Click::Delete => submitted(&format!("c1 delete {key}")),
-            Click::Crash(node) => Action::Do(Command::Crash(node)),
-            Click::Restart(node) => Action::Do(Command::Restart(node)),
-            Click::Slow => Action::Do(slow_replica(view, &key)?),
+            Click::Crash(node) => Action::now(Command::Crash(node)),
+            Click::Restart(node) => Action::now(Command::Restart(node)),
+            Click::Slow => Action::now(slow_replica(view, &key)?),
             Click::Partition => preset(Preset::Partition)?,
-            Click::Heal => Action::Do(Command::Heal),
+            Click::Heal => Action::now(Command::Heal),
             Click::Conflict => preset(Preset::Conflict)?,
             Click::AddNode => preset(Preset::AddNode)?,
             Click::Sloppy(true) => command("set mode=sloppy"),
@@ -85,7 +85,7 @@ impl Click {
             Click::LastWriteWins(is_on) => {
                 let versions = if is_on { Versioning::Newest } else { Versioning::Dotted };
                 let saved = with_versioning(session.autosave(), versions).expect("a valid setup");
-                Action::Edit(Box::new(saved))
+                Action::Navigate(Navigate::Edit(Box::new(saved)))
             }
         })
     }

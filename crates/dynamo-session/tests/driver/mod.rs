@@ -11,13 +11,13 @@ use std::rc::Rc;
 
 use dynamo_core::Key;
 use dynamo_session::address;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Clock, Input, Navigate, Session};
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::sight::Sight;
 use dynamo_sim::{Command, Moment, Script, Setup, View};
 
 /// One animation frame at 60 Hz.
-pub const FRAME: Action = Action::Tick(1000.0 / 60.0);
+pub const FRAME: Action = Action::Clock(Clock::Tick(1000.0 / 60.0));
 
 /// The key that free play begins with.
 pub fn key() -> Key {
@@ -30,17 +30,17 @@ fn setup(fields: &str) -> Setup {
 
 /// Free play with the fields of a `setup` line.
 pub fn with_setup(fields: &str) -> Session {
-    Session::default().begun_by(Action::NewRun(Box::new(setup(fields))))
+    Session::default().begun_by(Navigate::NewRun(Box::new(setup(fields))))
 }
 
 /// The same with evenly spaced nodes.
 pub fn cluster(fields: &str) -> Session {
-    Session::default().begun_by(Action::NewRun(Box::new(setup(fields).evenly_spaced())))
+    Session::default().begun_by(Navigate::NewRun(Box::new(setup(fields).evenly_spaced())))
 }
 
 /// A script, opened at its start.
 pub fn opened(script: &str) -> Session {
-    Session::default().reduce(Action::Open(Box::new(script.parse().expect(script))))
+    Session::default().reduce(Navigate::Open(Box::new(script.parse().expect(script))))
 }
 
 /// What the page does for the hash of an address.
@@ -50,28 +50,32 @@ pub fn asked(hash: &str) -> Option<Action> {
 
 /// The action of a button that gives this command.
 pub fn command(line: &str) -> Action {
-    Action::Do(line.parse().unwrap_or_else(|error| panic!("{line}: {error}")))
+    Action::now(
+        line.parse::<dynamo_sim::Command>().unwrap_or_else(|error| panic!("{line}: {error}")),
+    )
 }
 
 /// The same in free play, where a request comes from the form, which may choose its coordinator.
 pub fn submitted(line: &str) -> Action {
     match command(line) {
-        Action::Do(Command::Operation(request)) => Action::Request(request),
+        Action::Now(Input::Command(Command::Operation(request))) => {
+            Action::Now(Input::Request(request))
+        }
         other => other,
     }
 }
 
 /// The state once playback rests after an action, with reduced motion. Live traffic never rests,
 /// so it is not waited for.
-pub fn after(session: &Session, action: Action) -> Session {
-    until(session, action, |session| session.is_live() && session.player.stop().is_none())
+pub fn after(session: &Session, action: impl Into<Action>) -> Session {
+    until(session, action.into(), |session| session.is_live() && session.player.stop().is_none())
 }
 
 /// Plays an action in stills, until playback rests or a condition holds.
 pub fn until(session: &Session, action: Action, is_over: fn(&Session) -> bool) -> Session {
     let mut session = session.reduce(action);
     while session.player.is_playing() && !is_over(&session) {
-        session = session.reduce(Action::Still);
+        session = session.reduce(Clock::Still);
     }
     session
 }

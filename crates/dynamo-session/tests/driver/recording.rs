@@ -2,7 +2,7 @@
 
 use dynamo_scene::Item;
 use dynamo_scene::layout::Size;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Clock, Session};
 use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_sim::Time;
 
@@ -28,7 +28,7 @@ impl Recording {
     pub fn of(before: &Session, action: Action) -> Recording {
         let (mut frames, mut session) = (Vec::new(), before.reduce(action));
         while session.player.is_playing() {
-            let next = session.reduce(Action::Tick(TICK as f64));
+            let next = session.reduce(Clock::Tick(TICK as f64));
             frames.push(std::mem::replace(&mut session, next));
             assert!(frames.len() * TICK < 60_000, "playback does not rest");
         }

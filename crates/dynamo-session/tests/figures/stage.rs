@@ -5,7 +5,7 @@ use dynamo_scene::layout::Size;
 use dynamo_scene::{Item, Pick, Touch};
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Clock, Input, Navigate, Select, Session, Touring};
 use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_sim::{EventId, Script};
@@ -14,14 +14,14 @@ use super::{END, HANDOFF, messages};
 
 fn open(text: &str) -> Session {
     let script: Script = text.parse().unwrap();
-    Session::default().reduce(Action::Open(Box::new(script.into()))).paused_at(END)
+    Session::default().reduce(Navigate::Open(Box::new(script.into()))).paused_at(END)
 }
 
 /// Twenty keys on five nodes, and then these lines.
 fn with_keys(lines: &str, mode: Mode) -> Session {
     let setup = "setup positions=even latency=constant-4ms anti-entropy=off gossip-every=100ms";
     let puts: String = (0..20).map(|it| format!("at {}ms c1 put k{it} v\n", 10 + 3 * it)).collect();
-    open(&format!("dynamo 1\n{setup}\n{puts}{lines}\nuntil 6s\n")).reduce(Action::Mode(mode))
+    open(&format!("dynamo 1\n{setup}\n{puts}{lines}\nuntil 6s\n")).reduce(Select::Mode(mode))
 }
 
 fn items(session: &Session, size: Size) -> Vec<Item> {
@@ -36,7 +36,7 @@ fn words(items: &[Item], id: &str) -> String {
 
 /// The label and the caption of the one step that a fault adds.
 fn fault(before: &Session, id: EventId, delay: Option<Duration>) -> Option<String> {
-    let after = before.reduce(Action::WhatIf(id, delay));
+    let after = before.reduce(Action::Now(Input::WhatIf(id, delay)));
     let given = |it: &Session| {
         let steps = it.document.run.index().steps.all().iter();
         steps
@@ -143,17 +143,17 @@ fn a_failure_stops_standing_out_when_the_replicas_restart_but_stays_marked() {
     let is_red = |it: &Session| {
         items(it, Size::default()).iter().any(|it| it.class.starts_with("client bad"))
     };
-    let mut session = Session::default().reduce(Action::Chapter(Chapter::Handoff));
+    let mut session = Session::default().reduce(Touring::Chapter(Chapter::Handoff));
     while !session.suggestion().unwrap().label.starts_with("restart") {
-        session = session.reduce(Action::Next);
+        session = session.reduce(Touring::Next);
         while session.player.is_playing() {
-            session = session.reduce(Action::Still);
+            session = session.reduce(Clock::Still);
         }
     }
     assert!(is_red(&session));
-    session = session.reduce(Action::Next);
+    session = session.reduce(Touring::Next);
     while session.player.is_playing() {
-        session = session.reduce(Action::Still);
+        session = session.reduce(Clock::Still);
         assert!(!is_red(&session));
     }
     for size in [Size::default(), Size::new(390.0, 340.0)] {
@@ -166,7 +166,7 @@ fn a_failure_stops_standing_out_when_the_replicas_restart_but_stays_marked() {
 fn lesson(name: &str, step: usize) -> Session {
     let study =
         Study::new(Some(name.into()), dynamo_lessons::source(name).unwrap().parse().unwrap());
-    Session::default().reduce(Action::Study(study.into(), step - 1))
+    Session::default().reduce(Navigate::Study(study.into(), step - 1))
 }
 
 #[test]

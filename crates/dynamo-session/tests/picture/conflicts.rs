@@ -3,7 +3,7 @@
 use dynamo_check::{Summary, report};
 use dynamo_scene::layout::Size;
 use dynamo_session::selection::why;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Navigate, Playback, Session};
 use dynamo_sim::explain::Question;
 use dynamo_sim::{Moment, Time, TraceEvent};
 
@@ -18,8 +18,9 @@ const FORK: &str = r#"at 0s c1 put basket "{\"plan\":\"free\",\"seats\":1}"; at 
 
 fn ended(script: &str) -> Session {
     let script = format!("dynamo 1\nsetup {}\nuntil 9s\n", script.replace("; ", "\n"));
-    let session = Session::default().reduce(Action::Open(Box::new(script.parse().expect(&script))));
-    session.reduce(Action::Seek(Moment::at(Time(8_000_000))))
+    let session =
+        Session::default().reduce(Navigate::Open(Box::new(script.parse().expect(&script))));
+    session.reduce(Playback::Seek(Moment::at(Time(8_000_000))))
 }
 
 /// A stage with room for the longest wordings.

@@ -7,7 +7,7 @@
 use dynamo_core::{Key, Subject};
 use dynamo_scene::layout::Size;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Input, Select, Session};
 use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_sim::{EventId, TraceEvent, View};
 
@@ -44,7 +44,7 @@ fn action(view: &View, key: &str, may_join: bool, dice: &mut Dice) -> Action {
         7..=10 => command(&format!("{client} get {key:?} {via}")),
         11 => command(&format!("{client} put other{} tea", dice.below(9))),
         12..=15 if !view.links.cuts.is_empty() => command("heal"),
-        12 | 13 => Action::Preset(Preset::Partition),
+        12 | 13 => Action::now(Preset::Partition),
         14 | 15 => {
             let all = nodes.iter().map(String::as_str).chain(["c1", "c2", "c3"]);
             let other = nodes.iter().find(|it| *it != node).expect("two nodes");
@@ -56,10 +56,10 @@ fn action(view: &View, key: &str, may_join: bool, dice: &mut Dice) -> Action {
         21 if *node != nodes[0] => {
             command(&format!("cut {node} {} {}", dice.pick(&["to", "from"]), nodes[0]))
         }
-        16 if may_join => Action::Preset(Preset::AddNode),
+        16 if may_join => Action::now(Preset::AddNode),
         _ => match view.nodes.iter().find(|it| !it.1.is_up()).filter(|_| dice.below(2) == 0) {
             Some((down, _)) => command(&format!("restart {down}")),
-            None => Action::Preset(Preset::CrashReplica),
+            None => Action::now(Preset::CrashReplica),
         },
     }
 }
@@ -101,7 +101,7 @@ fn nothing_covers_anything_at_the_end_of_a_step() {
         let (mut session, key) =
             (with_setup(&format!("nodes={nodes} seed={seed} {ring}")), key(&mut dice));
         let focus = Key::new(&*key).expect("a key");
-        session = session.reduce(Action::Focus(focus.clone()));
+        session = session.reduce(Select::Focus(focus.clone()));
         for _ in 0..ACTIONS {
             session = after(
                 &session,
@@ -109,7 +109,7 @@ fn nothing_covers_anything_at_the_end_of_a_step() {
             );
         }
         if let Some(write) = last_write(&session).filter(|_| dice.below(4) == 0) {
-            session = after(&session, Action::Hold(write));
+            session = after(&session, Action::Now(Input::Hold(write)));
         }
         for (index, step) in session.document.run.index().steps.all().iter().enumerate() {
             let sight =

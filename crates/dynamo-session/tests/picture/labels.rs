@@ -2,7 +2,7 @@
 
 use dynamo_core::Key;
 use dynamo_scene::layout::Size;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Navigate, Playback, Session, Touring};
 use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_sim::{Moment, Time};
@@ -25,7 +25,7 @@ fn contexts(session: &Session, size: Size, prefix: &str) -> String {
 
 #[test]
 fn the_tour_has_values_on_a_phone_and_contexts_from_its_third_chapter() {
-    let mut session = after(&Session::default(), Action::Chapter(Chapter::Handoff));
+    let mut session = after(&Session::default(), Touring::Chapter(Chapter::Handoff));
     while session.chapter() < Some(Chapter::Repair) {
         for picture in PHONES.map(|size| Picture::of(&session, size)) {
             check_room(&picture);
@@ -55,7 +55,7 @@ fn the_tour_has_values_on_a_phone_and_contexts_from_its_third_chapter() {
             session.chapter() == Some(Chapter::Conflicts)
                 || contexts(&session, SIZES[0], "").is_empty()
         );
-        session = after(&session, Action::Next);
+        session = after(&session, Touring::Next);
     }
     assert!(!contexts(&session, SIZES[0], "").is_empty());
 }
@@ -148,8 +148,8 @@ fn nodes_that_have_only_a_colour_are_listed_with_their_versions() {
     let script = "dynamo 1\nsetup nodes=12 positions=even key-positions=\"basket: 10\"\n\
         at 0s crash n2\nat 1ms c1 put basket tea via n1\nuntil 1s\n";
     let session = Session::default()
-        .reduce(Action::Open(Box::new(script.parse().expect("a script"))))
-        .reduce(Action::Seek(Moment::at(Time(500_000))));
+        .reduce(Navigate::Open(Box::new(script.parse().expect("a script"))))
+        .reduce(Playback::Seek(Moment::at(Time(500_000))));
     let holders = |size: Size| {
         let items = Picture::of(&session, size).items;
         let lines = items.iter().filter(|it| it.id.starts_with("holders."));

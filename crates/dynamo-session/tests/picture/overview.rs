@@ -12,7 +12,7 @@ use dynamo_scene::shape::Point;
 use dynamo_scene::{Item, Pick, Shape};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Input, Navigate, Select, Session};
 use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::{Moment, Time, TraceEvent, View};
@@ -259,14 +259,14 @@ fn action(view: &View, dice: &mut Dice) -> Action {
     match (dice.below(16), down) {
         (0..=2, _) => command(&format!("c{client} put k{key} v{} context none", dice.below(9))),
         (3, _) => command(&format!("c1 put k{key} v{}", dice.below(9))),
-        (4, _) => Action::AddKeys(8),
-        (5 | 6, _) => Action::Preset(Preset::AddNode),
-        (7 | 8, _) => Action::Preset(Preset::RemoveNode(node)),
-        (9, _) => Action::Preset(Preset::Tokens(dice.pick(&[1, 4]))),
-        (10, _) => Action::Preset(Preset::Replicas(dice.pick(&[2, 3]))),
+        (4, _) => Action::Now(Input::AddKeys(8)),
+        (5 | 6, _) => Action::now(Preset::AddNode),
+        (7 | 8, _) => Action::now(Preset::RemoveNode(node)),
+        (9, _) => Action::now(Preset::Tokens(dice.pick(&[1, 4]))),
+        (10, _) => Action::now(Preset::Replicas(dice.pick(&[2, 3]))),
         (11 | 12, None) => command(&format!("{} {node}", dice.pick(&["crash", "crash", "wipe"]))),
         (11..=13, Some(down)) => command(&format!("restart {down}")),
-        (14, _) if view.links.cuts.is_empty() => Action::Preset(Preset::Partition),
+        (14, _) if view.links.cuts.is_empty() => Action::now(Preset::Partition),
         _ => command("heal"),
     }
 }
@@ -282,8 +282,8 @@ fn every_dot_count_and_arrow_is_what_the_nodes_store_or_did() {
             "nodes={} seed={seed} {ring} anti-entropy=off gossip-every=100ms",
             4 + seed % 5
         );
-        let start = with_setup(&fields).reduce(Action::Mode(Mode::Keys));
-        let mut session = after(&start, Action::AddKeys(dice.pick(&[5, 24])));
+        let start = with_setup(&fields).reduce(Select::Mode(Mode::Keys));
+        let mut session = after(&start, Action::Now(Input::AddKeys(dice.pick(&[5, 24]))));
         for _ in 0..12 {
             let (before, old) = (view(&session), picture(&session, Mode::Keys, SIZES[0]));
             session = after(&session, action(&before, &mut dice));
@@ -324,7 +324,7 @@ fn every_dot_count_and_arrow_is_what_the_nodes_store_or_did() {
 
 fn at(script: &str, seconds: f64) -> Session {
     let saved = format!("dynamo 1\n{script}\n").parse().expect("a script");
-    let session = Session::default().begun_by(Action::Open(Box::new(saved)));
+    let session = Session::default().begun_by(Navigate::Open(Box::new(saved)));
     session.paused_at(Moment::at(Time((seconds * 1e6) as u64)))
 }
 
@@ -349,7 +349,10 @@ fn following_a_run_record_by_record_gives_the_same_inventory_as_reading_the_disk
 
 #[test]
 fn a_healthy_cluster_shows_no_damage_while_writes_are_in_flight() {
-    let session = after(&Session::default().reduce(Action::Mode(Mode::Keys)), Action::AddKeys(48));
+    let session = after(
+        &Session::default().reduce(Select::Mode(Mode::Keys)),
+        Action::Now(Input::AddKeys(48)),
+    );
     for millis in 0..170 {
         let then = session.paused_at(Moment::at(Time(millis * 1_000)));
         let damage = then.document.run.placement(&view(&then), None).inventory.damage;
@@ -444,7 +447,7 @@ fn one_key_names_the_other_keys_and_counts_them_on_their_nodes() {
     let session = keys
         .into_iter()
         .fold(Session::default(), put)
-        .reduce(Action::Type(Key::new("basket").expect("a key")));
+        .reduce(Select::Type(Key::new("basket").expect("a key")));
     let (view, picture) = (view(&session), picture(&session, Mode::Key, SIZES[0]));
     for key in &keys[1..] {
         assert_eq!(text(&picture, &format!("key.label.{key}")), Some(*key));
@@ -463,8 +466,11 @@ fn one_key_names_the_other_keys_and_counts_them_on_their_nodes() {
 
 #[test]
 fn a_new_weight_or_new_tokens_are_compared_with_the_state_before_the_click() {
-    let start = after(&Session::default().reduce(Action::Mode(Mode::Keys)), Action::AddKeys(48));
-    for action in [Action::Preset(Preset::Weight(NodeId(5), 3)), Action::Tokens(32)] {
+    let start = after(
+        &Session::default().reduce(Select::Mode(Mode::Keys)),
+        Action::Now(Input::AddKeys(48)),
+    );
+    for action in [Action::now(Preset::Weight(NodeId(5), 3)), Action::Now(Input::Tokens(32))] {
         let session = after(&start, action);
         let (before, now) = (view(&start), view(&session));
         check_moves(&before, &now, &picture(&session, Mode::Keys, SIZES[0]));

@@ -8,7 +8,7 @@ use dynamo_scene::steps::Step;
 use dynamo_scene::words::Names;
 use dynamo_scene::{Item, Pick};
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Navigate, Playback, Select, Session};
 use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_session::tour::famous::RUNS;
 use dynamo_sim::View;
@@ -189,7 +189,7 @@ impl Still<'_> {
 
 /// Checks the end of every step, and returns the kinds of statement that occurred.
 pub fn check_steps(session: &Session, name: &str) -> BTreeSet<&'static str> {
-    let (session, mut kinds) = (session.reduce(Action::Mode(Mode::Key)), BTreeSet::new());
+    let (session, mut kinds) = (session.reduce(Select::Mode(Mode::Key)), BTreeSet::new());
     let run = session.document.run.clone();
     let steps = run.index().steps.all();
     assert!(steps.is_sorted_by_key(|it| it.end), "{name}");
@@ -197,7 +197,7 @@ pub fn check_steps(session: &Session, name: &str) -> BTreeSet<&'static str> {
         if steps.get(index + 1).is_some_and(|it| it.end == step.end) {
             continue;
         }
-        let session = &session.reduce(Action::GoTo(index));
+        let session = &session.reduce(Playback::GoTo(index));
         let mut sight = Sight::of(session, session.playhead());
         sight.pick = sight.overlapped().map(Pick::Request);
         let caption = run.caption(&sight.view, None);
@@ -222,14 +222,14 @@ pub fn check_steps(session: &Session, name: &str) -> BTreeSet<&'static str> {
 pub fn check_scripts(mut kinds: BTreeSet<&str>) {
     for (name, script) in runs::all(SEEDS) {
         kinds.extend(check_steps(
-            &Session::default().reduce(Action::Open(Box::new(script.into()))),
+            &Session::default().reduce(Navigate::Open(Box::new(script.into()))),
             &name,
         ));
     }
     // Versions are numbered where nodes have letters.
     for example in RUNS.iter().filter(|it| !it.script().contains("names=")) {
         let opened =
-            Session::default().reduce(Action::Open(Box::new(example.script().parse().unwrap())));
+            Session::default().reduce(Navigate::Open(Box::new(example.script().parse().unwrap())));
         kinds.extend(check_steps(&opened, example.name));
     }
     assert_eq!(kinds.len(), 12, "{kinds:?}");

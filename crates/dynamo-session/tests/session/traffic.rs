@@ -4,13 +4,13 @@ use dynamo_lab::health::variant::Variant;
 use dynamo_scene::replicas::merged;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Branching, Clock, Navigate, Playback, Select, Session};
 use dynamo_session::shown::health::Report;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::{Moment, Time};
 
 fn act(session: &Session, command: &str) -> Session {
-    session.reduce(Action::Do(command.parse().expect("a command")))
+    session.reduce(Action::now(command.parse::<dynamo_sim::Command>().expect("a command")))
 }
 
 fn switched_on() -> Session {
@@ -21,7 +21,7 @@ fn switched_on() -> Session {
 
 /// The session after some real seconds.
 fn watched(session: Session, seconds: usize) -> Session {
-    (0..seconds * 10).fold(session, |session, _| session.reduce(Action::Tick(100.0)))
+    (0..seconds * 10).fold(session, |session, _| session.reduce(Clock::Tick(100.0)))
 }
 
 fn report(session: &Session) -> std::rc::Rc<Report> {
@@ -35,13 +35,13 @@ fn traffic_plays_in_real_time_and_no_action_stops_it() {
     assert_eq!(session.playhead().time, Time(12_001_000));
     assert_eq!(session.mode(), Mode::Keys);
     let actions = [
-        Action::Preset(Preset::CrashReplica),
-        Action::Preset(Preset::Partition),
-        Action::Do("set r=1".parse().unwrap()),
-        Action::Do("heal".parse().unwrap()),
-        Action::Preset(Preset::AddNode),
-        Action::Do("c1 put basket milk".parse().unwrap()),
-        Action::Preset(Preset::Conflict),
+        Action::now(Preset::CrashReplica),
+        Action::now(Preset::Partition),
+        Action::now("set r=1".parse::<dynamo_sim::Command>().unwrap()),
+        Action::now("heal".parse::<dynamo_sim::Command>().unwrap()),
+        Action::now(Preset::AddNode),
+        Action::now("c1 put basket milk".parse::<dynamo_sim::Command>().unwrap()),
+        Action::now(Preset::Conflict),
     ];
     for action in actions {
         let before = session.playhead().time;
@@ -53,8 +53,8 @@ fn traffic_plays_in_real_time_and_no_action_stops_it() {
     assert!(session.document.tree.branches().is_empty());
 
     // Reading resumes after each command, and a link reads everything anew.
-    let replayed = Session::default().reduce(Action::OpenLink(Box::new(session.link())));
-    let session = session.reduce(Action::Pause);
+    let replayed = Session::default().reduce(Navigate::OpenLink(Box::new(session.link())));
+    let session = session.reduce(Playback::Pause);
     assert_eq!(replayed.notice, None);
     assert_eq!(report(&replayed).runs[0].1, report(&session).runs[0].1);
     let (run, until) = (&session.document.run, session.document.run.known_until());
@@ -80,7 +80,7 @@ fn default_traffic_has_few_siblings_until_a_partition() {
         (0..10).map(at).sum()
     };
     let healthy = watched(switched_on(), 20);
-    let parted = watched(healthy.reduce(Action::Preset(Preset::Partition)), 20);
+    let parted = watched(healthy.reduce(Action::now(Preset::Partition)), 20);
     let counts = [conflicts(&healthy), conflicts(&parted)];
     assert!(counts[0] <= 40 && counts[1] >= 100, "{counts:?}");
 }
@@ -89,9 +89,9 @@ fn default_traffic_has_few_siblings_until_a_partition() {
 fn automatic_speed_plays_a_heavy_workload_at_a_hundred_requests_per_second() {
     let load = "at 0s workload clients=24 rate=1000 reads=0.5 keys=40 skew=0 length=1s\n";
     let script = format!("dynamo 1\nsetup nodes=5 seed=5\n{load}{load}until 1s\n");
-    let session = Session::default().reduce(Action::Open(Box::new(script.parse().unwrap())));
-    let session = session.reduce(Action::Seek(Moment::at(Time(400_000)))).reduce(Action::Pause);
-    let session = watched(session.reduce(Action::Toggle), 2);
+    let session = Session::default().reduce(Navigate::Open(Box::new(script.parse().unwrap())));
+    let session = session.reduce(Playback::Seek(Moment::at(Time(400_000)))).reduce(Playback::Pause);
+    let session = watched(session.reduce(Playback::Toggle), 2);
     let played = session.playhead().time.as_micros() - 400_000;
     assert!((90_000..=100_000).contains(&played), "{played}");
 }
@@ -99,16 +99,16 @@ fn automatic_speed_plays_a_heavy_workload_at_a_hundred_requests_per_second() {
 #[test]
 #[ignore = "slow"]
 fn default_traffic_lasts_five_minutes_and_says_when_it_reaches_the_limit() {
-    let faulty = switched_on().reduce(Action::Preset(Preset::CrashReplica));
-    let end = faulty.reduce(Action::Seek(Moment::at(Time(3_000_000_000))));
+    let faulty = switched_on().reduce(Action::now(Preset::CrashReplica));
+    let end = faulty.reduce(Playback::Seek(Moment::at(Time(3_000_000_000))));
     assert!(end.playhead().time > Time(300_000_000), "{}", end.playhead());
     assert!(end.notice.is_some_and(|it| it.text.contains("reached the limit")));
 }
 
 #[test]
 fn the_same_run_with_a_strict_quorum_gets_the_same_traffic_and_faults() {
-    let session = watched(switched_on(), 6).reduce(Action::Vary(Variant::Sloppy(false)));
-    let session = watched(session.reduce(Action::Preset(Preset::Partition)), 5);
+    let session = watched(switched_on(), 6).reduce(Branching::Vary(Variant::Sloppy(false)));
+    let session = watched(session.reduce(Action::now(Preset::Partition)), 5);
     let both = report(&session);
     let [(sloppy, one), (strict, other)] = &both.runs[..] else { panic!("two runs") };
     assert_eq!([sloppy, strict], ["sloppy quorum", "strict quorum"]);
@@ -119,7 +119,7 @@ fn the_same_run_with_a_strict_quorum_gets_the_same_traffic_and_faults() {
     let asking = session.reduce(both.why(1, failure));
     assert!(asking.text().starts_with(&session.document.tree.trunk().to_string()));
     assert!(asking.document.shown_variant().is_some() && asking.mode() == Mode::Key);
-    let back = asking.reduce(Action::Close);
+    let back = asking.reduce(Select::Close);
     assert!(back.document.run.is_same_run(&session.document.run) && back.player.is_playing());
     assert_eq!((back.playhead(), back.mode()), (session.playhead(), Mode::Keys));
 

@@ -7,7 +7,7 @@ use dynamo_session::files::opening;
 use dynamo_session::selection::Mode;
 use dynamo_session::selection::look::Look;
 use dynamo_session::selection::tab::Tab;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Navigate, Playback, Session};
 use dynamo_sim::Seed;
 
 use crate::integration::driver::{after, clicked, command, labels};
@@ -102,18 +102,18 @@ fn a_student_solves_it_their_own_way_and_continues_from_the_solution() {
     for (step, label) in ["put", "set R", "put"].into_iter().enumerate() {
         assert!(!it.is_step_over(), "{label}");
         it = read(&it, Reader::GoesOn);
-        assert_eq!(it.playhead(), list.reduce(Action::GoTo(step)).playhead());
+        assert_eq!(it.playhead(), list.reduce(Playback::GoTo(step)).playhead());
         assert!(it.is_step_over(), "{label}");
         it = read(&it, Reader::Turns(step + 1));
     }
     assert_eq!(labels(&it), ["put", "set R", "put"], "the solution is not in the student's run");
-    assert!(!after(&it, Action::Toggle).is_step_over());
+    assert!(!after(&it, Playback::Toggle).is_step_over());
     it = after(&after(&it, command("crash n2")), command("c1 put basket own"));
     assert!(it.is_step_over());
 
     it = read(&it, Reader::Turns(4));
     assert!(it.notice.clone().unwrap().text.contains("author's solution"));
-    assert_eq!(it.playhead(), list.reduce(Action::GoTo(5)).playhead());
+    assert_eq!(it.playhead(), list.reduce(Playback::GoTo(5)).playhead());
     assert_eq!(labels(&it), labels(&list)[..9]);
     assert_eq!(read(&it, Reader::Turns(5)).selection.view, Some(Tab::Replicas));
     it = after(&read(&it, Reader::Turns(7)), command("c1 put basket own"));
@@ -153,7 +153,7 @@ fn a_trial_leads_back_to_the_list_and_starts_without_results() {
         Action::Read(Reader::GivesUp),
     );
     assert!(shown.is_trial() && shown.is_step_over());
-    let back = shown.reduce(Action::EndTrial);
+    let back = shown.reduce(Navigate::EndTrial);
     assert!(back.is_own() && back.document.tree == list.document.tree);
     let again = back.trial().unwrap();
     assert!(!again.results(again.document.study().unwrap()).is_graded(4));
@@ -184,7 +184,7 @@ fn any_step_of_random_clicks_can_be_a_question() {
             let index = draw.below(13) as usize;
             let action = LINES
                 .get(index)
-                .map_or_else(|| Action::Preset(PRESETS[index - LINES.len()]), |it| command(it));
+                .map_or_else(|| Action::now(PRESETS[index - LINES.len()]), |it| command(it));
             list = after(&list, action);
         }
         for step in 0..labels(&list).len() {

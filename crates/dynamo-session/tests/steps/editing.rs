@@ -3,7 +3,9 @@
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
 use dynamo_session::selection::tab::Tab;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{
+    Action, Branching, Clock, Input, Navigate, Playback, Select, Session,
+};
 use dynamo_session::trace::order::Way;
 use dynamo_sim::{Command, Place, Seed};
 
@@ -13,16 +15,16 @@ use crate::integration::driver::{after, caption, clicked, command, labels, opene
 #[test]
 fn an_inserted_put_causes_no_conflict_and_the_original_remains() {
     let old = clicked(&["c1 put basket a", "c1 put basket b", "c1 get basket"]);
-    let new = after(&old.reduce(Action::GoTo(0)), command("c1 put basket x"));
+    let new = after(&old.reduce(Playback::GoTo(0)), command("c1 put basket x"));
     assert_eq!(labels(&new), ["put", "put", "put", "c1 get"]);
-    assert_eq!(caption(&new.reduce(Action::GoTo(3))), "c1 gets C, “b”.");
-    assert_eq!(labels(&new.reduce(Action::Switch(Place::Trunk))), labels(&old));
+    assert_eq!(caption(&new.reduce(Playback::GoTo(3))), "c1 gets C, “b”.");
+    assert_eq!(labels(&new.reduce(Branching::Switch(Place::Trunk))), labels(&old));
     assert_eq!(new.reduce(Action::Undo).document.tree, old.document.tree);
 }
 
 #[test]
 fn a_put_before_a_crash_finds_the_node_up() {
-    let start = clicked(&["crash n3"]).reduce(Action::Rewind);
+    let start = clicked(&["crash n3"]).reduce(Playback::Rewind);
     assert_eq!(labels(&after(&start, command("c1 put basket a"))), ["put", "crash n3"]);
 }
 
@@ -30,7 +32,7 @@ fn a_put_before_a_crash_finds_the_node_up() {
 fn a_join_during_a_partition_is_one_step() {
     let session = [Preset::Partition, Preset::AddNode]
         .into_iter()
-        .fold(clicked(&["c1 put basket a"]), |it, preset| after(&it, Action::Preset(preset)));
+        .fold(clicked(&["c1 put basket a"]), |it, preset| after(&it, Action::now(preset)));
     assert_eq!(labels(&session)[..4], ["put", "partition", "add n6", "gossip"]);
 }
 
@@ -38,7 +40,7 @@ fn a_join_during_a_partition_is_one_step() {
 fn steps_return_after_traffic() {
     let session = Session::default();
     let traffic = session.document.run.index().loads.next_traffic(session.playhead());
-    let on = session.reduce(Action::Do(Command::Workload(traffic))).reduce(Action::Still);
+    let on = session.reduce(Action::now(Command::Workload(traffic))).reduce(Clock::Still);
     let put = on.reduce(command("workload off")).reduce(command("c1 put basket a"));
     assert!(put.document.run.index().steps.is_after_traffic());
 }
@@ -46,20 +48,20 @@ fn steps_return_after_traffic() {
 #[test]
 fn links_and_files_keep_the_caption_mode_and_view_of_any_step() {
     let session = clicked(&["crash n3", "c1 put basket a", "restart n3"]);
-    let session = after(&session.reduce(Action::Mode(Mode::Keys)), Action::AddKeys(4));
+    let session = after(&session.reduce(Select::Mode(Mode::Keys)), Action::Now(Input::AddKeys(4)));
     assert_eq!(labels(&session)[4..], ["handoff", "4 puts"]);
-    let edited = captioned(&session.reduce(Action::GoTo(4)), 4, "[hint] Home.")
+    let edited = captioned(&session.reduce(Playback::GoTo(4)), 4, "[hint] Home.")
         .with_outline(&|it| it.items[4].look.view = Some(Tab::Replicas), false);
     let link = Link::read(&edited.link().fragment().unwrap()).unwrap().unwrap();
     for mut it in
-        [Session::default().reduce(Action::OpenLink(Box::new(link))), opened(&edited.text())]
+        [Session::default().reduce(Navigate::OpenLink(Box::new(link))), opened(&edited.text())]
     {
         assert_eq!(
             (caption(&it).as_str(), it.selection.view),
             ("[hint] Home.", Some(Tab::Replicas))
         );
         for (step, mode) in [(5, Mode::Keys), (3, Mode::Key)] {
-            it = it.reduce(Action::GoTo(step));
+            it = it.reduce(Playback::GoTo(step));
             assert_eq!((it.mode(), it.selection.view), (mode, None));
         }
         assert_eq!(caption(&it), "n3 starts.");
@@ -117,7 +119,7 @@ fn a_moved_step_keeps_its_caption_and_stays_selected() {
 fn a_title_reaches_links_and_files_also_from_a_branch() {
     let session = clicked(&["c1 put basket a", "c1 get basket"]).with_title("Week", "", false);
     let session = session.with_title("Week 7 ", "Why?\nBecause.", true);
-    let branch = after(&session.reduce(Action::GoTo(0)), command("crash n3"));
+    let branch = after(&session.reduce(Playback::GoTo(0)), command("crash n3"));
     assert_eq!(branch.link().script.about, ["# Week 7", "# Why? Because."]);
     assert_eq!(opened(&session.text()).document.title().unwrap(), "Week 7");
     assert_eq!(session.reduce(Action::Undo).document.title(), None);
@@ -126,7 +128,7 @@ fn a_title_reaches_links_and_files_also_from_a_branch() {
 #[test]
 fn swapped_lines_of_a_script_get_a_notice() {
     let session = opened("dynamo 1\nsetup nodes=5\nat 1s crash n1\nat 2s crash n2");
-    let edit = |text: &str| session.reduce(Action::Edit(Box::new(text.parse().unwrap()))).notice;
+    let edit = |text: &str| session.reduce(Navigate::Edit(Box::new(text.parse().unwrap()))).notice;
     assert!(
         edit("dynamo 1\nsetup nodes=5\nat 2s crash n2\nat 1s crash n1")
             .unwrap()
@@ -173,12 +175,12 @@ fn random_clicks_rewinds_moves_and_edits_keep_steps_in_order() {
             let chosen = below(expected.len().max(1));
             match (below(9), actions(&session).get(chosen)) {
                 (0, Some((step, _))) => {
-                    (session, position) = (session.reduce(Action::GoTo(*step)), chosen + 1)
+                    (session, position) = (session.reduce(Playback::GoTo(*step)), chosen + 1)
                 }
                 (kind @ (1 | 2), Some((step, _))) => {
                     let commands = vec![new; kind - 1];
                     let Ok(next) =
-                        session.reduce(Action::GoTo(*step)).with_commands(*step, &commands)
+                        session.reduce(Playback::GoTo(*step)).with_commands(*step, &commands)
                     else {
                         continue;
                     };
@@ -192,8 +194,8 @@ fn random_clicks_rewinds_moves_and_edits_keep_steps_in_order() {
                 }
                 (kind, _) => {
                     let next = match kind % 2 {
-                        0 => after(&session, Action::Do(new.clone())),
-                        _ => session.reduce(Action::Do(new.clone())).at_result(),
+                        0 => after(&session, Action::now(new.clone())),
+                        _ => session.reduce(Action::now(new.clone())).at_result(),
                     };
                     if next.document.tree != session.document.tree {
                         // A crash or restart takes the place of a later one that it makes pointless.
@@ -210,7 +212,7 @@ fn random_clicks_rewinds_moves_and_edits_keep_steps_in_order() {
             let context = format!("seed {seed}: {:?}\n{}", labels(&session), run.get().script());
             assert!(all.iter().map(|it| &it.1).eq(&expected), "{context}");
             for (count, (step, _)) in all.iter().enumerate() {
-                let events = run.events_at(session.reduce(Action::GoTo(*step)).playhead());
+                let events = run.events_at(session.reduce(Playback::GoTo(*step)).playhead());
                 let shown = run.index().acts.iter().filter(|it| (it.0 as usize) < events);
                 assert_eq!(shown.count(), count + 1, "{context}");
             }

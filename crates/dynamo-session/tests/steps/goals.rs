@@ -6,7 +6,7 @@ use dynamo_scene::stage::{GET_THROUGH, POWER, RELEASE};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::course::outline::Role;
 use dynamo_session::course::study::{Reader, Study};
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Input, Navigate, Playback, Session};
 use dynamo_session::shown::exercise::{Control, Entries, controls};
 use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_sim::{Command, Moment, Time};
@@ -26,11 +26,13 @@ fn click(session: &Session, text: &str) -> Session {
         writes.next_back().expect("a write")
     };
     let action = match text.split_once(' ').unwrap_or((text, "")) {
-        ("Hold", to) => Action::Hold(write(to)),
-        ("Drop", to) => Action::WhatIf(write(to), None),
-        ("Add", _) => Action::Preset(Preset::AddNode),
-        ("Partition", _) => Action::Preset(Preset::Partition),
-        _ if let Ok(Command::Operation(request)) = text.parse() => Action::Request(request),
+        ("Hold", to) => Action::Now(Input::Hold(write(to))),
+        ("Drop", to) => Action::Now(Input::WhatIf(write(to), None)),
+        ("Add", _) => Action::now(Preset::AddNode),
+        ("Partition", _) => Action::now(Preset::Partition),
+        _ if let Ok(Command::Operation(request)) = text.parse() => {
+            Action::Now(Input::Request(request))
+        }
         _ => command(text),
     };
     after(session, action)
@@ -73,7 +75,7 @@ fn attempt(start: &Session, presses: &str) -> Session {
             let is_up = session.document.run.get().view_at(session.playhead()).nodes[&node].is_up();
             session = after(
                 &session,
-                Action::Do(if is_up { Command::Crash(node) } else { Command::Restart(node) }),
+                Action::now(if is_up { Command::Crash(node) } else { Command::Restart(node) }),
             );
             continue;
         }
@@ -164,7 +166,7 @@ fn an_open_exercise_has_power_buttons_but_no_shortcut() {
 fn starting_over_leaves_a_dead_end() {
     let start = begin(&teach(GUIDE, "get .. get", "Read milk.").0);
     // Time alone spoils it too: a fallback node hands the write off.
-    let waited = attempt(&start, "Power n5").reduce(Action::Seek(Moment::at(Time(5_000_000))));
+    let waited = attempt(&start, "Power n5").reduce(Playback::Seek(Moment::at(Time(5_000_000))));
     for stuck in [attempt(&start, "Send to=n1; Get; Send to=n2; Get; Send to=n3; Get"), waited] {
         assert!(is_dead_end(&stuck));
         let again = stuck.reduce(Action::Read(Reader::StartsOver));
@@ -317,7 +319,7 @@ fn the_run_plays_on_to_a_verdict_and_the_controls_do_not_merge() {
         ("r-plus-w-and-still-stale", 5, "Sloppy quorum; Put", false),
     ] {
         let study = Study::new(Some(name.into()), dynamo_lessons::named(name).unwrap().unwrap());
-        let start = Session::default().reduce(Action::Study(Box::new(study), number - 1));
+        let start = Session::default().reduce(Navigate::Study(Box::new(study), number - 1));
         let end = attempt(&start, presses);
         assert_eq!(
             end.is_step_over(),

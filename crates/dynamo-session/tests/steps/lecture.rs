@@ -9,7 +9,7 @@ use dynamo_session::course::slide::{Slide, kind};
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::course::task::Practice;
 use dynamo_session::files::opening;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Branching, Navigate, Playback, Presenting, Session};
 use dynamo_session::shown::cover;
 use dynamo_session::trace::order::Way;
 use dynamo_sim::Place;
@@ -44,7 +44,9 @@ fn list() -> Session {
 }
 
 fn own() -> Study {
-    let Ok(Action::Study(study, _)) = opening(&list().markdown()) else { panic!("no lesson") };
+    let Ok(Action::Navigate(Navigate::Study(study, _))) = opening(&list().markdown()) else {
+        panic!("no lesson")
+    };
     *study
 }
 
@@ -53,14 +55,14 @@ fn all() -> impl Iterator<Item = Study> {
 }
 
 fn reading(study: &Study, step: usize) -> Session {
-    Session::default().reduce(Action::Study(Box::new(study.clone()), step))
+    Session::default().reduce(Navigate::Study(Box::new(study.clone()), step))
 }
 
 /// The state before the first press and after each one.
 fn walk(start: &Session, presenter: Presenter) -> Vec<Session> {
-    let first = start.reduce(Action::Present(Some(presenter)));
+    let first = start.reduce(Presenting::Begin(presenter));
     let next =
-        |it: &Session| it.has_step(Way::Forward).then(|| after(it, Action::Page(Way::Forward)));
+        |it: &Session| it.has_step(Way::Forward).then(|| after(it, Playback::Page(Way::Forward)));
     let all: Vec<_> = std::iter::successors(Some(first), next).take(100).collect();
     assert!(all.len() < 100, "no end");
     all
@@ -113,8 +115,8 @@ fn a_lesson_made_by_clicking_is_presented_from_its_link_and_from_its_list() {
         assert_eq!(all.iter().map(|it| words(&slide(it))).collect::<Vec<_>>(), expected);
         assert!(all.iter().all(|it| it.notice.is_none()));
     }
-    let end = walk(&list, Presenter::Teacher)[7].reduce(Action::Present(None));
-    assert!(end.document == list.document && end.playhead() == list.playhead());
+    let end = walk(&list, Presenter::Teacher)[7].reduce(Presenting::End);
+    assert!(end.document.shelve() == list.document.shelve() && end.playhead() == list.playhead());
     assert!(
         list.markdown().contains("## Watch: put\n")
             && list.markdown().contains("## Prediction 1\n")
@@ -142,9 +144,9 @@ fn every_lesson_asks_before_it_answers_in_both_directions_and_changes_no_result(
                 assert_eq!(is_run, pair[1].playhead() > pair[0].playhead(), "{at}");
                 answers += 1;
             }
-            let back = pair[1].reduce(Action::Page(Way::Back));
+            let back = pair[1].reduce(Playback::Page(Way::Back));
             assert_eq!((slide(&back), back.playhead()), (before, pair[0].playhead()), "{at}");
-            for it in [pair[1].clone(), pair[1].reduce(Action::Present(None))] {
+            for it in [pair[1].clone(), pair[1].reduce(Presenting::End)] {
                 assert_eq!(it.results(&study), start.results(&study), "{at}");
             }
         }
@@ -168,7 +170,7 @@ fn a_student_is_shown_no_answer_of_an_open_task() {
         // A link can name any step, and from there the clicker goes back, too.
         let mut all = walk(&reading(&study, study.lesson.steps.len()), Presenter::Student);
         while let Some(last) = all.last().filter(|it| it.has_step(Way::Back)) {
-            all.push(last.reduce(Action::Page(Way::Back)));
+            all.push(last.reduce(Playback::Page(Way::Back)));
         }
         let open: Vec<_> = forward.iter().chain(&all).filter(|it| is_graded(&slide(it))).collect();
         assert!(open.len() > usize::from(exercise.is_some()), "{}", study.id);
@@ -191,17 +193,17 @@ fn a_presented_solution_earns_nothing_and_a_students_own_attempt_survives() {
     let attempt = after(&reading(&study, 4), command("c1 get basket"));
     let shown = walk(&attempt, Presenter::Teacher).swap_remove(2);
     assert!(shown.is_step_over());
-    let left = shown.reduce(Action::Present(None));
-    assert!(left.document == attempt.document);
-    let elsewhere = shown.reduce(Action::FreePlay).reduce(Action::Revisit(attempt.handle()));
-    for it in [left.reduce(Action::Undo), left.reduce(Action::SwitchBy(1)), elsewhere] {
+    let left = shown.reduce(Presenting::End);
+    assert!(left.document.shelve() == attempt.document.shelve());
+    let elsewhere = shown.reduce(Navigate::FreePlay).reduce(Navigate::Revisit(attempt.handle()));
+    for it in [left.reduce(Action::Undo), left.reduce(Branching::SwitchBy(1)), elsewhere] {
         assert!(!it.is_lecture() && !it.results(&study).is_graded(5));
     }
 
     let solved = after(&left, command("c1 put basket own"));
     let all = walk(&solved, Presenter::Student);
     assert!(has_answer(&slide(&all[1])) && step(&all[all.len() - 1]) == 6);
-    let read_on = all[3].reduce(Action::Present(None)).reduce(Action::Read(Reader::Turns(7)));
+    let read_on = all[3].reduce(Presenting::End).reduce(Action::Read(Reader::Turns(7)));
     assert!(read_on.results(&study).is_complete(&study));
 }
 

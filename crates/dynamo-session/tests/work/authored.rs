@@ -6,7 +6,7 @@ use dynamo_samples::{sample, samples};
 use dynamo_session::course::outline::Role;
 use dynamo_session::files::{opened, opening};
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Navigate, Session};
 use dynamo_session::storage::workspace::{Arrival, file};
 use dynamo_sim::Saved;
 
@@ -39,7 +39,7 @@ fn a_later_visit_leaves_a_lesson_alone_and_a_reload_continues_it() {
     let stored = tab.list().remove(0);
     for arrival in [Arrival::Reload, Arrival::Panic] {
         assert_eq!(tab.reload(arrival).editing(), Some("Week 1"));
-        tab.follow(EXAMPLE).reload(arrival).act(Action::FreePlay);
+        tab.follow(EXAMPLE).reload(arrival).act(Navigate::FreePlay);
         assert_eq!(tab.editing(), Some("Week 1"));
     }
     let other = tab.another();
@@ -49,7 +49,7 @@ fn a_later_visit_leaves_a_lesson_alone_and_a_reload_continues_it() {
         let mut script = later.reload(Arrival::Reload).session.document.tree.trunk().clone();
         assert_eq!((&script, later.editing()), (&Session::blank(), None));
         script.setup.config.versions = Versioning::Newest;
-        demonstrate(later.act(Action::Edit(Box::new(script.into()))));
+        demonstrate(later.act(Navigate::Edit(Box::new(script.into()))));
         assert!(later.list().contains(&stored));
         assert_eq!(later.open(&stored.id).editing(), Some("Week 1"));
     }
@@ -58,7 +58,7 @@ fn a_later_visit_leaves_a_lesson_alone_and_a_reload_continues_it() {
 #[test]
 fn a_run_that_another_tab_has_titled_is_not_open_for_editing() {
     let returns: [fn(&mut Tab) -> &mut Tab; 3] = [
-        |it| it.follow(EXAMPLE).act(Action::FreePlay),
+        |it| it.follow(EXAMPLE).act(Navigate::FreePlay),
         |it| it.reload(Arrival::Reload),
         |it| it.reload(Arrival::Panic),
     ];
@@ -114,7 +114,11 @@ fn a_lesson_in_markdown_returns_from_its_file_letter_for_letter() {
     let list = tab.list();
     assert_eq!((&list[0].entry.text, file::of_entry(&list[0].entry)), (&text, saved));
     for name in ["Rumours (your copy)", "Rumours (your copy 2)"] {
-        let Ok(Action::Study(edited, _)) = opening(&format!("{text}\n{name}\n")) else { panic!() };
+        let Ok(Action::Navigate(Navigate::Study(edited, _))) =
+            opening(&format!("{text}\n{name}\n"))
+        else {
+            panic!()
+        };
         assert_eq!(
             tab.open_file(&text).change(|it| it.with_markdown(*edited)).editing(),
             Some(name)

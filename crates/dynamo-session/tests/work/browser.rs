@@ -8,7 +8,7 @@ use dynamo_core::{Key, Value};
 use dynamo_lab::risks::{Demonstration, Risk, demonstrate};
 use dynamo_session::commands::plan::Plan;
 use dynamo_session::files;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Input, Session};
 use dynamo_session::storage::library::{Library, Listed, Scope, Storage};
 use dynamo_session::storage::workspace::{Arrival, Workspace, file};
 
@@ -56,7 +56,7 @@ pub fn show_me(session: &Session, risk: Risk) -> Option<Action> {
     let values = [Value::new("jam").ok()?, Value::new("rye").ok()?];
     let Demonstration { commands, end } =
         demonstrate(&end.document.run.get(), end.playhead(), risk, &key, &values)?;
-    Some(Action::Perform(Rc::new(Plan { commands, end })))
+    Some(Action::Now(Input::Plan(Rc::new(Plan { commands, end }))))
 }
 
 pub struct Tab {
@@ -100,7 +100,8 @@ impl Tab {
         self
     }
 
-    pub fn act(&mut self, action: Action) -> &mut Tab {
+    pub fn act(&mut self, action: impl Into<Action>) -> &mut Tab {
+        let action = action.into();
         if !self.workspace.intercept(&self.session, &action) {
             self.change(|it| it.reduce(action)).change(Session::at_result);
         }
@@ -108,7 +109,7 @@ impl Tab {
     }
 
     pub fn command(&mut self, line: &str) -> &mut Tab {
-        self.act(Action::Do(line.parse().expect(line)))
+        self.act(Action::now(line.parse::<dynamo_sim::Command>().expect(line)))
     }
 
     pub fn follow(&mut self, hash: &str) -> &mut Tab {

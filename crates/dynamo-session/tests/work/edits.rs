@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use dynamo_session::course::outline::Role;
 use dynamo_session::course::study::Study;
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Branching, Navigate, Playback, Select, Session};
 use dynamo_session::trace::order::Way;
 use dynamo_sim::{Place, Saved, Script, Tree};
 
@@ -73,7 +73,7 @@ pub fn edit(
     }
     let (items, script) = (session.outline().items, document.tree.script(document.place));
     let step = below(items.len().max(1));
-    let command = |line: &str| Action::Do(line.parse().expect("a command"));
+    let command = |line: &str| Action::now(line.parse::<dynamo_sim::Command>().expect("a command"));
     let put = command(&format!("c1 put basket {value}"));
     Some(match below(if items.is_empty() { 5 } else { 17 }) {
         0..=2 => (session.reduce(put), local(adding(&value, ""))),
@@ -82,7 +82,7 @@ pub fn edit(
             session.reduce(command(["crash n3", "restart n3", "c2 get basket"][below(3)])),
             local(Effect::default()),
         ),
-        6 => (session.reduce(Action::GoTo(step)).reduce(put), local(adding(&value, ""))),
+        6 => (session.reduce(Playback::GoTo(step)).reduce(put), local(adding(&value, ""))),
         7 | 8 => (
             session.with_outline(&|it| it.items[step].caption.clone_from(&text), false),
             adding(&text, &items[step].caption),
@@ -115,19 +115,22 @@ pub fn edit(
         }
         13 => {
             let typed = script.to_string().replacen("\nat ", &format!("\n# {text}\nat "), 1);
-            (session.reduce(Action::Edit(Box::new(typed.parse().ok()?))), local(adding(&text, "")))
+            (
+                session.reduce(Navigate::Edit(Box::new(typed.parse().ok()?))),
+                local(adding(&text, "")),
+            )
         }
         14 => {
             let old = session.markdown();
             let (heading, rest) = old.split_once('\n')?;
-            let list = session.reduce(Action::Tool(Some(Tool::Steps)));
+            let list = session.reduce(Select::Tool(Some(Tool::Steps)));
             (list.with_list(&format!("# {text}\n{rest}"))?, adding(&text, heading))
         }
         15 => {
             let printed = script.to_string();
             let old = words(&printed).into_iter().rfind(|it| it.starts_with("Value"))?;
             let typed = printed.replace(&format!("\"{old}\""), &format!("\"{value}\""));
-            let next = session.reduce(Action::Edit(Box::new(typed.parse().ok()?)));
+            let next = session.reduce(Navigate::Edit(Box::new(typed.parse().ok()?)));
             let is_plain = document.tree.branches().is_empty() && session.is_own();
             assert!(!is_plain || next.handle() == session.handle(), "a small edit of\n{script}");
             // Otherwise the other branches may not fit, and then stay in the old document.
@@ -135,7 +138,7 @@ pub fn edit(
         }
         _ => {
             let Place::Branch(index) = document.place else { return None };
-            (session.reduce(Action::Drop(index)), Effect { drops: true, ..Effect::default() })
+            (session.reduce(Branching::Drop(index)), Effect { drops: true, ..Effect::default() })
         }
     })
 }

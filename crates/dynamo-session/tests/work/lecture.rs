@@ -5,7 +5,9 @@ use dynamo_session::course::lecture::Presenter;
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{
+    Action, Branching, Clock, Input, Navigate, Playback, Presenting, Session,
+};
 use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_session::trace::order::Way;
 use dynamo_session::{address, files};
@@ -14,8 +16,8 @@ use dynamo_sim::Place;
 use super::browser::Tab;
 use crate::integration::driver::{after, after_all, caption, labels, script};
 
-const PRESENT: Action = Action::Present(Some(Presenter::Teacher));
-const NEXT: Action = Action::Page(Way::Forward);
+const PRESENT: Action = Action::Presenting(Presenting::Begin(Presenter::Teacher));
+const NEXT: Action = Action::Playback(Playback::Page(Way::Forward));
 const SOLUTION: [&str; 3] = ["heal", "c2 get ledger", "c2 put ledger \"rent, books, fuel\""];
 
 /// The editor with ten steps: the sixth is predicted, and the last four are an exercise.
@@ -50,11 +52,11 @@ fn every_slide_can_be_left_for_a_copy_and_resumed() {
         for action in [NEXT, NEXT] {
             let is_moving = tab.session.player.stop().is_none();
             tab.change(|session| match is_moving {
-                true => session.reduce(action).reduce(Action::Tick(300.0)),
+                true => session.reduce(action).reduce(Clock::Tick(300.0)),
                 false => after(session, action),
             });
-            let slide = tab.session.reduce(Action::Pause);
-            let (copy, now) = (tab.act(Action::LeaveSlide).session.clone(), slide.playhead());
+            let slide = tab.session.reduce(Playback::Pause);
+            let (copy, now) = (tab.act(Presenting::LeaveSlide).session.clone(), slide.playhead());
             assert_eq!(copy.playhead(), now);
             assert_eq!(copy.document.run.events_at(now), slide.document.run.events_at(now));
             assert!(dynamo_session::trace::order::last_command(&copy.document.run) <= now);
@@ -67,12 +69,12 @@ fn every_slide_can_be_left_for_a_copy_and_resumed() {
     }
     assert!(tab.list().iter().any(|listed| listed.entry.text.contains("crash n2")));
     let slide = tab.session.slide();
-    tab.act(Action::LeaveSlide)
-        .act(Action::Reset)
+    tab.act(Presenting::LeaveSlide)
+        .act(Navigate::Reset)
         .follow(super::EXAMPLE)
-        .act(Action::ResumeLecture);
+        .act(Presenting::Resume);
     assert_eq!(tab.session.slide(), slide);
-    tab.act(Action::LeaveSlide).act(Action::EndInterruption);
+    tab.act(Presenting::LeaveSlide).act(Presenting::Abandon);
     assert_eq!((tab.session.selection.tool, tab.editing()), (Some(Tool::Work), None));
 }
 
@@ -82,11 +84,11 @@ fn the_editor_presents_from_the_selected_step_without_its_answer_and_is_returned
     for (selected, slide, is_answered) in
         [(2, 2, true), (5, 5, false), (7, 6, false), (9, 6, false)]
     {
-        let editor = tab.act(Action::GoTo(selected)).session.clone();
+        let editor = tab.act(Playback::GoTo(selected)).session.clone();
         let shown = &tab.act(PRESENT).session;
         assert_eq!(shown.document.study().map(|study| study.step), Some(slide));
         assert_eq!(shown.slide().map(|slide| slide.is_answered), Some(is_answered));
-        tab.act(Action::LeaveSlide).command("crash n2").act(Action::EndInterruption);
+        tab.act(Presenting::LeaveSlide).command("crash n2").act(Presenting::Abandon);
         assert_eq!(
             (tab.session.text(), tab.session.selection.tool),
             (editor.text(), Some(Tool::Steps))
@@ -100,7 +102,7 @@ fn a_fault_in_a_presented_run_is_not_stored() {
     let mut tab = Tab::first();
     let stored = kept(tab.command(super::PUT).title("Week"));
     assert!(script(&tab.act(PRESENT).command("crash n2").session).contains("crash n2"));
-    assert_eq!(kept(tab.act(Action::LeaveSlide).act(Action::EndInterruption)), stored);
+    assert_eq!(kept(tab.act(Presenting::LeaveSlide).act(Presenting::Abandon)), stored);
     assert!(!script(&tab.session).contains("crash n2"));
 }
 
@@ -115,9 +117,9 @@ fn a_reload_while_presenting_returns_to_the_document() {
 #[test]
 fn a_stored_run_does_not_pass_for_the_copy_of_a_slide() {
     let mut tab = week();
-    tab.act(PRESENT).act(Action::LeaveSlide).command("crash n2");
+    tab.act(PRESENT).act(Presenting::LeaveSlide).command("crash n2");
     let experiment = tab.list().into_iter().find(|listed| !listed.entry.is_kept).expect("a run");
-    tab.act(Action::ResumeLecture).act(Action::LeaveSlide);
+    tab.act(Presenting::Resume).act(Presenting::LeaveSlide);
     assert!(!tab.open(&experiment.id).session.is_slide_copy());
 }
 
@@ -127,7 +129,7 @@ fn a_solution_takes_a_press_for_each_step() {
     let mut slide = editor.reduce(PRESENT);
     for (step, sentences) in [(6, 1), (7, 1), (8, 2), (9, 3)] {
         slide = after(&slide, NEXT);
-        assert_eq!(caption(&slide), caption(&editor.reduce(Action::GoTo(step))));
+        assert_eq!(caption(&slide), caption(&editor.reduce(Playback::GoTo(step))));
         assert_eq!(slide.slide().expect("a slide").solution.len(), sentences);
     }
     assert!(!slide.has_step(Way::Forward));
@@ -137,15 +139,15 @@ fn a_solution_takes_a_press_for_each_step() {
 fn only_an_exercise_that_is_solved_by_hand_in_a_deck_earns_its_point() {
     let (start, study) = homework();
     let slide = |presenter| {
-        start.reduce(Action::Present(Some(presenter))).reduce(Action::Read(Reader::Turns(6)))
+        start.reduce(Presenting::Begin(presenter)).reduce(Action::Read(Reader::Turns(6)))
     };
     let solved = after_all(&slide(Presenter::Speaker), &SOLUTION);
     assert!(solved.results(&study).right == [7] && !solved.has_step(Way::Forward));
-    let copy = after_all(&slide(Presenter::Teacher).reduce(Action::LeaveSlide), &SOLUTION);
+    let copy = after_all(&slide(Presenter::Teacher).reduce(Presenting::LeaveSlide), &SOLUTION);
     for session in [
         (0..4).fold(slide(Presenter::Speaker), |session, _| after(&session, NEXT)),
-        after_all(&slide(Presenter::Student), &SOLUTION).reduce(Action::LeaveSlide),
-        copy.reduce(Action::EndInterruption),
+        after_all(&slide(Presenter::Student), &SOLUTION).reduce(Presenting::LeaveSlide),
+        copy.reduce(Presenting::Abandon),
     ] {
         assert!(session.document.is_lesson());
         assert_eq!(session.results(&study), start.results(&study));
@@ -155,8 +157,9 @@ fn only_an_exercise_that_is_solved_by_hand_in_a_deck_earns_its_point() {
 #[test]
 fn work_after_presenting_is_progress_and_the_last_task_completes_the_lesson() {
     let (start, study) = homework();
-    let first = start.reduce(Action::Present(Some(Presenter::Student)));
-    let left = (0..12).fold(first, |session, _| after(&session, NEXT)).reduce(Action::LeaveSlide);
+    let first = start.reduce(Presenting::Begin(Presenter::Student));
+    let left =
+        (0..12).fold(first, |session, _| after(&session, NEXT)).reduce(Presenting::LeaveSlide);
     assert_eq!(left.results(&study).step, 1);
     for session in [left.reduce(Action::Read(Reader::AsksForHint)), after_all(&left, &["heal"])] {
         assert!(session.results(&study).step == 7 && !session.results(&study).is_complete(&study));
@@ -174,14 +177,17 @@ fn work_after_presenting_is_progress_and_the_last_task_completes_the_lesson() {
 #[ignore = "slow"]
 fn a_branch_at_any_step_leaves_the_original_byte_for_byte() {
     let original = week().session;
-    let presets = [Preset::CrashReplica, Preset::AddNode, Preset::Conflict].map(Action::Preset);
+    let presets = [Preset::CrashReplica, Preset::AddNode, Preset::Conflict].map(Action::now);
     for step in [0, 1, 4, 7] {
-        for action in presets.iter().cloned().chain([Action::AddKeys(3)]) {
-            let branch = original.reduce(Action::GoTo(step)).reduce(action).at_result();
+        for action in presets.iter().cloned().chain([Action::Now(Input::AddKeys(3))]) {
+            let branch = original.reduce(Playback::GoTo(step)).reduce(action).at_result();
             let branch = after_all(&branch, &["c1 get ledger"]);
             assert_eq!(branch.document.tree.branches().len(), 1, "{}", branch.text());
             assert_eq!(branch.document.tree.trunk(), original.document.tree.trunk());
-            assert_eq!(branch.reduce(Action::Switch(Place::Trunk)).markdown(), original.markdown());
+            assert_eq!(
+                branch.reduce(Branching::Switch(Place::Trunk)).markdown(),
+                original.markdown()
+            );
         }
     }
 }
@@ -196,7 +202,7 @@ fn doing_a_later_step_early_is_a_branch_too() {
         .title("Week")
         .session
         .clone();
-    tab.act(Action::GoTo(0)).command("crash n2");
+    tab.act(Playback::GoTo(0)).command("crash n2");
     assert_eq!(labels(&tab.session)[..3], ["put", "crash n2", "c1 get"]);
     assert_eq!(tab.session.document.tree.trunk(), original.document.tree.trunk());
 }
@@ -205,13 +211,13 @@ fn doing_a_later_step_early_is_a_branch_too() {
 fn an_answer_has_to_be_checked_only_while_its_step_has_another_result() {
     let original =
         week().session.with_outline(&|outline| outline.items[5].caption = "So.".into(), false);
-    let crashed = after_all(&original.reduce(Action::GoTo(1)), &["crash n2"]);
+    let crashed = after_all(&original.reduce(Playback::GoTo(1)), &["crash n2"]);
     let strict =
         script(&original).replace("seed=1", "seed=1 mode=strict").parse().expect("a script");
     for edited in [
         crashed.clone(),
         original.with_commands(1, &[]).expect("no partition"),
-        original.reduce(Action::Edit(Box::new(strict))),
+        original.reduce(Navigate::Edit(Box::new(strict))),
     ] {
         let [changed] = &edited.unchecked_answers()[..] else { panic!("{}", script(&edited)) };
         assert!(
@@ -220,14 +226,14 @@ fn an_answer_has_to_be_checked_only_while_its_step_has_another_result() {
         assert_eq!(edited.with_answer_checked(changed).unchecked_answers(), []);
         assert_eq!(edited.reduce(Action::Undo).unchecked_answers(), []);
     }
-    assert_eq!(crashed.reduce(Action::Switch(Place::Trunk)).unchecked_answers(), []);
-    let harmless = after_all(&original.reduce(Action::GoTo(0)), &["c1 get ledger"]);
+    assert_eq!(crashed.reduce(Branching::Switch(Place::Trunk)).unchecked_answers(), []);
+    let harmless = after_all(&original.reduce(Playback::GoTo(0)), &["c1 get ledger"]);
     assert_eq!(harmless.unchecked_answers(), []);
 }
 
 #[test]
 fn an_exported_partition_has_no_button() {
-    let session = week().session.reduce(Action::GoTo(1));
+    let session = week().session.reduce(Playback::GoTo(1));
     let sight = Sight::of(&session, session.playhead());
     let heals = |items: Vec<dynamo_scene::Item>| format!("{items:?}").contains("Heal");
     assert!(heals(sight.items(Frame::default())) && !heals(sight.exported()));
@@ -243,4 +249,24 @@ fn only_the_author_is_told_of_unused_lines() {
     student.follow(&address::fragment(&author.session).expect("a link"));
     assert!(student.session.document.is_lesson());
     assert!(student.notice().is_empty() && student.session.unused_lines().is_empty());
+}
+
+#[test]
+fn only_the_copy_of_a_slide_and_a_new_cluster_in_its_place_resume_the_lecture() {
+    let own = after_all(&Session::default(), &["put basket milk"]);
+    let slide =
+        own.reduce(address::lesson("two-writers-two-values", 0)).reduce(PRESENT).reduce(NEXT);
+    let copy = slide.reduce(Presenting::LeaveSlide);
+    let cluster = copy.reduce(Navigate::Reset);
+    for session in [&copy, &cluster, &cluster.reduce(Action::Undo)] {
+        assert!(session.is_slide_copy() && session.reduce(PRESENT).document.is_lesson());
+    }
+    let untitled = Navigate::Open(Box::new("put lamp on".parse().expect("a script")));
+    for other in [untitled, Navigate::PlayExample(dynamo_session::tour::famous::RUNS[0])] {
+        let session = copy.reduce(other);
+        assert!(!session.is_slide_copy());
+        assert_eq!(script(&session.reduce(PRESENT)), script(&session));
+        let resumed = session.reduce(Presenting::Resume);
+        assert_eq!((script(&resumed), resumed.playhead()), (script(&slide), slide.playhead()));
+    }
 }

@@ -9,7 +9,9 @@ use dynamo_lab::health::variant::Variant;
 use dynamo_lab::risks::Risk;
 use dynamo_session::course::lecture::Presenter;
 use dynamo_session::course::study::Reader;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{
+    Action, Branching, Explain, Navigate, Playback, Presenting, Session, Touring,
+};
 use dynamo_session::storage::library::{Listed, Status};
 use dynamo_session::storage::workspace::Arrival;
 use dynamo_session::tour::famous::SLOPPY_AGAINST_STRICT;
@@ -28,13 +30,13 @@ fn is_authored(version: &Version) -> bool {
 fn demonstration(session: &Session, below: &mut dyn FnMut(usize) -> usize) -> Option<Action> {
     let (risks, span) = (Risk::QUESTIONS.concat(), [session.playhead(); 2]);
     Some(match below(8) {
-        0 => Action::Replay(Replay {
+        0 => Action::Explain(Explain::Replay(Replay {
             setting: String::new(),
             variant: Variant::Sloppy(false),
             result: "",
             span,
-        }),
-        1 => Action::PlayExample(SLOPPY_AGAINST_STRICT),
+        })),
+        1 => Action::Navigate(Navigate::PlayExample(SLOPPY_AGAINST_STRICT)),
         2 => Action::Read(Reader::GivesUp),
         _ => show_me(session, risks[below(risks.len())])?,
     })
@@ -44,12 +46,12 @@ fn demonstration(session: &Session, below: &mut dyn FnMut(usize) -> usize) -> Op
 fn lecture(tab: &mut Tab, below: &mut dyn FnMut(usize) -> usize) {
     for _ in 0..below(4) {
         if tab.session.is_lecture() {
-            tab.act(Action::Page([Way::Forward, Way::Back][below(2)]));
+            tab.act(Playback::Page([Way::Forward, Way::Back][below(2)]));
         }
     }
     if tab.session.is_lecture() {
         let now = tab.command("crash n2").session.playhead();
-        let copy = &tab.act(Action::LeaveSlide).session;
+        let copy = &tab.act(Presenting::LeaveSlide).session;
         assert!(copy.playhead() == now && !is_authored(&seen(copy)), "{:#?}", seen(copy));
     }
 }
@@ -126,20 +128,24 @@ fn walk(seed: u64, choices: usize) {
         history[active].push(old.handle());
         println!("seed {seed}, time {time}: tab {active} does {choice}");
         match (choice, listed) {
-            (0, _) => _ = tab.act(Action::Reset),
+            (0, _) => _ = tab.act(Navigate::Reset),
             (1, _) => _ = tab.follow("#open=the-write-that-survives"),
-            (2, _) => _ = tab.act(Action::OpenLink(Box::new(old.link()))),
+            (2, _) => _ = tab.act(Navigate::OpenLink(Box::new(old.link()))),
             (3, _) => _ = tab.follow(["#lesson=n-r-and-w", "#chapter=handoff"][below(2)]),
             (4, _) => _ = tab.change(|it| it.trial().unwrap_or(old)),
-            (5, _) => _ = tab.act(Action::EndTrial),
-            (6 | 7, _) => _ = tab.act(Action::FreePlay),
+            (5, _) => _ = tab.act(Navigate::EndTrial),
+            (6 | 7, _) => _ = tab.act(Navigate::FreePlay),
             (8 | 9, _) => {
-                _ = tab.act(Action::Revisit(history[active][below(history[active].len())]))
+                _ = tab.act(Navigate::Revisit(history[active][below(history[active].len())]))
             }
             (10, _) => _ = tab.act(Action::Read(Reader::PlaysFreely(old.document.is_lesson()))),
-            (11, _) => _ = tab.act(Action::SwitchBy([-1, 1][below(2)])),
+            (11, _) => _ = tab.act(Branching::SwitchBy([-1, 1][below(2)])),
             (12, _) => {
-                _ = tab.act(if old.chapter().is_some() { Action::LeaveTour } else { Action::Tour })
+                _ = tab.act(if old.chapter().is_some() {
+                    Action::Touring(Touring::Leave)
+                } else {
+                    Action::Touring(Touring::Return)
+                })
             }
             (13 | 14, _) => {
                 _ = tab.reload([Arrival::Reload, Arrival::Panic, Arrival::SecondPanic][below(3)])
@@ -173,8 +179,8 @@ fn walk(seed: u64, choices: usize) {
             (52..=57, _) => {
                 match listed.filter(|listed| listed.entry.is_kept && choice < 54) {
                     Some(listed) => tab.present(&listed.id),
-                    None if old.interruption().is_some() => tab.act(Action::ResumeLecture),
-                    None => tab.act(Action::Present(Some(Presenter::Teacher))),
+                    None if old.interruption().is_some() => tab.act(Presenting::Resume),
+                    None => tab.act(Presenting::Begin(Presenter::Teacher)),
                 };
                 lecture(tab, &mut below);
                 let texts = |list: &[Listed]| -> Vec<String> {
@@ -182,9 +188,9 @@ fn walk(seed: u64, choices: usize) {
                 };
                 assert_eq!(texts(&tab.list()), texts(&list));
             }
-            (58 | 59, _) => _ = tab.act(Action::EndInterruption),
+            (58 | 59, _) => _ = tab.act(Presenting::Abandon),
             (60 | 61, _) if is_authored(&seen(&old)) && !old.document.is_lesson() => {
-                let new = &tab.act(Action::Rewind).command("c2 get basket").session;
+                let new = &tab.act(Playback::Rewind).command("c2 get basket").session;
                 if new.document.place != Place::Trunk {
                     assert_eq!(new.document.tree.trunk(), old.document.tree.trunk());
                 }
@@ -193,7 +199,7 @@ fn walk(seed: u64, choices: usize) {
             (50, _) => {
                 let other =
                     format!("dynamo 1\nsetup nodes=5\nat 7{time}ms c3 put shelf{time} jam\n");
-                tab.act(Action::Edit(Box::new(other.parse().expect("a script"))));
+                tab.act(Navigate::Edit(Box::new(other.parse().expect("a script"))));
                 // An empty cluster has nothing to lose.
                 if old.document.tree.script(old.document.place).lines.is_empty()
                     && !is_authored(&seen(&old))

@@ -2,7 +2,7 @@
 
 use dynamo_session::address::options;
 use dynamo_session::course::study::Reader;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Playback, Session};
 use dynamo_session::shown::cover;
 use dynamo_sim::link::Link;
 use gloo_utils::{document, window};
@@ -59,7 +59,7 @@ fn set(dispatch: &Dispatch, theme: &UseStateHandle<Theme>, asked: &JsValue) {
         // As in the address.
         let script = dispatch.session().document.run.get().script().clone();
         let link = Link::of(script, &format!("t={}", time.as_string()?)).ok()?;
-        link.bookmark.map(|bookmark| dispatch.dispatch(Action::Seek(bookmark.moment)))
+        link.bookmark.map(|bookmark| dispatch.dispatch(Playback::Seek(bookmark.moment)))
     });
     follow("mode", "a name such as \"keys\"", &|name| {
         name.as_string().map(|name| dispatch.dispatch(options::mode(&name)))
@@ -72,7 +72,7 @@ fn set(dispatch: &Dispatch, theme: &UseStateHandle<Theme>, asked: &JsValue) {
 
 fn set_playing(dispatch: &Dispatch, play: bool) {
     if play != dispatch.session().player.is_playing() {
-        dispatch.dispatch(Action::Toggle);
+        dispatch.dispatch(Playback::Toggle);
     }
 }
 

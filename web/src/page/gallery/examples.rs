@@ -1,6 +1,6 @@
 //! The gallery of examples.
 
-use dynamo_session::session::Action;
+use dynamo_session::session::Navigate;
 use dynamo_session::tour::famous::{Famous, RUNS};
 use dynamo_words as say;
 use yew::prelude::*;
@@ -21,7 +21,7 @@ pub fn examples(dispatch: &Dispatch) -> Html {
 
 fn card(dispatch: &Dispatch, run: Famous) -> Html {
     let is_shown = dispatch.session().document.activity.example() == Some(run);
-    let onclick = dispatch.callback::<MouseEvent>(Action::PlayExample(run));
+    let onclick = dispatch.callback::<MouseEvent>(Navigate::PlayExample(run));
     html! {
         <li key={run.name}>
             <button type="button" class="gallery-card famous" aria-current={is_shown.then_some("true")} {onclick}>

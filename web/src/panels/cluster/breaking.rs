@@ -6,7 +6,7 @@ use dynamo_session::commands::offers::{self, obstacle};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::Action;
+use dynamo_session::session::{Action, Navigate, Select};
 use dynamo_sim::Command;
 use dynamo_sim::script::Workload;
 use dynamo_words as say;
@@ -83,13 +83,15 @@ impl Breaking {
             html! { <button type="button" class="link" {title} onclick={dispatch.callback::<MouseEvent>(action)}>{ text }</button> }
         };
         let reset = html! {
-            if self.can_reset { { link(say::controls::RESET.into(), "Start again with a new cluster", Action::Reset) } }
+            if self.can_reset { { link(say::controls::RESET.into(), "Start again with a new cluster", Action::Navigate(Navigate::Reset)) } }
         };
         let other = if self.traffic.is_some() { Workload::off() } else { self.next_traffic };
-        let toggle = dispatch.callback::<MouseEvent>(Action::Do(Command::Workload(other)));
+        let toggle = dispatch.callback::<MouseEvent>(Action::now(Command::Workload(other)));
         let rate = self.traffic.map(|it| say::traffic::rate(it.rate, say::number::keys(it.keys)));
         let rate = rate.map(|text| match self.can_reset {
-            true => link(text, say::traffic::CHANGE, Action::Tool(Some(Tool::Load))),
+            true => {
+                link(text, say::traffic::CHANGE, Action::Select(Select::Tool(Some(Tool::Load))))
+            }
             false => tag::hint(text),
         });
         let body = html! {

@@ -1,7 +1,7 @@
 //! A button of the cluster's controls, as data that can be compared between renders.
 
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::session::Action;
+use dynamo_session::session::{Action, Input};
 use dynamo_sim::Command;
 
 use crate::kit::prelude::*;
@@ -46,9 +46,9 @@ impl Offer {
     pub fn html(&self, dispatch: &Dispatch) -> Html {
         let (action, obstacle) = match self.press.clone() {
             Press::Preset(Preset::Conflict) => return html! { <CreateConflict /> },
-            Press::Do(command) => (Action::Do(command), None),
-            Press::Preset(preset) => (Action::Preset(preset), None),
-            Press::AddKeys => (Action::AddKeys(BATCH), None),
+            Press::Do(command) => (Action::now(command), None),
+            Press::Preset(preset) => (Action::now(preset), None),
+            Press::AddKeys => (Action::Now(Input::AddKeys(BATCH)), None),
             Press::Blocked(why) => (Action::Say(why.clone()), Some(why)),
         };
         let label = (self.name != self.text).then(|| self.name.clone());

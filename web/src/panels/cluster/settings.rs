@@ -6,7 +6,7 @@ use dynamo_session::commands::offers::{self, obstacle};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::Action;
+use dynamo_session::session::{Action, Select};
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::cluster::is_changing;
 use dynamo_sim::Command;
@@ -66,7 +66,7 @@ impl Settings {
         let ((n, r, w), [most_n, most]) = (self.quorum.into(), self.limits);
         let replicas = html! {
             <NumberChoice label="N" about={say::controls::N} now={n} most={most_n} is_costly=true
-                obstacle={self.fixed_n.clone()} on_choose={send.reform(|n| Action::Preset(Preset::Replicas(n)))} />
+                obstacle={self.fixed_n.clone()} on_choose={send.reform(|n| Action::now(Preset::Replicas(n)))} />
         };
         if let Some(ring) = self.ring.clone() {
             let body = html! {
@@ -80,10 +80,10 @@ impl Settings {
         if !self.has_quorum {
             return Html::default();
         }
-        let set = send.reform(|setting| Action::Do(Command::Set(setting)));
+        let set = send.reform(|setting| Action::now(Command::Set(setting)));
         let mode =
             |is_on| Setting::Mode(if is_on { Strictness::Sloppy } else { Strictness::Strict });
-        let risks = dispatch.callback::<MouseEvent>(Action::Tool(Some(Tool::Risks)));
+        let risks = dispatch.callback::<MouseEvent>(Select::Tool(Some(Tool::Risks)));
         let body = html! {
             <>
                 <div class="quorum-numbers">

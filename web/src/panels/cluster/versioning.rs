@@ -3,7 +3,7 @@
 use dynamo_core::Versioning;
 use dynamo_session::commands::forms::sentence;
 use dynamo_session::commands::versioning::with_versioning;
-use dynamo_session::session::Action;
+use dynamo_session::session::{Action, Navigate, Select};
 use yew::prelude::*;
 
 use crate::kit::fields::switch;
@@ -24,8 +24,8 @@ pub fn last_write_wins(dispatch: &Dispatch, is_on: bool) -> Html {
             }
         };
         let has_commands = !saved.script().lines.is_empty();
-        dispatch.dispatch(Action::Edit(Box::new(saved)));
-        dispatch.dispatch(Action::Mode(session.mode()));
+        dispatch.dispatch(Navigate::Edit(Box::new(saved)));
+        dispatch.dispatch(Select::Mode(session.mode()));
         if has_commands && dispatch.session().notice.is_none() {
             let rule = if is_on { "the later timestamp wins" } else { "both stay as siblings" };
             let text = format!("Your steps were replayed. Of two concurrent writes, {rule}.");

@@ -5,7 +5,7 @@ use crate::kit::text::{fact, list as commas, text, woven};
 use crate::parts::node;
 use crate::state::store::Dispatch;
 use dynamo_core::Key;
-use dynamo_session::session::Action;
+use dynamo_session::session::Select;
 use dynamo_session::shown::Shown;
 use dynamo_words as say;
 use yew::prelude::*;
@@ -27,7 +27,7 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, key: &Key) -> Html {
     let in_focus = shown.focus.as_ref() == Some(key);
     let focus = {
         let (dispatch, key) = (dispatch.clone(), key.clone());
-        Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::Focus(key.clone())))
+        Callback::from(move |_: MouseEvent| dispatch.dispatch(Select::Focus(key.clone())))
     };
     html! {
         <>

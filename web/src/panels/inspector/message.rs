@@ -8,7 +8,7 @@ use dynamo_core::{Duration, Endpoint, Message, MessageName, Shared, Subject};
 use dynamo_scene::steps::purpose;
 use dynamo_scene::{Pick, caption};
 use dynamo_session::commands::message_faults::is_changeable;
-use dynamo_session::session::Action;
+use dynamo_session::session::{Action, Input, Playback};
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::hold::{overtaking_get, release};
 use dynamo_session::trace::index::endpoint_pick;
@@ -118,7 +118,7 @@ fn cause(shown: &Shown, dispatch: &Dispatch, cause: Option<EventId>) -> Html {
         if let Some(row) = shown.run.row_of(id) {
             let (dispatch, pick) = (dispatch.clone(), row.pick);
             let onclick =
-                Callback::from(move |_| dispatch.dispatch(Action::Show(id, pick.clone())));
+                Callback::from(move |_| dispatch.dispatch(Playback::Show(id, pick.clone())));
             let words = match run.trace().message(id) {
                 Some((name, _)) => format!(
                     "{} from {}",
@@ -146,18 +146,22 @@ fn faults(shown: &Shown, dispatch: &Dispatch, id: EventId, name: &MessageName) -
     let is_possible = |is_dropped| is_changeable(&shown.run.get(), id, is_dropped);
     let mut actions = Vec::new();
     if let Some(release) = release(&shown.view, id) {
-        actions.push(("Release".into(), Action::Do(release)));
+        actions.push(("Release".into(), Action::now(release)));
         let get = overtaking_get(&shown.view, id).filter(|_| dispatch.session().has_shortcuts());
         actions.extend(get.map(|(node, get)| {
-            (format!("Get through {}", shown.view.name(node)), Action::Do(get))
+            (format!("Get through {}", shown.view.name(node)), Action::now(get))
         }));
     } else if is_possible(false) && !is_ever_held(shown, id) {
         actions.push(match hold::reference(name) {
-            Some(_) => ("Hold".into(), Action::Hold(id)),
-            None => ("Delay 50 ms".into(), Action::WhatIf(id, Some(Duration::millis(50)))),
+            Some(_) => ("Hold".into(), Action::Now(Input::Hold(id))),
+            None => {
+                ("Delay 50 ms".into(), Action::Now(Input::WhatIf(id, Some(Duration::millis(50)))))
+            }
         });
     }
-    actions.extend(is_possible(true).then(|| (String::from("Drop"), Action::WhatIf(id, None))));
+    actions.extend(
+        is_possible(true).then(|| (String::from("Drop"), Action::Now(Input::WhatIf(id, None)))),
+    );
     html! {
         if !actions.is_empty() {
             <div class="actions what-if" role="group" aria-label="Change what happens to this message">
@@ -183,7 +187,7 @@ fn acts(shown: &Shown, dispatch: &Dispatch, id: EventId, name: &MessageName) -> 
     let act = |label: &'static str, change: MessageFault| {
         let dispatch = dispatch.clone();
         let command = Command::Message(message, change);
-        let onclick = Callback::from(move |_| dispatch.dispatch(Action::Do(command.clone())));
+        let onclick = Callback::from(move |_| dispatch.dispatch(Action::now(command.clone())));
         tag::button("button is-small", label, onclick)
     };
     html! {

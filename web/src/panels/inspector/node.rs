@@ -8,7 +8,7 @@ use crate::parts::{hint, key, node, request, time, versions};
 use crate::state::store::Dispatch;
 use dynamo_core::{EngineKind, Key, NodeId, Operation, RequestId, Stage, Store, Strategy, Timer};
 use dynamo_session::commands::forms;
-use dynamo_session::session::Action;
+use dynamo_session::session::{Action, Select};
 use dynamo_session::shown::Shown;
 use dynamo_sim::Command;
 use dynamo_sim::view::NodeView;
@@ -70,7 +70,7 @@ fn beliefs(shown: &Shown, dispatch: &Dispatch, id: NodeId) -> Html {
     let onclick = {
         let dispatch = dispatch.clone();
         let eyes = (!sees).then_some(id);
-        Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::Eyes(eyes)))
+        Callback::from(move |_: MouseEvent| dispatch.dispatch(Select::Eyes(eyes)))
     };
     html! {
         <section>{ tag::heading(say::eyes::BLIND) }
@@ -275,7 +275,7 @@ fn next_peer(shown: &Shown, dispatch: &Dispatch, id: NodeId, view: &NodeView) ->
     let dispatch = dispatch.clone();
     let name = on_choose(move |peer| {
         if let Some(peer) = forms::node(&peer) {
-            dispatch.dispatch(Action::Do(Command::Gossip(id, peer)));
+            dispatch.dispatch(Action::now(Command::Gossip(id, peer)));
         }
     });
     let peers = shown.nodes().into_iter().filter(|peer| *peer != id);

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use dynamo_check::audit::Audit;
 use dynamo_lab::Example;
-use dynamo_session::session::Action;
+use dynamo_session::session::{Explain, Navigate};
 use dynamo_sim::explain::Question;
 use dynamo_sim::{Bookmark, EventId, Run, Saved, Script, Seed, Time, TraceEvent};
 use dynamo_words as say;
@@ -43,6 +43,6 @@ pub fn open(run: &str, example: Example, title: &str, dispatch: &Dispatch) {
     });
     // Nothing is selected, so that closing the explanation returns to the laboratory.
     let bookmark = Some(Bookmark { moment: record.moment, key, pick: None, eyes: None });
-    dispatch.dispatch(Action::Open(Box::new(Saved { bookmark, ..script.into() })));
-    dispatch.dispatch(Action::Why(Some(Question::Event(event))));
+    dispatch.dispatch(Navigate::Open(Box::new(Saved { bookmark, ..script.into() })));
+    dispatch.dispatch(Explain::Why(Question::Event(event)));
 }

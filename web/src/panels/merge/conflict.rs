@@ -3,7 +3,7 @@
 use dynamo_core::Value;
 use dynamo_session::commands::conflict::conflicting_values;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::session::{Action, Merge};
+use dynamo_session::session::{Action, Input};
 use dynamo_words as say;
 use gloo_timers::callback::Timeout;
 
@@ -60,7 +60,7 @@ pub fn CreateConflict() -> Html {
         let onsubmit = on_submit(move || {
             if let [Ok(one), Ok(other)] = values.clone() {
                 close.emit(());
-                dispatch.dispatch(Action::Merge(Merge::Create([one, other])));
+                dispatch.dispatch(Action::Now(Input::Conflict([one, other])));
                 // After the dialog has returned the focus to its button.
                 Timeout::new(0, move || _ = (!is_wide).then(show_result)).forget();
             }

@@ -4,7 +4,7 @@ use dynamo_core::{ClientId, Key, RequestId, Value};
 use dynamo_scene::history::{History, Version};
 use dynamo_scene::replicas::Notation;
 use dynamo_session::merge::put;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Navigate, Session};
 use dynamo_sim::{Trace, View};
 
 /// The version that a merge creates, whatever its value.
@@ -29,7 +29,7 @@ impl Outlook {
         key: &Key,
         siblings: &[RequestId],
     ) -> Option<Outlook> {
-        let next = session.reduce(Action::Do(put(client, key, Value::new("").ok())));
+        let next = session.reduce(Action::now(put(client, key, Value::new("").ok())));
         let end = next.player.stop()?.end;
         let run = next.document.run.get();
         let view = run.view_at(end);
@@ -89,7 +89,7 @@ mod tests {
              at 300ms c2 put cart eggs via {second}\nat 400ms c3 get cart\n{then}\nuntil 1s\n"
         );
         let session =
-            Session::default().reduce(Action::Open(Box::new(script.parse().expect("a script"))));
+            Session::default().reduce(Navigate::Open(Box::new(script.parse().expect("a script"))));
         let session = session.paused_at(Moment::at(Time(900_000)));
         let view = session.document.run.get().view_at(session.playhead());
         let Some((_, Ended::Found { siblings }, _)) =
@@ -119,7 +119,7 @@ mod tests {
             assert!(outlook.replaces_all && siblings.len() == 2, "seed {seed}");
 
             let value = Value::new("tea, eggs").ok().filter(|_| seed % 5 != 0);
-            let merged = session.reduce(Action::Do(put(CLIENT, &key(), value.clone())));
+            let merged = session.reduce(Action::now(put(CLIENT, &key(), value.clone())));
             let merged = merged.paused_at(Moment::at(Time(1_500_000)));
             let run = merged.document.run.get();
             let view = run.view_at(merged.playhead());

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use dynamo_core::{ClientId, Key};
-use dynamo_session::session::Action;
+use dynamo_session::session::Select;
 use dynamo_session::trace::index::clients;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_words as say;
@@ -63,7 +63,7 @@ pub fn Target(TargetProps { pieces, known, client, form, error }: &TargetProps) 
         let is_typed = !text.is_empty() && find("#put-key:focus").is_some();
         let key = Key::new(text.as_str()).ok().filter(|_| is_typed);
         set_key(text);
-        key.into_iter().for_each(|it| dispatch.dispatch(Action::Type(it)));
+        key.into_iter().for_each(|it| dispatch.dispatch(Select::Type(it)));
     };
     // Only an `input` can suggest keys, and it cannot wrap.
     let is_cut = form.key.chars().count() > LINE && Key::new(form.key.as_str()).is_ok();

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use dynamo_session::course::predicted::Predicted;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Branching, Session};
 use dynamo_sim::Place;
 use yew::prelude::*;
 
@@ -17,7 +17,7 @@ pub fn branch(fields: &Fields, session: &Session) -> Html {
     let Some(branch) = session.document.tree.branch(session.document.place) else {
         return html! {};
     };
-    let back = Rc::new(|session: &Session| session.reduce(Action::Switch(Place::Trunk)));
+    let back = Rc::new(|session: &Session| session.reduce(Branching::Switch(Place::Trunk)));
     html! {
         <p class="steps-branch">
             <span>{ "Branch " }<b>{ &branch.name }</b></span>

@@ -3,7 +3,7 @@
 use dynamo_core::{Key, NodeId};
 use dynamo_scene::Pick;
 use dynamo_scene::history::Version;
-use dynamo_session::session::Action;
+use dynamo_session::session::Playback;
 use dynamo_words as say;
 use itertools::Itertools;
 use yew::prelude::*;
@@ -59,7 +59,7 @@ pub fn details(graph: &Graph<'_>, dispatch: &Dispatch, it: &Version) -> Html {
                 if let Some(birth) = it.births.first() {
                     { " " }
                     <button type="button" class="link" title={say::graph::GO}
-                        onclick={dispatch.callback::<MouseEvent>(Action::Show(birth.event, Some(Pick::Request(it.put))))}>{ time(birth.at) }</button>
+                        onclick={dispatch.callback::<MouseEvent>(Playback::Show(birth.event, Some(Pick::Request(it.put))))}>{ time(birth.at) }</button>
                 }
             </p>
             { for graph.relations(it).into_iter().map(|relation| html! { <p>{ relation }</p> }) }

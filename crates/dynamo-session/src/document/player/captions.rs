@@ -41,14 +41,14 @@ impl Player {
     /// Shows the newest caption at once.
     pub(crate) fn restart_caption(&mut self, run: &SharedRun) {
         self.progress = None;
-        self.begin_reading(run, run.playing_caption(self.playhead));
+        self.begin_reading(run, run.playing_caption(self.playhead()));
     }
 
     /// After a frame without a schedule, which began at a moment and took some real time.
     pub(super) fn read_on(&mut self, run: &SharedRun, before: Moment, millis: f64) {
         self.reading.record = self.reading.record.or_else(|| run.playing_caption(before));
         self.reading.left -= millis;
-        let newest = run.playing_caption(self.playhead);
+        let newest = run.playing_caption(self.playhead());
         if self.reading.left <= 0.0 && newest != self.reading.record {
             self.begin_reading(run, newest);
         }
@@ -62,7 +62,7 @@ impl Player {
     }
 
     fn begin_reading(&mut self, run: &SharedRun, record: Option<EventId>) {
-        let view = run.get().view_at(self.playhead);
+        let view = run.get().view_at(self.playhead());
         let left = run.caption(&view, record).map_or(0.0, |caption| reading_time(&caption.text));
         self.reading = Reading { record, left };
     }

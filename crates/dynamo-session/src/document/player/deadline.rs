@@ -37,7 +37,7 @@ impl Player {
     /// Spends real time. If the usual pace would miss the deadline, returns the time to reach.
     pub(super) fn due_after(&mut self, run: &SharedRun, millis: f64) -> Option<Time> {
         let (deadline, course) = (self.deadline?, self.course()?);
-        let (now, end) = (self.playhead.time, course.stop.end.time);
+        let (now, end) = (self.playhead().time, course.stop.end.time);
         let left = (deadline - STAGE * course.queue.len() as f64).max(millis);
         self.deadline = Some(deadline - millis);
         let told = &run.index().told;

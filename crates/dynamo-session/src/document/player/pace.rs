@@ -6,8 +6,8 @@ use dynamo_sim::script::Workload;
 use dynamo_sim::{Moment, Time};
 use itertools::Itertools;
 
-use super::Player;
 use super::speed::{Rate, SLOWEST, STILL_FRAME, Speed};
+use super::{Habits, Player};
 use crate::document::Document;
 use crate::selection::Mode;
 use crate::trace::shared::SharedRun;
@@ -90,21 +90,27 @@ fn instants(run: &SharedRun, from: Time, until: Time) -> usize {
 
 impl Player {
     /// Plays on for so many milliseconds of real time, and returns the run as far as it is simulated.
-    pub(crate) fn tick(&mut self, document: &Document, mode: Mode, millis: f64) -> SharedRun {
+    pub(crate) fn tick(
+        &mut self,
+        document: &Document,
+        habits: &mut Habits,
+        mode: Mode,
+        millis: f64,
+    ) -> SharedRun {
         let millis = millis.clamp(0.0, LONGEST_FRAME);
-        let now = self.playhead;
+        let now = self.playhead();
         let soon = now.time + Duration::millis(500);
         let run = document.run.clone().known_to(soon);
         run.work_ahead(soon);
         let runs = runs(document, &run);
         if mode == Mode::Key
-            && self.speed == Speed::Automatic
-            && let Some(moment) = self.follow_schedule(&runs, Some(millis))
+            && habits.speed == Speed::Automatic
+            && let Some(moment) = self.follow_schedule(&runs, habits, Some(millis))
         {
             self.advance(moment, moment.time >= run.limit());
             return run;
         }
-        let run = self.play_at_rate(document, &runs, mode, millis);
+        let run = self.play_at_rate(document, &runs, habits.speed, mode, millis);
         self.read_on(&run, now, millis);
         run
     }
@@ -114,11 +120,12 @@ impl Player {
         &mut self,
         document: &Document,
         runs: &[SharedRun],
+        speed: Speed,
         mode: Mode,
         millis: f64,
     ) -> SharedRun {
-        let (run, now) = (runs[0].clone(), self.playhead);
-        let speed = match self.speed {
+        let (run, now) = (runs[0].clone(), self.playhead());
+        let speed = match speed {
             Speed::Automatic if self.is_live(&document.run) => Speed::Fixed(1, 1),
             chosen => chosen,
         };
@@ -176,7 +183,7 @@ impl Player {
     /// they hurry, except while their subject is in flight.
     fn pace(&self, run: &SharedRun, mode: Mode) -> f64 {
         let awaited = self.stop().map_or(1.0, |stop| stop.pace);
-        let (index, now, time) = (run.index(), self.playhead, self.playhead.time);
+        let (index, now, time) = (run.index(), self.playhead(), self.playhead().time);
         let travel =
             |from, until| index.chronicle.transfer_time(from, until).as_micros() as f64 / 1_000.0;
         // A short workload of writes only fills the cluster, and is not there to be watched.
@@ -199,11 +206,16 @@ impl Player {
     }
 
     /// Jumps to the next caption, without motion in between.
-    pub(crate) fn still(&mut self, document: &Document, mode: Mode) -> SharedRun {
-        let now = self.playhead;
+    pub(crate) fn still(
+        &mut self,
+        document: &Document,
+        habits: &mut Habits,
+        mode: Mode,
+    ) -> SharedRun {
+        let now = self.playhead();
         let run = document.run.clone().known_to(now.time + Duration::millis(500));
         if mode == Mode::Key
-            && let Some(moment) = self.follow_schedule(&runs(document, &run), None)
+            && let Some(moment) = self.follow_schedule(&runs(document, &run), habits, None)
         {
             self.advance(moment, moment.time >= run.limit());
             return run;
@@ -215,7 +227,7 @@ impl Player {
 
     fn unscheduled_still(&mut self, document: &Document, run: SharedRun, mode: Mode) -> SharedRun {
         if self.is_live(&document.run) {
-            let time = self.playhead.time + Duration::millis(STILL_FRAME.into());
+            let time = self.playhead().time + Duration::millis(STILL_FRAME.into());
             let run = run.known_to(time);
             let end = self.end_of_run(document, &run, time);
             self.advance(Moment::at(end.unwrap_or(time)), end.is_some());
@@ -225,7 +237,7 @@ impl Player {
         let skipped = Duration::millis(if mode == Mode::Key { 0 } else { 250 });
         let behind = |run: &SharedRun| {
             let mut moments = run.index().steps.cues().iter().map(|it| it.moment);
-            let now = self.playhead;
+            let now = self.playhead();
             moments.find(|moment| *moment > now && moment.time >= now.time + skipped)
         };
         let next = runs(document, &run).iter().filter_map(behind).min();
@@ -242,12 +254,12 @@ impl Player {
 
     /// Whether traffic without a set end is running.
     pub fn is_live(&self, run: &SharedRun) -> bool {
-        run.index().loads.is_live(self.playhead)
+        run.index().loads.is_live(self.playhead())
     }
 
     fn end_of_run(&self, document: &Document, run: &SharedRun, to: Time) -> Option<Time> {
         let is_endless = self.is_live(&document.run) && !document.has_planned_end();
-        stops::end_of_run(run, self.playhead.time, to, is_endless || self.stop().is_some())
+        stops::end_of_run(run, self.playhead().time, to, is_endless || self.stop().is_some())
     }
 
     /// Moves the playhead, but not past the stop.

@@ -5,9 +5,9 @@ use std::rc::Rc;
 use dynamo_core::Duration;
 use dynamo_sim::{EventId, Moment};
 
-use super::Player;
 use super::schedule::{Click, Schedule, Showing};
 use super::speed::{Rate, STILL_FRAME};
+use super::{Habits, Player};
 use crate::trace::shared::SharedRun;
 
 /// A script is scheduled in parts of about so many cues and records, so that no frame stalls.
@@ -32,9 +32,9 @@ pub(super) struct Progress {
 
 impl Player {
     /// Makes what is playing an action of free play, which is quick once the user knows it.
-    pub(crate) fn begin_click(&mut self) {
+    pub(crate) fn begin_click(&mut self, habits: &Habits) {
         self.click =
-            self.stop().map(|_| Click { spent: 0.0, known: self.seen.len(), is_hurried: false });
+            self.stop().map(|_| Click { spent: 0.0, known: habits.seen.len(), is_hurried: false });
         self.progress = None;
         self.set_deadline();
     }
@@ -55,15 +55,16 @@ impl Player {
     pub(super) fn follow_schedule(
         &mut self,
         runs: &[SharedRun],
+        habits: &mut Habits,
         millis: Option<f64>,
     ) -> Option<Moment> {
         let stop = self.stop().map(|stop| stop.end);
         let valid = self.progress.take().filter(|progress| {
             progress.run.is_same_run(&runs[0])
                 && progress.stop == stop
-                && progress.playhead == self.playhead
+                && progress.playhead == self.playhead()
         });
-        let mut progress = valid.or_else(|| self.plan(runs))?;
+        let mut progress = valid.or_else(|| self.plan(runs, habits))?;
         let first = progress.beat;
         let moment = match millis {
             Some(millis) => progress.play(millis, &mut self.rate),
@@ -74,8 +75,8 @@ impl Player {
             for topic in
                 progress.schedule.beats[first..progress.beat].iter().flat_map(|beat| &beat.topics)
             {
-                if !self.seen.contains(topic) {
-                    Rc::make_mut(&mut self.seen).push(*topic);
+                if !habits.seen.contains(topic) {
+                    Rc::make_mut(&mut habits.seen).push(*topic);
                 }
             }
         }
@@ -83,13 +84,13 @@ impl Player {
             click.spent += progress.schedule.share;
         }
         self.reading.show(progress.caption());
-        let playhead = moment.unwrap_or(progress.end).max(self.playhead);
+        let playhead = moment.unwrap_or(progress.end).max(self.playhead());
         self.progress = moment.map(|_| Progress { playhead, ..progress });
         Some(playhead)
     }
 
-    fn plan(&self, runs: &[SharedRun]) -> Option<Progress> {
-        let (run, start) = (&runs[0], self.playhead);
+    fn plan(&self, runs: &[SharedRun], habits: &Habits) -> Option<Progress> {
+        let (run, start) = (&runs[0], self.playhead());
         if run.index().loads.at(start).is_some() {
             return None;
         }
@@ -109,7 +110,7 @@ impl Player {
             rests: Some(end) == stop && !self.has_stages(),
             read: self.reading.read(run, start),
             // The tour and lessons are watched once, so every caption is read.
-            seen: self.click.and_then(|click| self.seen.get(..click.known)).unwrap_or_default(),
+            seen: self.click.and_then(|click| habits.seen.get(..click.known)).unwrap_or_default(),
             pace: self.stop().map_or(1.0, |stop| stop.pace),
             is_action,
             is_request: self.stop().is_some_and(|stop| stop.awaited.is_only_requests()),

@@ -9,7 +9,7 @@ use dynamo_words as say;
 use super::{Control, Row};
 use crate::commands::forms::{OperationForm, Verb};
 use crate::commands::proposal;
-use crate::session::Action;
+use crate::session::{Action, Input};
 use crate::trace::index::clients;
 
 /// This many puts of new keys in a solution come from Add keys.
@@ -51,7 +51,7 @@ impl Row<'_> {
         let batch = solution.iter().filter(|it| is_from_batch(it)).count();
         if batch >= BATCH {
             solution.retain(|it| !is_from_batch(it));
-            self.button("Add keys", Action::AddKeys(batch as u16));
+            self.button("Add keys", Action::Now(Input::AddKeys(batch as u16)));
         }
         let Some(first) = solution.first() else { return };
         let any = |test: &dyn Fn(&OperationCommand) -> bool| solution.iter().any(|it| test(it));
@@ -126,8 +126,8 @@ impl Row<'_> {
                 _ if kind == Verb::Put && is_merging && form.value.is_empty() => {
                     Err(format!("{client} has read siblings. Enter the value that replaces them."))
                 }
-                Ok(Command::Operation(request)) => Ok(Action::Request(request)),
-                Ok(command) => Ok(Action::Do(command)),
+                Ok(Command::Operation(request)) => Ok(Action::Now(Input::Request(request))),
+                Ok(command) => Ok(Action::now(command)),
                 Err(wrong) => Err(wrong.key.or(wrong.value).or(wrong.needed).unwrap_or_default()),
             };
             self.add(label, Control::Button(action));

@@ -5,7 +5,7 @@ use dynamo_sim::trace::transcript::RULE;
 
 use super::Workspace;
 use crate::document::activity::Activity;
-use crate::session::{Action, Session};
+use crate::session::{Action, Navigate, Select, Session};
 use crate::storage::library::{Entry, Kind, Status};
 
 /// Every release ignores it: as a comment in Markdown, and below the rule in a script.
@@ -45,13 +45,13 @@ impl Workspace {
         if let Some(same) = all.iter().find(|it| it.entry.revision == revision) {
             return self.open(session, &same.id).with_questions_shown();
         }
-        let next = if let Action::Open(mut saved) = show {
+        let next = if let Action::Navigate(Navigate::Open(mut saved)) = show {
             let is_own = Activity::of(&saved) == Activity::Opened;
             if is_own {
                 // Further commands extend it, as they did before it was saved.
                 saved.tree = saved.tree.titled(saved.tree.trunk().about.clone());
             }
-            session.reduce(Action::Tool(None)).with_stored(*saved, is_own)
+            session.reduce(Select::Tool(None)).with_stored(*saved, is_own)
         } else {
             session.reduce(show).into_work()
         };

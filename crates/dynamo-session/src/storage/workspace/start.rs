@@ -9,7 +9,7 @@ use super::{EDITING, OPEN, Work, Workspace, unreadable};
 use crate::course::study::Study;
 use crate::document::activity::Activity;
 use crate::document::route::Route;
-use crate::session::{Action, Session};
+use crate::session::{Navigate, Session};
 use crate::storage::library::{Content, Entry, FREE_PLAY, Scope, Version, revision};
 
 /// In the tab's storage: the hash of the address when the page closed, then the file of what it
@@ -181,10 +181,10 @@ impl Workspace {
                 Ok(Content::Run(saved)) => (true, session.resumed(*saved, is_own)),
                 Ok(Content::Lesson(lesson)) => {
                     let study = Box::new(Study::custom(&entry.text, *lesson));
-                    (true, session.begun_by(Action::Study(study, 0)))
+                    (true, session.begun_by(Navigate::Study(study, 0)))
                 }
                 Err(why) if session.is_own() => {
-                    (false, session.begun_by(Action::FreePlay).reduce(unreadable(&why)))
+                    (false, session.begun_by(Navigate::FreePlay).reduce(unreadable(&why)))
                 }
                 Err(why) => (false, session.reduce(unreadable(&why))),
             };

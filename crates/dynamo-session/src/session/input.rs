@@ -1,0 +1,104 @@
+//! The way in for all commands: those of a button, the ring, the tour, a host and `window.dynamo`.
+
+use std::rc::Rc;
+
+use dynamo_core::{Duration, Value};
+use dynamo_sim::script::OperationCommand;
+use dynamo_sim::{Command, EventId};
+
+use super::{Action, Session};
+use crate::commands::plan::Plan;
+use crate::commands::presets::Preset;
+
+/// Something that adds commands to the run, and plays them to their result.
+#[derive(Clone, Debug)]
+pub enum Input {
+    /// One command.
+    Command(Command),
+    /// A request that may leave open its coordinator, and the side of a new client.
+    Request(OperationCommand),
+    /// Groups of commands, each of which waits for the one before it.
+    Stages(Vec<Vec<Command>>),
+    /// A one-click action on the focused key.
+    Preset(Preset),
+    /// Has two clients put these values concurrently.
+    Conflict([Value; 2]),
+    /// Puts this many new keys.
+    AddKeys(u16),
+    /// Gives every node this many tokens.
+    Tokens(u16),
+    /// A command exactly as it is written. No time passes.
+    Verbatim(Command),
+    /// Steps for the end of the run.
+    Plan(Rc<Plan>),
+    /// Delays the message of this record, or else drops it. Unless it is in flight, the run is
+    /// replayed from where it is sent.
+    WhatIf(EventId, Option<Duration>),
+    /// Holds it in the same way, until it is released.
+    Hold(EventId),
+}
+
+impl From<Command> for Input {
+    fn from(command: Command) -> Input {
+        Input::Command(command)
+    }
+}
+
+impl From<Preset> for Input {
+    fn from(preset: Preset) -> Input {
+        Input::Preset(preset)
+    }
+}
+
+impl Input {
+    /// Whether it decides its own time, so that neither loading nor an exercise may move it.
+    fn has_own_time(&self) -> bool {
+        use Input::*;
+        match self {
+            Verbatim(_) | Plan(_) | WhatIf(..) | Hold(_) => true,
+            Command(_) | Request(_) | Stages(_) | Preset(_) | Conflict(_) | AddKeys(_)
+            | Tokens(_) => false,
+        }
+    }
+}
+
+impl Session {
+    /// Like [`Action::Now`], for a caller that reports a failure itself.
+    pub(crate) fn with_input(&self, input: Input) -> Result<Session, String> {
+        let mut outcome = Ok(());
+        let next = self.changed(|next| outcome = next.give(input));
+        outcome.map(|()| next)
+    }
+
+    pub(super) fn give(&mut self, input: Input) -> Result<(), String> {
+        if !input.has_own_time() && self.awaited().is_some() {
+            self.wait_for_loading(Action::Now(input));
+            return Ok(());
+        }
+        self.pending.guess = None;
+        self.take_up_step();
+        let is_early =
+            !input.has_own_time() && self.player.is_playing() && self.player.stop().is_some();
+        let has_rewound = !input.has_own_time() && self.rewind_exercise();
+        match input {
+            Input::Command(command) => self.submit(command),
+            Input::Request(request) => self.submit_request(request),
+            Input::Stages(stages) => self.submit_all(stages),
+            Input::Preset(preset) => self.submit_preset(preset),
+            Input::Conflict(values) => self.create_conflict(values),
+            Input::AddKeys(count) => self.add_keys(count),
+            Input::Tokens(count) => self.set_tokens(count),
+            Input::Verbatim(command) => self.act(command),
+            Input::Plan(plan) => self.perform(&plan),
+            Input::WhatIf(id, delay) => self.what_if(id, delay),
+            Input::Hold(id) => self.hold(id),
+        }?;
+        if is_early {
+            self.player.hurry();
+        }
+        if has_rewound && self.notice.is_none() {
+            self.say(dynamo_words::exercise::REWOUND.into(), false);
+        }
+        Ok(())
+    }
+}

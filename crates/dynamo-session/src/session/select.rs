@@ -1,0 +1,66 @@
+//! Changes what the user looks at.
+
+use dynamo_core::{ClientId, Key, NodeId};
+use dynamo_scene::Pick;
+
+use super::Session;
+use crate::selection::Mode;
+use crate::selection::tab::Tab;
+use crate::selection::tool::Tool;
+
+/// A change of the selection.
+#[derive(Clone, Debug)]
+pub enum Select {
+    /// Selects something or nothing.
+    Pick(Option<Pick>),
+    /// Closes what is open: the explanation, else the selection, else the tool.
+    Close,
+    /// Closes only the explanation.
+    CloseWhy,
+    /// Shows the versions of a key.
+    Focus(Key),
+    /// Puts a key in focus as it is typed, in any mode.
+    Type(Key),
+    /// Shows what this client can reach.
+    Client(ClientId),
+    /// Changes the mode of the stage.
+    Mode(Mode),
+    /// Shows the view of a node, or the actual state.
+    Eyes(Option<NodeId>),
+    /// Shows a live view in place of the open tool.
+    View(Tab),
+    /// Gives the stage to the view or the diagram, or back to the ring.
+    Enlarge(bool),
+    /// Highlights what a text refers to, or nothing.
+    Light(Option<Pick>),
+    /// Opens another tool, or closes it.
+    Tool(Option<Tool>),
+    /// Starts or ends marking nodes and clients to cut off.
+    Cutting(bool),
+}
+
+impl Session {
+    pub(super) fn select(&mut self, action: Select) {
+        let selection = self.selection_mut();
+        match action {
+            Select::Pick(pick) => selection.select(pick),
+            Select::Close if selection.why.is_none() => selection.close(),
+            Select::Close | Select::CloseWhy => self.close_why(),
+            Select::Focus(key) => selection.follow(key),
+            Select::Type(key) => selection.type_key(key),
+            Select::Client(client) => selection.client = Some(client),
+            Select::Mode(mode) => selection.show_mode(mode),
+            Select::Eyes(node) => selection.view_from(node),
+            Select::View(view) => selection.show_view(view),
+            Select::Enlarge(is_large) => selection.enlarged = Some(is_large),
+            Select::Light(lit) => selection.lit = lit,
+            Select::Cutting(cutting) => selection.cutting = cutting,
+            Select::Tool(tool) => {
+                selection.tool = tool;
+                if tool.is_some_and(Tool::is_gallery) {
+                    self.player.set_playing(false);
+                }
+            }
+        }
+    }
+}
