@@ -148,10 +148,10 @@ pub fn process_button(dispatch: &Dispatch, node: NodeId, is_up: bool) -> Html {
     act_button(dispatch, name, format!("{name} {}", node_name(dispatch, node)), command)
 }
 
-/// A small button that applies a command at the current moment.
+/// A small button that gives a command in its turn.
 pub fn act_button(dispatch: &Dispatch, name: &str, label: String, command: Command) -> Html {
     let (dispatch, name) = (dispatch.clone(), name.to_string());
-    let onclick = Callback::from(move |_| dispatch.dispatch(Action::now(command.clone())));
+    let onclick = Callback::from(move |_| dispatch.dispatch(Action::in_turn(command.clone())));
     html! {
         <button type="button" class="button is-small" aria-label={label} {onclick}>{ name }</button>
     }

@@ -112,6 +112,7 @@ fn shown(run: &SharedRun, tree: &Rc<Tree>, moment: Moment) -> Shown {
         why: None,
         comparison: None,
         report: None,
+        rest: None,
         step_view: Rc::default(),
     }
 }

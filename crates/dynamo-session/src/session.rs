@@ -20,6 +20,7 @@ mod plans;
 mod playback;
 mod select;
 mod tour;
+mod turns;
 mod why;
 
 use std::rc::Rc;
@@ -44,6 +45,7 @@ pub use open::Navigate;
 pub use playback::{Clock, Playback};
 pub use select::Select;
 pub use tour::Touring;
+pub use turns::Rest;
 pub use why::Explain;
 
 /// The state of the page. Successive states share the parts that an action leaves unchanged.
@@ -71,6 +73,8 @@ struct User {
     grades: Gradebook,
     answered: Rc<Vec<answers::Answered>>,
     habits: Habits,
+    /// Whether they have been told how to interrupt an action.
+    has_had_advice: bool,
     /// How many runs have been opened, and how many notices shown.
     opened: u32,
     notices: u32,
@@ -80,6 +84,8 @@ struct User {
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Pending {
     loading: Option<Rc<loading::Loading>>,
+    rest: Option<Rc<Rest>>,
+    has_advice: bool,
     /// The question that the playing step of the tour answers.
     asked: Option<&'static str>,
     /// The reader's answer before the last step of the tour.
@@ -133,16 +139,22 @@ impl Session {
             next.player.set_search(None);
         }
         if interrupts == Interrupts::Playback {
-            next.pending.asked = None;
+            next.interrupt_playback();
         }
         next
+    }
+
+    /// Ends what accompanies the playing action, before the playhead or the run changes.
+    fn interrupt_playback(&mut self) {
+        self.player.catch_up();
+        (self.pending.rest, self.pending.asked, self.pending.has_advice) = (None, None, false);
     }
 
     /// Every change ends here, where all that depends on the document and the playhead follows.
     fn finish(mut self, before: &Session) -> Session {
         let is_same_run = self.document.run.is_same_run(&before.document.run);
         let has_stepped = is_same_run && self.current_step() != before.current_step();
-        if has_stepped && before.selection.why.is_none() {
+        if has_stepped && !before.player.is_lagging() && before.selection.why.is_none() {
             self.follow_look(before.step_look());
         }
         self.separate_lesson(before);
@@ -150,6 +162,7 @@ impl Session {
         self.sync_comparison();
         self.follow_lesson();
         self.follow_loading(before);
+        self.follow_rest();
         let was_at_limit = before.is_at_limit() && before.document.run == self.document.run;
         if self.is_at_limit() && !was_at_limit {
             self.say(problems::run_ends(&self.document.run), true);

@@ -25,6 +25,7 @@ use crate::selection::Mode;
 use crate::selection::step_view::StepView;
 use crate::selection::tab::Tab;
 use crate::selection::why::Why;
+use crate::session::Rest;
 use crate::shown::health::Report;
 use crate::shown::pair::Beside;
 use crate::sort::InOrder;
@@ -64,6 +65,8 @@ pub struct Shown {
     pub report: Option<Rc<Report>>,
     /// What the step of a lesson asks the views to show.
     pub step_view: Rc<StepView>,
+    /// Where a button applies, unless that is the current moment.
+    pub rest: Option<Rc<Rest>>,
 }
 
 /// Panels are rendered only at events and at the ends of steps.
@@ -83,6 +86,7 @@ impl PartialEq for Shown {
             && self.comparison == other.comparison
             && self.report == other.report
             && self.step_view == other.step_view
+            && self.rest == other.rest
             && same_why(self.why.as_ref(), other.why.as_ref())
     }
 }
@@ -96,6 +100,13 @@ pub fn same_why(one: Option<&Rc<Why>>, other: Option<&Rc<Why>>) -> bool {
 }
 
 impl Shown {
+    /// The run where a button applies. Controls take their targets and values from there.
+    pub fn in_turn(&self) -> Shown {
+        let Some(rest) = &self.rest else { return self.clone() };
+        let run = rest.document.run.clone();
+        Shown { events: run.events_at(rest.moment), view: rest.view().clone(), run, ..self.clone() }
+    }
+
     /// A step or an explanation's picture can end without an event.
     fn step_place(&self) -> (usize, bool) {
         (self.run.index().steps.over(self.view.moment), self.reason().is_some())

@@ -11,7 +11,7 @@ use dynamo_session::session::{Action, Clock, Playback, Select, Session};
 use dynamo_session::trace::cluster;
 use dynamo_sim::trace::Ended;
 
-use crate::integration::driver::{FRAME, animated, cluster, command, play, view};
+use crate::integration::driver::{FRAME, aimed, animated, cluster, command, play, view};
 
 fn basket() -> Key {
     Key::new("basket").expect("a key")
@@ -58,13 +58,13 @@ fn a_get_pauses_only_after_read_repair() {
 fn a_crash_in_a_put_moves_its_result() {
     let put = Session::default().reduce(command("c1 put basket milk via n1"));
     for state in [put.reduce(Playback::Pause), put] {
-        assert!(statuses(&state.reduce(command("crash n3")).at_result()).contains(&Status::Hint));
+        assert!(statuses(&state.reduce(aimed("crash n3")).at_result()).contains(&Status::Hint));
     }
 }
 
 #[test]
 fn raising_n_r_and_w_in_quick_succession_leaves_puts_working() {
-    for n in [command("replicas 5"), Action::now(Preset::Replicas(5))] {
+    for n in [command("replicas 5"), Action::in_turn(Preset::Replicas(5))] {
         let set =
             Session::default().reduce(n).reduce(command("set r=4")).reduce(command("set w=4"));
         let put = animated(&set, command("c1 put basket milk"));
@@ -75,7 +75,7 @@ fn raising_n_r_and_w_in_quick_succession_leaves_puts_working() {
 
 #[test]
 fn lowering_n_lowers_r_and_w_and_is_undone_as_a_whole() {
-    let lowered = animated(&Session::default(), Action::now(Preset::Replicas(1)));
+    let lowered = animated(&Session::default(), Action::in_turn(Preset::Replicas(1)));
     assert_eq!(<(u8, u8, u8)>::from(view(&lowered).settings.quorum), (1, 1, 1));
     assert!(lowered.reduce(Action::Undo).document.tree.trunk().lines.is_empty());
 }
@@ -89,7 +89,7 @@ fn a_change_of_n_that_a_wipe_destroyed_is_not_shown_and_can_be_made_again() {
         let lines = ["wipe n1", "heal", "restart n1"];
         let lost = lines.iter().fold(ordered, |it, line| animated(&it, command(line)));
         assert_eq!(view(&lost).quorum().n(), 3);
-        let again = animated(&lost, Action::now(Preset::Replicas(n)));
+        let again = animated(&lost, Action::in_turn(Preset::Replicas(n)));
         let put = animated(&again, command("c1 put basket milk"));
         assert_eq!(statuses(&put), vec![Status::Current; n.into()]);
     }
@@ -117,7 +117,7 @@ fn a_blocked_change_names_the_node_and_completes_after_its_restart() {
 fn a_membership_change_plays_until_the_keys_have_moved() {
     for nodes in [4, 5, 12, 63] {
         let written = animated(&cluster(&format!("nodes={nodes}")), command("c1 put basket milk"));
-        let presets = [Preset::AddNode, Preset::Tokens(8)].map(Action::now);
+        let presets = [Preset::AddNode, Preset::Tokens(8)].map(Action::in_turn);
         for action in presets.into_iter().chain([command("leave n2")]) {
             let changed = animated(&written, action.clone());
             let view = view(&changed);
@@ -129,7 +129,7 @@ fn a_membership_change_plays_until_the_keys_have_moved() {
 
 #[test]
 fn two_clicks_add_two_nodes() {
-    let add = Action::now(Preset::AddNode);
+    let add = Action::in_turn(Preset::AddNode);
     let added = animated(&Session::default().reduce(add.clone()), add.clone());
     assert_eq!(view(&added).ring.members().len(), 7);
     assert!(error(&cluster("nodes=64").reduce(add)).contains("at most 64"));
@@ -138,7 +138,7 @@ fn two_clicks_add_two_nodes() {
 #[test]
 fn after_healing_a_strict_put_reaches_all_replicas() {
     let put = command("c1 put basket milk via n1");
-    let split = animated(&cluster("nodes=5 w=3 mode=strict"), Action::now(Preset::Partition));
+    let split = animated(&cluster("nodes=5 w=3 mode=strict"), Action::in_turn(Preset::Partition));
     let failed = animated(&split, put.clone());
     assert_ne!(result(&failed), Ended::Stored);
     assert_eq!(result(&animated(&animated(&failed, command("heal")), put)), Ended::Stored);
@@ -149,21 +149,21 @@ fn one_click_creates_two_siblings_in_any_state() {
     for fields in ["nodes=5", "nodes=3 r=1 w=1", "nodes=12 versions=clocks"] {
         let written = animated(&cluster(fields), command("c1 put basket milk"));
         let presets = [Preset::CrashReplica, Preset::Partition, Preset::Conflict];
-        let states = presets.map(|it| animated(&written, Action::now(it)));
+        let states = presets.map(|it| animated(&written, Action::in_turn(it)));
         for (index, state) in states.iter().chain([&written, &cluster(fields)]).enumerate() {
-            let found = result(&animated(state, Action::now(Preset::Conflict)));
+            let found = result(&animated(state, Action::in_turn(Preset::Conflict)));
             let are_two = matches!(&found, Ended::Found { siblings } if siblings.len() == 2);
             assert!(are_two, "{fields}, state {index}: {found:?}");
         }
     }
-    let lww = animated(&cluster("nodes=5 versions=lww"), Action::now(Preset::Conflict));
+    let lww = animated(&cluster("nodes=5 versions=lww"), Action::in_turn(Preset::Conflict));
     assert!(matches!(result(&lww), Ended::Found { siblings } if siblings.len() == 1));
     assert_eq!(lww.document.run.audit().discards(usize::MAX).len(), 1);
 }
 
 #[test]
 fn redo_restores_an_action_with_its_result_until_something_else_is_done() {
-    let started = Session::default().reduce(Action::now(Preset::Conflict));
+    let started = Session::default().reduce(Action::in_turn(Preset::Conflict));
     let finished = play(started.clone(), &FRAME, 900);
     for state in [&started, &finished] {
         let undone = state.reduce(Action::Undo);
@@ -185,7 +185,8 @@ fn a_frame_copies_neither_the_document_nor_the_selection() {
 #[test]
 fn the_chosen_view_stays_throughout_a_conflict() {
     let put = animated(&Session::default(), command("c1 put basket milk"));
-    let mut session = put.reduce(Select::View(Tab::Replicas)).reduce(Action::now(Preset::Conflict));
+    let mut session =
+        put.reduce(Select::View(Tab::Replicas)).reduce(Action::in_turn(Preset::Conflict));
     assert!(session.player.is_playing());
     while session.player.is_playing() {
         session = session.reduce(FRAME);
@@ -197,7 +198,7 @@ fn the_chosen_view_stays_throughout_a_conflict() {
 fn undo_keeps_no_run_of_an_action_that_was_playing() {
     let playing = Session::default().reduce(command("c1 get basket")).reduce(FRAME);
     let run = Rc::downgrade(playing.document.run.index());
-    let next = playing.reduce(command("c2 get basket"));
+    let next = playing.reduce(aimed("c2 get basket"));
     drop(playing);
     assert!(next.can_undo() && run.upgrade().is_none());
 }

@@ -187,7 +187,7 @@ fn a_paused_node_starts_its_repair_when_it_resumes() {
 #[test]
 fn all_keys_names_the_nodes_of_each_concurrent_version() {
     let written = after_all(&cluster("nodes=6"), &["c1 put colour red"]);
-    let split = after(&written, Action::now(Preset::Partition));
+    let split = after(&written, Action::in_turn(Preset::Partition));
     let session = after_all(&split, &["c1 put colour green", "c2 put colour blue"]);
     let text = caption(&session.reduce(Select::Mode(Mode::Keys)));
     assert_says(&text, "has concurrent versions: B on n1, n2 and n5; C on n3 and n4.");

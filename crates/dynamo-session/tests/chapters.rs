@@ -102,14 +102,14 @@ fn the_same_race_is_stale_with_small_quorums_only() {
 
 #[test]
 fn chapters_end_after_a_detour() {
-    let line = |it: &str| Action::now(it.parse::<dynamo_sim::Command>().expect(it));
+    let line = |it: &str| Action::in_turn(it.parse::<dynamo_sim::Command>().expect(it));
     for chapter in [Chapter::Quorums, Chapter::Scaling, Chapter::Gossip] {
         for detour in [
             line("crash n1"),
-            Action::now(Preset::Partition),
-            Action::Now(Input::Tokens(4)),
+            Action::in_turn(Preset::Partition),
+            Action::InTurn(Input::Tokens(4)),
             Action::Playback(Playback::Seek(Moment::at(Time(5_000_000)))),
-            Action::now(Preset::RemoveNode(NodeId(2))),
+            Action::in_turn(Preset::RemoveNode(NodeId(2))),
         ] {
             let session = after(&after(&enter(chapter), Touring::Next), detour);
             assert_true(&session);
@@ -122,19 +122,19 @@ fn chapters_end_after_a_detour() {
 fn more_tokens_in_free_play_are_compared_with_the_even_ring() {
     let even = after(
         &Session::default().reduce(Select::Mode(Mode::Keys)),
-        Action::Now(Input::AddKeys(48)),
+        Action::InTurn(Input::AddKeys(48)),
     );
-    let more = after(&even, Action::Now(Input::Tokens(8)));
+    let more = after(&even, Action::InTurn(Input::Tokens(8)));
     assert!(caption(&more).ends_with("spaced by hand, at 20% each."), "{}", caption(&more));
     assert_eq!(view(&more).minted.len(), 48);
     assert_eq!(share_range(&view(&more.reduce(Action::Undo)).ring), [20, 20]);
-    assert_eq!(share_range(&view(&after(&even, Action::Now(Input::Tokens(1)))).ring), [3, 30]);
+    assert_eq!(share_range(&view(&after(&even, Action::InTurn(Input::Tokens(1)))).ring), [3, 30]);
 }
 
 #[test]
 fn twice_the_weight_gives_a_node_about_twice_the_share() {
-    let session = after(&enter(Chapter::Scaling).at_result(), Action::Now(Input::Tokens(128)));
-    let view = view(&after(&session, Action::now(Preset::Weight(NodeId(2), 2))));
+    let session = after(&enter(Chapter::Scaling).at_result(), Action::InTurn(Input::Tokens(128)));
+    let view = view(&after(&session, Action::in_turn(Preset::Weight(NodeId(2), 2))));
     let own = f64::from(share(&view.ring, NodeId(2)));
     assert!((1.7..2.3).contains(&(own / ((100.0 - own) / 4.0))), "{own}");
     assert_eq!(view.nodes.values().map(|it| it.disk.len()).sum::<usize>(), 96);
@@ -142,8 +142,8 @@ fn twice_the_weight_gives_a_node_about_twice_the_share() {
 
 #[test]
 fn a_weight_that_cannot_be_changed_now_is_refused_with_what_to_do() {
-    let down = after(&Session::default(), Action::now(Preset::CrashReplica));
-    let refused = down.reduce(Action::now(Preset::Weight(NodeId(1), 2)));
+    let down = after(&Session::default(), Action::in_turn(Preset::CrashReplica));
+    let refused = down.reduce(Action::in_turn(Preset::Weight(NodeId(1), 2)));
     assert!(refused.notice.is_some_and(|it| it.is_error && it.text.contains("restart")));
     assert_eq!(refused.document, down.document);
 }

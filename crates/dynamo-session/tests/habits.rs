@@ -82,7 +82,7 @@ fn returning_to_an_earlier_run_keeps_later_work_on_the_users_own() {
 
 #[test]
 fn a_stored_run_is_resumed_at_the_result_of_its_last_action() {
-    let put = Action::now("c1 put name Alice".parse::<dynamo_sim::Command>().expect("a put"));
+    let put = Action::in_turn("c1 put name Alice".parse::<dynamo_sim::Command>().expect("a put"));
     let stored = Session::default().reduce(put.clone()).autosave().to_string();
     let [lesson, ..] = detours();
     let page = Session::default().begun_by(lesson).with_own(stored.parse().expect("a run"));
@@ -165,7 +165,7 @@ fn conflicting_puts_have_different_coordinators() {
 #[test]
 fn a_client_that_appears_during_a_partition_is_on_one_side() {
     let drawn = run_of(&["partition n1 n2 c1 from n3 n4 n5"]);
-    let preset = after(&Session::default(), Action::now(Preset::Partition));
+    let preset = after(&Session::default(), Action::in_turn(Preset::Partition));
     let reached = |session: &Session, client| {
         let view = view(&act(session, &format!("c{client} get basket")));
         view.nodes

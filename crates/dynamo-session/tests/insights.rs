@@ -120,21 +120,25 @@ pub fn assert_true(session: &Session) -> Insight {
 fn the_text_follows_a_detour_and_waits_for_a_result() {
     let start = Session::default().reduce(Touring::Chapter(Chapter::Handoff)).at_result();
     let crash =
-        |it: Session, node| it.reduce(Action::now(dynamo_sim::Command::Crash(NodeId(node))));
+        |it: Session, node| it.reduce(Action::in_turn(dynamo_sim::Command::Crash(NodeId(node))));
     assert_eq!(assert_true(&crash(start.clone(), 5)).heading, "n5 is down");
     assert_eq!(assert_true(&(1..=5).fold(start.clone(), crash)).heading, "Every node is down");
 
     let crashed = start.reduce(Touring::Next);
     let put =
-        Action::now("c1 put basket tea via n4".parse::<dynamo_sim::Command>().expect("a put"));
+        Action::in_turn("c1 put basket tea via n4".parse::<dynamo_sim::Command>().expect("a put"));
     let without = crash(crashed.clone(), 1).reduce(put).at_result();
     assert_eq!(assert_true(&without).heading, "The put succeeded without n1, n2 and n3");
 
-    let race = start.reduce(Touring::Chapter(Chapter::Quorums)).reduce(Touring::Next).at_result();
+    let race = start
+        .reduce(Touring::Chapter(Chapter::Quorums))
+        .at_result()
+        .reduce(Touring::Next)
+        .at_result();
     let view = race.document.run.get().view_at(race.playhead());
     let release = dynamo_sim::hold::held(&view)
         .find_map(|(id, _)| dynamo_session::trace::hold::release(&view, id));
-    let mut released = race.reduce(Action::now(release.expect("a held write"))).at_result();
+    let mut released = race.reduce(Action::in_turn(release.expect("a held write"))).at_result();
     if released.suggestion().is_some_and(|it| it.label == "let time pass") {
         released = released.reduce(Touring::Next).at_result();
     }

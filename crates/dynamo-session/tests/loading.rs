@@ -35,7 +35,7 @@ fn the_playhead_waits_for_a_far_click_after_stop_and_for_undo() {
 #[test]
 #[ignore = "slow"]
 fn a_command_waits_for_the_time_that_is_being_opened() {
-    let put = Action::now("c1 put basket milk".parse::<dynamo_sim::Command>().unwrap());
+    let put = Action::in_turn("c1 put basket milk".parse::<dynamo_sim::Command>().unwrap());
     let mut page = opened().reduce(Playback::Aim(Moment::at(LATE))).reduce(put);
     assert!(page.document.run.known_until() < LATE);
     assert!(page.notice.as_ref().unwrap().text.ends_with("Your action follows."));

@@ -30,4 +30,5 @@ mod stops;
 mod story;
 mod textbook;
 mod tour;
+mod turns;
 mod work;

@@ -11,10 +11,10 @@ use dynamo_session::trace::order::Way;
 use itertools::Itertools;
 
 use crate::integration::driver::recording::{Recording, TICK, shapes};
-use crate::integration::driver::{after, caption, command, opened, view};
+use crate::integration::driver::{after, aimed, caption, command, opened, view};
 
 const PUT: &str = "c1 put basket tea via n1";
-const CONFLICT: Action = Action::Now(Input::Preset(Preset::Conflict));
+const CONFLICT: Action = Action::InTurn(Input::Preset(Preset::Conflict));
 
 fn sizes() -> [Size; 2] {
     [Size::new(700.0, 420.0), Size::new(374.0, 300.0)]
@@ -164,26 +164,10 @@ fn with_reduced_motion_each_caption_has_a_still() {
 }
 
 #[test]
-fn ten_quick_clicks_rest_within_three_seconds_of_the_last() {
-    let clicks = [command(PUT), command("c2 get basket"), CONFLICT];
-    for faults in [&[][..], &["crash n3"], &["crash n2", "crash n3"]] {
-        let mut session = unwatched(faults);
-        for click in clicks.iter().cycle().take(10) {
-            if session.player.is_playing() {
-                let rest = Recording::of(&session, click.clone());
-                assert!(rest.millis() <= 3_000, "{faults:?} {click:?}: {:?}", rest.lines());
-            }
-            session = (0..6)
-                .fold(session.reduce(click.clone()), |frame, _| frame.reduce(Clock::Tick(100.0)));
-        }
-    }
-}
-
-#[test]
-fn a_click_during_the_motion_applies_at_the_moment_on_screen() {
+fn a_crash_in_the_picture_applies_at_the_moment_on_screen() {
     let put = Recording::of(&unwatched(&["crash n3"]), command(PUT));
     for frame in put.frames.iter().skip(5).step_by(40) {
-        let crashed = frame.reduce(command("crash n4"));
+        let crashed = frame.reduce(aimed("crash n4"));
         // Between two steps, a command takes the next whole millisecond.
         assert!(crashed.playhead().time.0 - frame.playhead().time.0 <= 1_000);
         assert!(caption(&crashed).starts_with("n4 crashes"), "{}", caption(&crashed));

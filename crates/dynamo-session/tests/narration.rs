@@ -32,7 +32,8 @@ fn newcomer(session: &Session) -> Session {
 }
 
 fn start(session: &Session, line: &str) -> Session {
-    newcomer(session).reduce(Action::now(line.parse::<dynamo_sim::Command>().expect("a command")))
+    newcomer(session)
+        .reduce(Action::in_turn(line.parse::<dynamo_sim::Command>().expect("a command")))
 }
 
 /// What a viewer sees until playback pauses, at 60 frames a second.
@@ -188,7 +189,8 @@ fn no_caption_of_a_command_contains_script_syntax() {
 fn a_membership_change_has_a_few_captions_at_any_size() {
     for nodes in [5, 30] {
         let written = watched(&cluster(&format!("nodes={nodes}")), &[PUT]);
-        let captions = watch(newcomer(&written).reduce(Action::now(Preset::Tokens(8)))).captions;
+        let captions =
+            watch(newcomer(&written).reduce(Action::in_turn(Preset::Tokens(8)))).captions;
         assert!((3..=6).contains(&captions.len()), "{captions:#?}");
     }
 }

@@ -56,17 +56,17 @@ fn action(view: &View, dice: &mut Dice) -> Action {
     match dice.below(22) {
         0..=5 => command(&format!("{client} put basket {value}")),
         6 | 7 => command(&format!("{client} get basket")),
-        8 | 9 if view.links.cuts.is_empty() => Action::now(Preset::Partition),
+        8 | 9 if view.links.cuts.is_empty() => Action::in_turn(Preset::Partition),
         10 => command(&format!("cut {some}c2 from {others}c1")),
         11 => command(&format!("cut {some}{} {others}", dice.pick(&["from", "to"]))),
         12 => command("heal"),
-        13 => Action::now(Preset::CrashReplica),
+        13 => Action::in_turn(Preset::CrashReplica),
         14 if view.nodes[&node].is_up() => command(&format!("wipe {node}")),
         14 | 15 => command(&format!("restart {node}")),
-        16 if nodes.len() < 12 => Action::now(Preset::AddNode),
+        16 if nodes.len() < 12 => Action::in_turn(Preset::AddNode),
         17 => command(&format!("leave {node}")),
-        18 => Action::now(Preset::Tokens([8, 1][dice.below(2)])),
-        _ => Action::now(Preset::Conflict),
+        18 => Action::in_turn(Preset::Tokens([8, 1][dice.below(2)])),
+        _ => Action::in_turn(Preset::Conflict),
     }
 }
 
@@ -241,7 +241,7 @@ fn the_partition_button_separates_the_clients_and_each_writes_on_its_own_side() 
         (4..=12).flat_map(|it| ["positions=even", "strategy=3"].map(|ring| (it, ring)))
     {
         let mut session = with_setup(&format!("nodes={nodes} w=1 seed={nodes} {ring}"));
-        for action in [Action::now(Preset::Partition), Action::now(Preset::AddNode)] {
+        for action in [Action::in_turn(Preset::Partition), Action::in_turn(Preset::AddNode)] {
             session = after(&session, action);
         }
         for client in [1, 2, 2, 2].map(ClientId) {

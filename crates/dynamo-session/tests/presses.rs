@@ -31,12 +31,12 @@ fn buttons(session: &Session) -> Vec<Action> {
     };
     let commands = requests.into_iter().chain(down.map(|(id, _)| Command::Restart(*id)));
     let network = match view.links.cuts.is_empty() {
-        true => Action::now(Preset::Partition),
-        false => Action::now(Command::Heal),
+        true => Action::in_turn(Preset::Partition),
+        false => Action::in_turn(Command::Heal),
     };
     let presets = [Preset::CrashReplica, Preset::Conflict, Preset::AddNode, Preset::Tokens(8)];
-    let commands = commands.chain([Command::Set(Setting::Mode(mode))]).map(Action::now);
-    commands.chain(presets.map(Action::now)).chain([network]).collect()
+    let commands = commands.chain([Command::Set(Setting::Mode(mode))]).map(Action::in_turn);
+    commands.chain(presets.map(Action::in_turn)).chain([network]).collect()
 }
 
 /// The presses of a random sequence, if they solve the exercise by the end of the run.
@@ -47,7 +47,7 @@ fn solving(start: &Session, mut chance: Chance) -> Option<Vec<String>> {
         let mut buttons = buttons(&session);
         let action = buttons.swap_remove(chance.below(buttons.len() as u64) as usize);
         pressed.push(match &action {
-            Action::Now(Input::Command(command)) => command.to_string(),
+            Action::InTurn(Input::Command(command)) => command.to_string(),
             other => format!("{other:?}"),
         });
         session = Session::at_result(&session.reduce(action));

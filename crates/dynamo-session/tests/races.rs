@@ -1,4 +1,4 @@
-//! In free play an action applies at the moment on screen, a message can be held, and waiting is short.
+//! An aimed command applies at the moment on screen, a message can be held, and waiting is short.
 #![cfg(not(target_arch = "wasm32"))]
 
 use dynamo_core::{Key, NodeId};
@@ -16,7 +16,7 @@ use dynamo_session::trace::order::Way;
 use dynamo_sim::script::Trigger;
 use dynamo_sim::{EventId, Moment, Time};
 
-use crate::integration::driver::{caption, clicked, command, labels, view};
+use crate::integration::driver::{aimed, caption, clicked, labels, view};
 
 const FRAME: f64 = 1000.0 / 60.0;
 const PUT: &str = "c1 put basket milk via n1";
@@ -35,7 +35,7 @@ fn play(mut session: Session, until: impl Fn(&Session) -> bool) -> (Session, f64
 fn mid_put(start: &Session) -> Session {
     let is_sent =
         |it: &Session| view(it).flights.values().any(|it| it.message.as_write().is_some());
-    let put = play(start.reduce(command(PUT)), is_sent).0;
+    let put = play(start.reduce(aimed(PUT)), is_sent).0;
     (0..3).fold(put, |it, _| it.reduce(Clock::Tick(FRAME)))
 }
 
@@ -77,7 +77,7 @@ fn faults_joins_and_other_clients_act_at_the_moment_on_screen() {
     let playing = mid_put(&Session::default());
     let presets = [Preset::CrashReplica, Preset::Partition, Preset::AddNode].map(Action::now);
     let commands = ["crash n1", "slow n2 10", "set w=3", "c2 get basket", "c2 put basket tea"];
-    for action in presets.into_iter().chain(commands.map(command)) {
+    for action in presets.into_iter().chain(commands.map(aimed)) {
         for state in [&playing, &playing.reduce(Playback::Pause)] {
             let next = state.reduce(action.clone());
             assert_eq!(next.notice, None);
@@ -98,7 +98,7 @@ fn a_client_waits_for_its_response_and_a_compound_action_for_the_result() {
     let playing = mid_put(&Session::default());
     let stop = playing.player.stop().expect("a result").clone();
     assert!(playing.playhead() < stop.response);
-    let own = last_command_at(&playing.reduce(command("c1 get basket")));
+    let own = last_command_at(&playing.reduce(aimed("c1 get basket")));
     assert!(stop.response < own && own.time.0 <= stop.response.time.0 + 1_000, "{own}");
     for action in [Action::now(Preset::Conflict), Action::Now(Input::AddKeys(1))] {
         assert!(last_command_at(&playing.reduce(action)) >= stop.end);
@@ -107,7 +107,7 @@ fn a_client_waits_for_its_response_and_a_compound_action_for_the_result() {
 
 #[test]
 fn a_fault_during_a_request_says_so() {
-    let crashed = mid_put(&Session::default()).reduce(command("crash n1"));
+    let crashed = mid_put(&Session::default()).reduce(aimed("crash n1"));
     assert_eq!(caption(&crashed), "n1 crashes during c1’s put.");
     let end = crashed.at_result();
     assert_eq!(labels(&end)[..2], ["crash n1 during put", "put timeout"]);
@@ -118,7 +118,7 @@ fn a_fault_during_a_request_says_so() {
 fn a_held_write_makes_a_stale_read_until_it_is_released() {
     let start = clicked(&[PUT, "set r=1", "set w=1"]);
     // The message is selected in flight, or by the arrow that it has left.
-    for before in [mid_put(&start), start.reduce(command(PUT)).at_result()] {
+    for before in [mid_put(&start), start.reduce(aimed(PUT)).at_result()] {
         let id = write_to(&before, 3);
         let held = play(before.reduce(Action::Now(Input::Hold(id))), |_| false).0;
         assert!(view(&held).under_way.is_empty() && status(&held, 3) == Status::Stale);
@@ -173,10 +173,10 @@ fn a_repeated_action_takes_at_most_four_seconds() {
     let gossip = clicked(&[PUT]).reduce(Select::Mode(Mode::Gossip));
     let add = Action::now(Preset::AddNode);
     for (start, action) in [
-        (down.clone(), command(PUT)),
-        (down, command("c2 get basket")),
-        (clicked(&[PUT, "crash n1"]), command(PUT)),
-        (clicked(&[PUT, "crash n3", PUT]), command("restart n3")),
+        (down.clone(), aimed(PUT)),
+        (down, aimed("c2 get basket")),
+        (clicked(&[PUT, "crash n1"]), aimed(PUT)),
+        (clicked(&[PUT, "crash n3", PUT]), aimed("restart n3")),
         (clicked(&[PUT]), add.clone()),
         (clicked(&[PUT]), Action::now(Preset::Conflict)),
         (clicked(&[PUT]), Action::now(Preset::Replicas(5))),
@@ -194,7 +194,7 @@ fn a_repeated_action_takes_at_most_four_seconds() {
         let stills = (0..most).fold(again, |it, _| it.reduce(Clock::Still));
         assert!(!stills.player.is_playing(), "{action:?} with reduced motion");
     }
-    let first = play(clicked(&["crash n2", "crash n3"]).reduce(command(PUT)), |_| false).1;
+    let first = play(clicked(&["crash n2", "crash n3"]).reduce(aimed(PUT)), |_| false).1;
     assert!(first > 5.0, "new captions are held for reading: {first} s");
 }
 
@@ -209,7 +209,7 @@ fn a_restart_in_the_past_restarts_the_node_there() {
         while view(&past).nodes[&NodeId(3)].is_up() {
             past = past.reduce(way.clone());
         }
-        let restarted = past.reduce(command("restart n3"));
+        let restarted = past.reduce(aimed("restart n3"));
         assert!(
             view(&restarted).nodes[&NodeId(3)].is_up() && restarted.notice.is_none(),
             "{lines:?}"
@@ -232,9 +232,9 @@ fn a_replica_that_stays_old_says_why_and_can_be_repaired() {
     let why = "n3 missed B, and its hint is on n4, which is down.";
     assert_eq!(lagging(&old.document.run, &view(&old), &basket()), Some((NodeId(3), why.into())));
     for line in ["repair n3", "c1 get basket via n3", "restart n4"] {
-        let repaired = old.reduce(command(line));
+        let repaired = old.reduce(aimed(line));
         assert_eq!(status(&repaired.at_result(), 3), Status::Current, "{line}");
     }
-    let back = old.reduce(command("restart n4"));
+    let back = old.reduce(aimed("restart n4"));
     assert_eq!(lagging(&back.document.run, &view(&back), &basket()), None);
 }

@@ -313,7 +313,7 @@ fn a_run_that_is_taken_up_again_stands_where_it_was_left() {
 }
 
 fn put(value: &str) -> Action {
-    Action::now(
+    Action::in_turn(
         format!("c1 put basket \"{value}\"").parse::<dynamo_sim::Command>().expect("a command"),
     )
 }
@@ -349,18 +349,19 @@ fn time_runs_on_until_an_act_has_its_answer_and_everything_rests() {
     assert_eq!(holders(&page), 3, "the last copy is stored after the answer");
     assert!(page.playhead().time < Time(1_000_000), "no time is wasted");
     // A node dies, its copy goes to another one, and comes home when it is back.
-    let page = played(page.reduce(Action::now(Command::Crash(NodeId(3)))).reduce(put("eggs")));
+    let page = played(page.reduce(Action::in_turn(Command::Crash(NodeId(3)))).reduce(put("eggs")));
     let hints = |page: &Session| {
         let view = page.document.run.get().view_at(page.playhead());
         view.nodes.values().flat_map(|node| node.hints()).count()
     };
     assert_eq!(hints(&page), 1);
-    let page = played(page.reduce(Action::now(Command::Restart(NodeId(3)))));
+    let page = played(page.reduce(Action::in_turn(Command::Restart(NodeId(3)))));
     assert_eq!(hints(&page), 0);
 }
 
 #[test]
 fn a_request_interrupts_the_last_one_and_the_client_never_conflicts_with_itself() {
+    let put = |value| crate::integration::driver::aimed(&format!("c1 put basket {value}"));
     let page = Session::default().reduce(put("a")).reduce(put("b")).reduce(put("c"));
     assert_eq!(ended(&page), 2, "before any time has passed");
     let page = played(page);
@@ -412,7 +413,8 @@ fn undo_brings_back_a_lesson_with_its_run() {
 fn a_load_plays_at_once_and_is_undone_to_the_same_run() {
     let page = Session::default().reduce(put("milk"));
     let load = "workload clients=3 rate=10 reads=0.5 keys=5 skew=0 length=2s";
-    let loaded = page.reduce(Action::now(load.parse::<dynamo_sim::Command>().expect("a command")));
+    let loaded =
+        page.reduce(Action::in_turn(load.parse::<dynamo_sim::Command>().expect("a command")));
     assert!(
         loaded.player.is_playing()
             && loaded.reduce(Action::Undo).document.opened == loaded.document.opened

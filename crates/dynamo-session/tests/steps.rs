@@ -94,7 +94,7 @@ fn commands_that_belong_together_are_one_step() {
 fn a_command_in_a_pause_is_not_part_of_the_step_before_it() {
     let lines = ["c1 put basket milk", "crash n3", "c1 get basket"];
     let session = lines.iter().fold(Session::default(), |it, line| {
-        after(&it, Action::now(line.parse::<dynamo_sim::Command>().unwrap()))
+        after(&it, Action::in_turn(line.parse::<dynamo_sim::Command>().unwrap()))
     });
     let put = session.reduce(Playback::GoTo(0));
     assert!(Sight::of(&put, put.playhead()).view.nodes.values().all(|it| it.is_up()));
@@ -286,7 +286,7 @@ fn a_comment_above_a_command_is_its_caption_and_changes_no_trace() {
 fn an_edited_caption_survives_links_files_and_branches_and_can_be_undone() {
     let branch = after(
         &opened(NARRATED).reduce(Playback::GoTo(0)),
-        Action::now("c2 get k via n1".parse::<dynamo_sim::Command>().unwrap()),
+        Action::in_turn("c2 get k via n1".parse::<dynamo_sim::Command>().unwrap()),
     );
     let narrate = |session: &Session, step: usize, text: &str| {
         session
@@ -328,13 +328,13 @@ fn the_frame_rate_changes_neither_a_run_nor_its_pauses() {
     let play = |seed: u64| {
         let (mut session, mut chance) = (Session::default(), Seed(seed).draw("frames", &0));
         let command =
-            |line: &str| Action::now(line.parse::<dynamo_sim::Command>().expect("a command"));
+            |line: &str| Action::in_turn(line.parse::<dynamo_sim::Command>().expect("a command"));
         let actions = [
             command("c1 put basket milk"),
-            Action::now(Preset::CrashReplica),
+            Action::in_turn(Preset::CrashReplica),
             command("c1 put basket tea"),
             command("restart n3"),
-            Action::now(Preset::Conflict),
+            Action::in_turn(Preset::Conflict),
             command("c1 put basket merged"),
         ];
         actions.map(|action| {

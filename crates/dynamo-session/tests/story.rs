@@ -14,7 +14,7 @@ use dynamo_sim::trace::Ended;
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Moment, Seed, Setup, Time, TraceEvent, View};
 
-use crate::integration::driver::{after, command, script, view};
+use crate::integration::driver::{after, aimed, command, script, view};
 use itertools::Itertools;
 
 use super::mechanisms::{Cause, Update, updates};
@@ -160,10 +160,10 @@ fn detour(session: &Session, draw: &mut impl FnMut(u64) -> u64) -> Session {
         2 => command(&format!("restart n{node}")),
         3 => command(&format!("{client} put basket \"{value}\"")),
         4 => command(&format!("{client} get basket")),
-        5 => Action::now(Preset::CrashReplica),
-        6 => Action::now(Preset::Partition),
+        5 => Action::in_turn(Preset::CrashReplica),
+        6 => Action::in_turn(Preset::Partition),
         7 => command("heal"),
-        8 => Action::now(Preset::Conflict),
+        8 => Action::in_turn(Preset::Conflict),
         9 => Action::Undo,
         10 => {
             Action::Playback(Playback::Seek(Moment::at(Time(draw(session.playhead().time.0 + 1)))))
@@ -263,7 +263,7 @@ fn the_put_of_the_sloppy_quorum_fails_under_a_strict_one() {
     }
     let Step::Do(put) = session.suggestion().expect("a step").step else { panic!("a put") };
     let is_stored = |session: &Session| {
-        let view = view(&after(session, Action::now(put[0][0].clone())));
+        let view = view(&after(session, Action::in_turn(put[0][0].clone())));
         matches!(last_request(&view).expect("a put").ended, Some((_, Ended::Stored, _)))
     };
     assert!(is_stored(&session) && !is_stored(&after(&session, command("set mode=strict"))));
@@ -355,7 +355,7 @@ fn every_proposed_value_is_new_and_extends_the_last_one() {
             value.starts_with(&last) && value.split(", ").all_unique() && value != last,
             "{value}"
         );
-        (session, last) = (session.reduce(command(&format!("c1 put basket \"{value}\""))), value);
+        (session, last) = (session.reduce(aimed(&format!("c1 put basket \"{value}\""))), value);
     }
     let json = after(&Session::default(), command("c1 put basket \"{}\""));
     assert_eq!(proposal::value(&view(&json), &basket(), ClientId(1)), "{}");
@@ -370,7 +370,7 @@ fn both_clients_can_write_after_partition_or_it_says_why_not() {
             let split = down
                 .iter()
                 .fold(free_play(1, &fields), crash)
-                .reduce(Action::now(Preset::Partition));
+                .reduce(Action::in_turn(Preset::Partition));
             let writes = ["c1", "c2"].map(|client| {
                 let view = view(&after(&split, command(&format!("{client} put basket tea"))));
                 matches!(last_request(&view).expect("a put").ended, Some((_, Ended::Stored, _)))
@@ -380,7 +380,7 @@ fn both_clients_can_write_after_partition_or_it_says_why_not() {
             assert!(split.notice.is_none() || down.len() > 1, "{context}");
         }
     }
-    let strict = free_play(1, &[("mode", "strict")]).reduce(Action::now(Preset::Partition));
+    let strict = free_play(1, &[("mode", "strict")]).reduce(Action::in_turn(Preset::Partition));
     assert!(
         strict
             .notice

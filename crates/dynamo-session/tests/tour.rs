@@ -58,11 +58,14 @@ fn all_controls_continue_the_run_and_replace_no_work() {
     assert_eq!(script(&free), script(&tour).replace("# Chapter 1: Hinted handoff\n", ""));
     assert_eq!(open(&fragment(&free).expect("a link")).chapter(), None);
     assert!(
-        after(&free, Action::now("restart n2".parse::<dynamo_sim::Command>().expect("a command")))
-            .document
-            .tree
-            .branches()
-            .is_empty()
+        after(
+            &free,
+            Action::in_turn("restart n2".parse::<dynamo_sim::Command>().expect("a command"))
+        )
+        .document
+        .tree
+        .branches()
+        .is_empty()
     );
     assert_eq!(free.reduce(Touring::Return).suggestion(), tour.suggestion());
     let again = free.reduce(Touring::Chapter(Chapter::Gossip)).reduce(Touring::Leave);

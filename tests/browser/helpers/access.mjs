@@ -18,7 +18,7 @@ export async function listen(page) {
   await page.reload();
   await begun(page);
   return async () => {
-    await page.waitForFunction(() => globalThis.announced.length > 0);
+    await page.waitForFunction(() => globalThis.announced.length > 0, null, { polling: 20 });
     return page.evaluate(() => globalThis.announced.splice(0));
   };
 }

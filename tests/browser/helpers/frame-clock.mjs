@@ -17,7 +17,7 @@ export const frames = (page, count) => page.evaluate(async (count) => {
 
 // Holds back the fixed frames during `look`, so that a test sees playback in progress without playing in real time.
 export async function whileHeld(page, look) {
-  await page.evaluate(() => { globalThis.heldFrames = []; });
+  await holdFrames(page);
   await look();
   await page.evaluate(() => {
     const held = globalThis.heldFrames;
@@ -31,3 +31,17 @@ export const throttleFrames = (page) => page.evaluate(() => {
   globalThis.requestAnimationFrame = (callback) => setTimeout(() => callback(performance.now()), 80);
   globalThis.cancelAnimationFrame = (id) => clearTimeout(id);
 });
+
+// Stops the fixed frames of a page, so that time passes only in `playFor`.
+export const holdFrames = (page) => page.evaluate(() => { globalThis.heldFrames = []; });
+
+// Plays held frames for so many milliseconds, or until playback rests.
+export const playFor = (page, millis) => page.evaluate(async (millis) => {
+  const end = globalThis.frameClock + millis;
+  for (;;) {
+    // Yew defers the rest of a slow render to timers.
+    for (let turn = 0; turn < 4; turn += 1) await new Promise((next) => setTimeout(next));
+    if (globalThis.frameClock >= end || globalThis.heldFrames.length === 0) return;
+    globalThis.heldFrames.shift()();
+  }
+}, millis);

@@ -50,7 +50,7 @@ fn caught_up(mut session: Session) -> Session {
         Action::Touring(Touring::Predict(it as usize))
     });
     for _ in 0..presses {
-        session = session.begun_by(press.clone());
+        session = session.at_result().begun_by(press.clone());
     }
     let mut frames =
         0..if presses > 0 { u32::MAX } else { number("data-played").unwrap_or(0) / 20 };

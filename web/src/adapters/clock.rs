@@ -17,8 +17,12 @@ use crate::state::store::Dispatch;
 #[hook]
 pub fn use_playback(playing: bool, dispatch: &Dispatch) {
     let is_still = use_media(REDUCED_MOTION);
+    let jumps = is_still && dispatch.session().player.is_lagging();
     let dispatch = dispatch.clone();
-    use_effect_with((playing, is_still), move |(playing, is_still)| {
+    use_effect_with((playing, is_still, jumps), move |(playing, is_still, jumps)| {
+        if *jumps {
+            dispatch.dispatch(Clock::Still);
+        }
         let still = (*playing && *is_still).then(|| {
             let dispatch = dispatch.clone();
             Interval::new(STILL_FRAME, move || dispatch.dispatch(Clock::Still))

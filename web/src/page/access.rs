@@ -34,9 +34,10 @@ pub fn use_access(session: &Rc<Session>, shown: &Shown) -> Html {
     let player = &session.player;
     // The explanation of a problem does not wait for its replay.
     let is_practice = session.document.study().is_some_and(|it| it.practice.is_some());
+    let is_action = player.is_lagging() || player.is_playing() && player.stop().is_some();
     let state = (
         (!player.is_playing()).then_some((player.playhead(), Rc::as_ptr(&session.document))),
-        player.is_playing() && player.stop().is_some() && !session.is_live() && !is_practice,
+        is_action && !session.is_live() && !is_practice,
         shown.run.index().steps.over(player.playhead()),
         (session.document.opened, session.document.study().map(|it| it.step)),
         Rc::as_ptr(&session.selection),
@@ -53,11 +54,24 @@ pub fn use_access(session: &Rc<Session>, shown: &Shown) -> Html {
         }
     });
     let fault = use_message_fault(session, shown);
+    let passed = use_passed_results(session);
     let narration = Html::clone(&use_memo(state, |(_, is_busy, ..)| {
         let is_replay = player.stop().is_some() || player.playhead().time >= shown.run.horizon();
         if is_practice && is_replay { Html::default() } else { narration(session, shown, *is_busy) }
     }));
-    html! { <>{ narration }<div class="hidden announcer" aria-hidden="true" data-say="notice">{ for fault }</div></> }
+    html! { <>{ narration }<div class="hidden announcer" aria-hidden="true" data-say="notice">{ for fault }{ passed }</div></> }
+}
+
+/// The results that an early click has replaced before they could be announced. They stay until
+/// playback rests, because the announcer looks only after a delay.
+#[hook]
+fn use_passed_results(session: &Session) -> Html {
+    let last = use_mut_ref(Html::default);
+    let results = session.player.passing_results();
+    if !results.is_empty() || !session.player.is_playing() {
+        _ = last.replace(results.into_iter().map(|text| html! { <p>{ text }</p> }).collect());
+    }
+    last.borrow().clone()
 }
 
 /// What the last edit has done to a message. The replay that follows ends on a later caption, which

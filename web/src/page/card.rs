@@ -52,7 +52,7 @@ pub fn Card(props: &CardProps) -> Html {
         Some(Pick::Node(node)) if shown.why.is_none() => Some(node),
         _ => None,
     };
-    use_crash_key(&dispatch, &shown, node);
+    use_crash_key(&dispatch, &shown.in_turn(), node);
     // The focus follows the selection of a node, so that Crash is the next tab stop. It stays in the
     // diagram and the log, which select as the user steps, and a link or an embed does not take it.
     let follows =
@@ -91,7 +91,7 @@ fn use_crash_key(dispatch: &Dispatch, shown: &Shown, node: Option<NodeId>) {
             && !keeps_all_keys(event)
             && let Some(command) = command.clone()
         {
-            dispatch.dispatch(Action::now(command));
+            dispatch.dispatch(Action::in_turn(command));
         }
     });
 }

@@ -82,7 +82,8 @@ pub fn RingArea(props: &RingProps) -> Html {
             if let Some(offer) = offer {
                 { offer }
             } else {
-                <Captions shown={shown.clone()} held={session.caption()} playing={session.player.is_playing()} {is_paced} />
+                <Captions shown={shown.clone()} held={session.caption()} playing={session.player.is_playing()} {is_paced}
+                    fixed={player.lagging_caption().map(String::from)} advice={session.advice()} />
             }
             <div class="stage-notes"><Notes shown={shown.clone()} />{ props.notes.clone() }</div>
         </section>
@@ -105,7 +106,7 @@ fn Ring(props: &RingProps) -> Html {
         false => Callback::noop(),
     };
     let (on_command, on_cutting) =
-        (edit.reform(Action::now), edit.reform(|is_on| Select::Cutting(is_on).into()));
+        (edit.reform(Action::on_ring), edit.reform(|is_on| Select::Cutting(is_on).into()));
     let cutting = session.selection.cutting;
     if let Some(beside) = shown.comparison.clone() {
         return html! { <Rings shown={shown.clone()} {beside} {cutting} {on_cutting} {on_pick} {on_command} /> };

@@ -126,8 +126,8 @@ impl PartialEq for KeptProps {
 fn Kept(props: &KeptProps) -> Html {
     let (shown, dispatch) = (props.shown.clone(), use_dispatch());
     let body = match props.tool {
-        Tool::Faults => html! { <faults::Faults {shown} /> },
-        Tool::Settings => html! { <settings::Settings {shown} /> },
+        Tool::Faults => html! { <faults::Faults shown={shown.in_turn()} /> },
+        Tool::Settings => html! { <settings::Settings shown={shown.in_turn()} /> },
         Tool::Load => html! { <load::Load {shown} /> },
         Tool::Log => html! { <log::Log {shown} /> },
         Tool::Checks => html! { <findings::Checks {shown} /> },

@@ -65,8 +65,13 @@ pub(crate) struct Groups {
 impl Groups {
     pub(crate) fn of(props: &ClusterProps, is_playing: bool) -> Option<Groups> {
         let key = props.shown.focus.clone().or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok())?;
-        let settings = props.is_grouped().then(|| Settings::of(props, &key, is_playing));
-        Some(Groups { settings, breaking: Breaking::of(props, &key), part: props.part })
+        let turn = &ClusterProps { shown: props.shown.in_turn(), ..*props };
+        let settings = props.is_grouped().then(|| Settings::of(turn, &key, is_playing));
+        Some(Groups {
+            settings,
+            breaking: Breaking::of(turn, &key, &props.shown.view),
+            part: props.part,
+        })
     }
 }
 

@@ -90,7 +90,7 @@ pub fn AnyCommand() -> Html {
         move || match parse(&dispatch.session()) {
             Ok(command) => {
                 error.set(None);
-                dispatch.dispatch(Action::now(command));
+                dispatch.dispatch(Action::in_turn(command));
             }
             Err(wrong) => {
                 let found = if wrong.found.is_empty() { say::menu::THE_END } else { &wrong.found };

@@ -44,7 +44,8 @@ fn Exercise(ExerciseProps { lesson, step, shown }: &ExerciseProps) -> Html {
             entries.set(kept.chain(&new).cloned().collect());
         })
     };
-    let controls = exercise::controls(&lesson.steps[*step], &shown.run, &shown.view, &entries);
+    let turn = shown.in_turn();
+    let controls = exercise::controls(&lesson.steps[*step], &turn.run, &turn.view, &entries);
     let action_of = |label: &str| {
         controls.iter().find_map(|it| match it {
             (name, Control::Button(action)) if name == label => Some(action.clone()),
@@ -53,7 +54,7 @@ fn Exercise(ExerciseProps { lesson, step, shown }: &ExerciseProps) -> Html {
     };
     let (put, get) = (action_of(say::play::PUT), action_of(say::play::GET));
     let client = match put.as_ref().or(get.as_ref()) {
-        Some(Ok(Action::Now(Input::Request(it)))) => Some(it.request.client),
+        Some(Ok(Action::InTurn(Input::Request(it)))) => Some(it.request.client),
         _ => None,
     };
     let main = if put.is_some() { say::play::PUT } else { say::play::GET };

@@ -125,14 +125,14 @@ fn CutForm(props: &PanelProps) -> Html {
         move || match cut(&shown, &chosen, &way) {
             Ok(command) => {
                 error.set(None);
-                dispatch.dispatch(Action::now(command));
+                dispatch.dispatch(Action::in_turn(command));
             }
             Err(wrong) => error.set(Some(wrong)),
         }
     };
     let heal = {
         let dispatch = dispatch.clone();
-        Callback::from(move |_| dispatch.dispatch(Action::now(Command::Heal)))
+        Callback::from(move |_| dispatch.dispatch(Action::in_turn(Command::Heal)))
     };
     let links = shown.view.links.cuts.iter().count();
     let way_field = Field {

@@ -49,7 +49,7 @@ pub fn LinkForm(props: &LinkFormProps) -> Html {
             Ok(command) => {
                 error.set(None);
                 form.set(Form { values: Default::default(), ..(*form).clone() });
-                dispatch.dispatch(Action::now(command));
+                dispatch.dispatch(Action::in_turn(command));
             }
             Err(wrong) => error.set(Some(wrong)),
         }

@@ -24,7 +24,7 @@ fn all_fields() -> impl Iterator<Item = (&'static str, &'static str, &'static st
 pub fn Load(props: &PanelProps) -> Html {
     let dispatch = &use_dispatch();
     let (loads, now) = (&props.shown.run.index().loads, props.shown.view.moment);
-    let stop = dispatch.callback::<MouseEvent>(Action::now(Command::Workload(Workload::off())));
+    let stop = dispatch.callback::<MouseEvent>(Action::in_turn(Command::Workload(Workload::off())));
     // The text of the command has fields such as `clients=3`.
     let fields = use_state_eq(|| {
         let usual = loads.next_traffic(now).to_string() + " deletes=0";
@@ -45,7 +45,7 @@ pub fn Load(props: &PanelProps) -> Html {
                     dispatch
                         .dispatch(Action::Now(Input::Verbatim(Command::Workload(Workload::off()))));
                 }
-                dispatch.dispatch(Action::now(command));
+                dispatch.dispatch(Action::in_turn(command));
                 // There the percentiles appear.
                 if let Some(top) = top.cast::<Element>() {
                     top.scroll_into_view();

@@ -43,7 +43,7 @@ pub fn RingSettings(props: &RingProps) -> Html {
         let dispatch = dispatch.clone();
         Callback::from(move |weight| {
             changing.set(Some((node, name.clone(), weight)));
-            dispatch.dispatch(Action::now(Preset::Weight(node, weight)));
+            dispatch.dispatch(Action::in_turn(Preset::Weight(node, weight)));
         })
     };
     let (tokens, other) = match props.strategy {
@@ -55,7 +55,7 @@ pub fn RingSettings(props: &RingProps) -> Html {
         Strategy::EqualShares { .. } => (1, Some("strategy 3")),
     };
     let set_tokens =
-        Callback::from(move |it: u8| dispatch.dispatch(Action::Now(Input::Tokens(it.into()))));
+        Callback::from(move |it: u8| dispatch.dispatch(Action::InTurn(Input::Tokens(it.into()))));
     html! {
         <>
             <NumberChoice label="Tokens per node" about="Tokens per node" now={tokens} {other} most={u8::MAX} only={TOKENS}

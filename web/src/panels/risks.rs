@@ -46,7 +46,7 @@ pub fn Risks(PanelProps { shown }: &PanelProps) -> Html {
     let Some(answers) = answers else {
         return html! {
             <div class="risks">
-                { settings::controls(&dispatch, shown) }
+                { settings::controls(&dispatch, &shown.in_turn()) }
                 <p>{ "These answers cover sloppy and strict quorums without zones. This cluster is not covered." }</p>
                 <p>{ link(Tool::Laboratory, "Compare settings in the laboratory") }</p>
                 <p>{ link(Tool::Search, Tool::Search.name()) }</p>
@@ -88,7 +88,7 @@ pub fn Risks(PanelProps { shown }: &PanelProps) -> Html {
     };
     html! {
         <div class="risks">
-            { settings::controls(&dispatch, shown) }
+            { settings::controls(&dispatch, &shown.in_turn()) }
             { quorums::drawing(shown, true) }
             <ul class="plain">{ for Risk::QUESTIONS.map(card) }</ul>
             <p class="hint">{ "With other faults: " }{ link(Tool::Search, Tool::Search.name()) }</p>
@@ -102,7 +102,7 @@ fn show(dispatch: &Dispatch, shown: &Shown, risk: Risk, last: &RefCell<Last>) {
         return dispatch.dispatch(Action::Fail(NOT_SHOWN.into()));
     };
     let mut next = dispatch.session().reduce(Select::Mode(Mode::Key));
-    next = next.reduce(Action::Now(Input::Plan(Rc::new(plan))));
+    next = next.reduce(Action::InTurn(Input::Plan(Rc::new(plan))));
     let run = &next.document.run;
     last.replace((!run.is_same_run(&shown.run)).then(|| (risk, run.clone())));
     // In an embed the panel lies over the ring.

@@ -95,7 +95,7 @@ fn submit(how: Use, draft: &Draft, dispatch: &Dispatch, members: usize) -> Optio
         }
     }
     for command in commands {
-        dispatch.dispatch(Action::now(command));
+        dispatch.dispatch(Action::in_turn(command));
         // The notice says why, and what was typed stays.
         dispatch.session().notice.as_ref().is_none_or(|it| !it.is_error).then_some(())?;
     }

@@ -38,7 +38,7 @@ pub fn StrategyForm(props: &PanelProps) -> Html {
             Ok(command) => {
                 error.set(None);
                 typed.set(Form::default());
-                dispatch.dispatch(Action::now(command.clone()));
+                dispatch.dispatch(Action::in_turn(command.clone()));
             }
             Err(wrong) => error.set(Some(say::form::expected(&wrong.expected))),
         }

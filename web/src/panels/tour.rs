@@ -58,12 +58,13 @@ pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html
     };
     let is_opening = insight == Insight::opening();
     let is_merging = shown.merging.as_ref().is_some_and(|open| it.step == Step::Merge(open.read));
+    let is_watching = *is_playing && session.is_watching();
     let (label, question) = match is_merging {
+        // The next step and its question would give the result away.
+        _ if is_watching => ("skip to the result", ""),
         true => ("accept this merge", "Which vector clock does the merge get?"),
         false => (&*it.label, it.question),
     };
-    // The next question would give the result away.
-    let is_watching = *is_playing && !is_opening;
     let answers = it.prediction.filter(|_| !is_watching && !is_presenting).map(Prediction::answers);
     // The first answer is the element that the button was, so it keeps the focus.
     let button = |(index, label): (usize, &&str)| {
@@ -114,7 +115,7 @@ pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html
     };
     let footer = html! {
         <div class="tour-next">
-            <p class="tour-question" data-say="text">{ unbroken(if is_watching { "" } else { question }) }</p>
+            <p class="tour-question" data-say="text">{ unbroken(question) }</p>
             <div class="tour-answers" role={answers.map(|_| "group")} aria-label={answers.map(|_| question)}>
                 { for answers.unwrap_or(&[label]).iter().enumerate().map(button) }
             </div>

@@ -95,7 +95,7 @@ impl Row {
 /// The form for a put, a get or a delete, with the answer below.
 #[component]
 pub fn Write(props: &WriteProps) -> Html {
-    let shown = &props.shown;
+    let (shown, turn) = (&props.shown, &props.shown.in_turn());
     let dispatch = use_dispatch();
     let client = use_state_eq(|| ClientId(1));
     let form = use_state_eq(|| first_form(shown));
@@ -119,18 +119,19 @@ pub fn Write(props: &WriteProps) -> Html {
             }
         }
     });
-    // The suggested step chooses its client, and the form follows.
-    let last = shown.focus.as_ref().and_then(|key| latest_request(&shown.view, key));
-    let session = dispatch.session();
+    // The form follows the client of the last request, but not through the stages of an action.
+    let latest = |view| latest_request(view, shown.focus.as_ref()?);
+    let (last, session) = (latest(&shown.view), dispatch.session());
+    let is_settled = shown.rest.is_some() || !session.player.has_stages();
     let follows =
-        session.document.activity.chapter().is_some() || session.is_own() && shown.report.is_none();
-    use_effect_with(last.map(|it| it.started.request).filter(|_| follows), {
+        is_settled && (session.chapter().is_some() || session.is_own() && shown.report.is_none());
+    use_effect_with(latest(&turn.view).map(|it| it.started.request).filter(|_| follows), {
         let client = client.setter();
         move |last| last.iter().for_each(|it| client.set(it.client))
     });
     let key = Key::new(form.key.as_str()).ok();
-    let value = use_value(shown, key.clone(), *client);
-    let replaced = key.filter(|_| !form.forgets).and_then(|key| replaced(shown, &key, *client));
+    let value = use_value(turn, key.clone(), *client);
+    let replaced = key.filter(|_| !form.forgets).and_then(|key| replaced(turn, &key, *client));
     // An error is about what was typed before.
     use_effect_with(((*form).clone(), value.typed.clone()), {
         let errors = errors.setter();
@@ -141,7 +142,7 @@ pub fn Write(props: &WriteProps) -> Html {
     let is_unread = unread.as_ref().is_some_and(|(run, of, asked)| {
         run.is_same_run(&shown.run) && *of == *client && asked.key == form.key
     });
-    let n = shown.view.quorum().n();
+    let n = turn.view.quorum().n();
     let ask = use_callback(
         (*client, OperationForm { value: value.text.clone(), ..(*form).clone() }, n),
         {
@@ -156,7 +157,7 @@ pub fn Write(props: &WriteProps) -> Html {
                         on_request.emit(verb);
                         let Command::Operation(request) = command else { return };
                         let (action, session) =
-                            (Action::Now(Input::Request(request)), dispatch.session());
+                            (Action::InTurn(Input::Request(request)), dispatch.session());
                         if verb == Verb::Delete && lacks_context(&session, action.clone()) {
                             unread.set(Some((session.document.run.clone(), *client, form.clone())));
                         } else {
@@ -193,8 +194,8 @@ pub fn Write(props: &WriteProps) -> Html {
         on_submit(move || ask.emit(Verb::Put))
     };
     let options = html! {
-        <Options is_open={*was_wrong.borrow()} quorum={shown.view.quorum()}
-            nodes={node_labels(&shown.view)} form={form.clone()} errors={errors.clone()} />
+        <Options is_open={*was_wrong.borrow()} quorum={turn.view.quorum()}
+            nodes={node_labels(&turn.view)} form={form.clone()} errors={errors.clone()} />
     };
     let known = use_memo(shown.run.clone(), Known::of);
     let (id, pieces) = (*client, Piece::ALL);

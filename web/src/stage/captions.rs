@@ -27,14 +27,19 @@ pub struct CaptionsProps {
     /// Whether the stage changes only once in each period of fast traffic.
     #[prop_or_default]
     pub is_paced: bool,
+    /// The text while the picture catches up with a click.
+    pub fixed: Option<String>,
+    /// A small line below the caption.
+    pub advice: Option<&'static str>,
 }
 
 /// Under fast traffic the caption changes with the stage, so that both show the same counts.
 impl PartialEq for CaptionsProps {
     fn eq(&self, other: &Self) -> bool {
-        let flags = |it: &Self| (it.playing, it.is_paced);
+        let flags = |it: &Self| (it.playing, it.is_paced, it.advice);
         let (one, two) = (&self.shown, &other.shown);
         flags(self) == flags(other)
+            && self.fixed == other.fixed
             && match self.is_paced {
                 true => {
                     (one.mode, &one.pick) == (two.mode, &two.pick)
@@ -47,12 +52,14 @@ impl PartialEq for CaptionsProps {
 
 /// One sentence about what is happening.
 #[component]
-pub fn Captions(CaptionsProps { shown, held, playing, is_paced }: &CaptionsProps) -> Html {
+pub fn Captions(
+    CaptionsProps { shown, held, playing, is_paced, fixed, advice }: &CaptionsProps,
+) -> Html {
     // Playback does not wait for the captions of the other modes, whose counts change all the time.
     let is_moving = *playing && shown.mode != Mode::Key;
     let readable = use_readable(vec![shown.clone()], is_moving && !is_paced).pop();
     let shown = readable.filter(|it| it.mode == shown.mode).unwrap_or_else(|| shown.clone());
-    html! { <Sentence {shown} held={held.filter(|_| !is_moving)} playing=false /> }
+    html! { <Sentence {shown} held={held.filter(|_| !is_moving)} playing=false fixed={fixed.clone()} advice={*advice} /> }
 }
 
 fn sentence(shown: &Shown, held: Option<EventId>) -> Option<String> {
@@ -63,10 +70,15 @@ fn sentence(shown: &Shown, held: Option<EventId>) -> Option<String> {
 }
 
 #[component]
-fn Sentence(CaptionsProps { shown, held, .. }: &CaptionsProps) -> Html {
-    let caption = sentence(shown, *held);
+fn Sentence(CaptionsProps { shown, held, fixed, advice, .. }: &CaptionsProps) -> Html {
+    let caption = fixed.clone().or_else(|| sentence(shown, *held));
     let is_long = caption.as_ref().is_some_and(|it| it.chars().count() > LONG);
-    html! { <p class={if is_long { "caption is-long" } else { "caption" }}>{ for caption }</p> }
+    html! {
+        <p class={if is_long { "caption is-long" } else { "caption" }}>
+            { for caption }
+            if let Some(advice) = *advice { <small data-say="notice">{ advice }</small> }
+        </p>
+    }
 }
 
 /// What the announcer says of the run: during playback the end of each step, and otherwise the

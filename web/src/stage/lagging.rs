@@ -24,8 +24,8 @@ pub fn caption(session: &Session, shown: &Shown, dispatch: &Dispatch) -> Option<
     let is_plain = shown.mode == Mode::Key && shown.why.is_none() && shown.report.is_none();
     let over =
         steps.over(view.moment).checked_sub(1).filter(|it| steps.current(view.moment) == Some(*it));
-    let step =
-        &steps.all()[over.filter(|_| !is_guided && is_plain && session.player.stop().is_none())?];
+    let is_resting = session.player.stop().is_none() && !session.player.is_lagging();
+    let step = &steps.all()[over.filter(|_| !is_guided && is_plain && is_resting)?];
     let is_old = view.moment.time > step.end.time + STALE_CAPTION;
     let key = shown.focus.as_ref().filter(|_| is_old || step.kind == Kind::Command)?;
     let (node, text) = lagging(&shown.run, view, key)?;
@@ -33,7 +33,7 @@ pub fn caption(session: &Session, shown: &Shown, dispatch: &Dispatch) -> Option<
         return None;
     }
     let link = |label: &str, command| {
-        tag::button("link", label, dispatch.callback::<MouseEvent>(Action::now(command)))
+        tag::button("link", label, dispatch.callback::<MouseEvent>(Action::in_turn(command)))
     };
     let get = link("a get", get_through(shown.client.unwrap_or(ClientId(1)), key, node));
     Some(html! {

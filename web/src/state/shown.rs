@@ -57,6 +57,7 @@ pub fn use_shown(session: &Session) -> Shown {
         comparison,
         report,
         step_view,
+        rest: session.rest().cloned(),
     }
 }
 

@@ -130,7 +130,7 @@ fn Trees(PanelProps { shown }: &PanelProps) -> Html {
                 <span class="hint">{ note }</span>
                 if dispatch.session().is_own() {
                     <div class="actions">
-                        if !is_periodic { { offer("Turn on anti-entropy", Action::now(Command::Set(on))) } }
+                        if !is_periodic { { offer("Turn on anti-entropy", Action::in_turn(Command::Set(on))) } }
                         { offer("See it with many keys", Action::Navigate(Navigate::PlayExample(MERKLE_REPAIR))) }
                     </div>
                 }

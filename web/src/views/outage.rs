@@ -45,7 +45,7 @@ fn button(
         focus_first("#view");
         dispatch.dispatch(Select::Focus(key.clone()));
         if let Some(request) = then.clone() {
-            dispatch.dispatch(Action::Now(Input::Request(request)));
+            dispatch.dispatch(Action::InTurn(Input::Request(request)));
         }
     });
     html! { <button type="button" {class} {title} {onclick}>{ text }</button> }
@@ -138,7 +138,7 @@ fn working(view: &View, inventory: &Inventory, outage: &Outage, dispatch: &Dispa
         button(dispatch, "button", "Get one of them".into(), key, Some(request))
     });
     let (send, is_free) = (dispatch.clone(), dispatch.session().has_shortcuts());
-    let set = Callback::from(move |it| send.dispatch(Action::now(Command::Set(it))));
+    let set = Callback::from(move |it| send.dispatch(Action::in_turn(Command::Set(it))));
     let choice = |label: &'static str, about: &'static str, now: u8, setting: fn(u8) -> Setting| {
         html! { <NumberChoice {label} {about} {now} most={n.min(requested)} on_choose={set.reform(setting)} /> }
     };

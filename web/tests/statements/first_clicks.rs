@@ -95,6 +95,7 @@ struct Findings {
     name: String,
     verdicts: Verdicts,
     timing: times::Timing,
+    pace_faults: Vec<String>,
     /// The faults of the picture, if a sequence ends here.
     picture: Option<Vec<String>>,
     texts: Vec<String>,
@@ -120,6 +121,7 @@ fn examine(visit: &Visit<'_>, with_transcript: bool) -> Findings {
         transcript,
         picture: visit.is_final().then(|| geometry::faults_after(visit)),
         timing: times::watch(visit),
+        pace_faults: visit.pace_faults(),
     }
 }
 
@@ -163,6 +165,7 @@ fn the_first_clicks_have_true_statements_documented_times_and_clear_pictures() {
     for findings in &all {
         verdicts.merge(&findings.verdicts);
         faults.extend(findings.timing.faults.iter().cloned());
+        faults.extend(findings.pace_faults.iter().cloned());
         faults.extend(findings.picture.iter().flatten().cloned());
     }
     faults.extend(verdicts.faults());
@@ -172,6 +175,8 @@ fn the_first_clicks_have_true_statements_documented_times_and_clear_pictures() {
     let timers: usize = all.iter().map(|findings| findings.timing.timers).sum();
     println!("{sequences} sequences, {timers} timers");
     assert!(sequences > 450 && timers > 10);
+    let mut texts = all.iter().flat_map(|findings| &findings.texts);
+    assert!(texts.any(|text| text.contains("is not a replica, so it forwards")));
 
     let listed = Wording::of(all.iter().filter(|findings| is_within(LISTED, &findings.clicks)));
     expect_test::expect_file![concat!(

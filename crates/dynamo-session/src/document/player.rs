@@ -2,6 +2,7 @@
 
 mod captions;
 mod deadline;
+mod lag;
 mod pace;
 mod schedule;
 mod scheduled;
@@ -25,6 +26,8 @@ pub use speed::{Rate, STILL_FRAME, Speed};
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Player {
     position: Position,
+    /// What the picture has to show before it reaches that position.
+    lag: Vec<lag::Remainder>,
     rate: Rate,
     reading: Reading,
     progress: Option<Progress>,
@@ -103,14 +106,14 @@ impl Player {
         self.position.clone()
     }
 
-    /// The current moment.
+    /// The moment on screen.
     pub fn playhead(&self) -> Moment {
-        self.position.playhead
+        self.lag.first().map_or(self.position.playhead, |remainder| remainder.shown)
     }
 
     /// Whether playback runs.
     pub fn is_playing(&self) -> bool {
-        matches!(self.position.transport, Transport::Free | Transport::To(_))
+        self.is_lagging() || matches!(self.position.transport, Transport::Free | Transport::To(_))
     }
 
     /// Whether it runs without a stop.
@@ -124,7 +127,7 @@ impl Player {
     }
 
     /// Whether further stages of a compound action follow that stop.
-    pub(crate) fn has_stages(&self) -> bool {
+    pub fn has_stages(&self) -> bool {
         self.course().is_some_and(|it| !it.queue.is_empty())
     }
 
@@ -140,6 +143,9 @@ impl Player {
 
     /// The user's last request, until its effects are over. Its result is the one that is shown.
     pub fn request(&self) -> Option<RequestId> {
+        if let Some(remainder) = self.lag.first() {
+            return remainder.request;
+        }
         self.position
             .request
             .filter(|(_, end)| self.position.playhead <= *end)
@@ -171,6 +177,7 @@ impl Player {
 
     /// Plays or pauses, and keeps the stop.
     pub(crate) fn set_playing(&mut self, is_playing: bool) {
+        self.catch_up();
         let course = self.take_course();
         self.set_course(course, is_playing);
     }

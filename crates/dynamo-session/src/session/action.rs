@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use dynamo_sim::Command;
+
 use super::{
     Branching, Clock, Explain, Input, Merge, Navigate, Playback, Presenting, Select, Session,
     Touring,
@@ -15,6 +17,8 @@ use crate::course::study::Reader;
 pub enum Action {
     /// Gives commands at the moment on screen.
     Now(Input),
+    /// Gives them where the playing action comes to rest, as a button does.
+    InTurn(Input),
     Navigate(Navigate),
     Playback(Playback),
     Clock(Clock),
@@ -66,13 +70,28 @@ impl Action {
         Action::Now(input.into())
     }
 
+    /// Gives it in its turn.
+    pub fn in_turn(input: impl Into<Input>) -> Action {
+        Action::InTurn(input.into())
+    }
+
+    /// A command from the picture. Whoever breaks something there aims at what they see.
+    pub fn on_ring(command: Command) -> Action {
+        match command {
+            Command::Crash(_) | Command::Cut(_) => Action::now(command),
+            _ => Action::in_turn(command),
+        }
+    }
+
     pub(super) fn interrupts(&self) -> Interrupts {
         use Action::*;
         match self {
             Clock(_) | Quiet(_) => Interrupts::Nothing,
             Select(_) | Say(_) | Fail(_) | Restore(..) | ForgetResults => Interrupts::Search,
-            Now(_) | Navigate(_) | Playback(_) | Explain(_) | Branching(_) | Merge(_)
-            | Touring(_) | Read(_) | Presenting(_) | Undo | Redo => Interrupts::Playback,
+            // These interrupt playback themselves, once they have seen whether the picture moves.
+            Now(_) | InTurn(_) | Playback(_) | Touring(_) => Interrupts::Search,
+            Navigate(_) | Explain(_) | Branching(_) | Merge(_) | Read(_) | Presenting(_) | Undo
+            | Redo => Interrupts::Playback,
         }
     }
 }
@@ -80,7 +99,8 @@ impl Action {
 impl Session {
     pub(super) fn apply(&mut self, action: Action) -> Result<(), String> {
         match action {
-            Action::Now(input) => self.give(input)?,
+            Action::Now(input) => self.give_now(input)?,
+            Action::InTurn(input) => self.give_in_turn(input)?,
             Action::Navigate(action) => self.navigate(action)?,
             Action::Playback(action) => self.control_playback(action),
             Action::Clock(action) => self.follow_clock(action),

@@ -1,4 +1,4 @@
-//! Applies the user's commands at the moment on screen, and plays them to their result.
+//! Applies the user's commands at the playhead, and plays them to their result.
 
 use dynamo_core::{Change, ClientId, Duration};
 use dynamo_sim::script::OperationCommand;
@@ -27,7 +27,7 @@ impl Session {
         Ok(())
     }
 
-    /// Starts a command at the moment on screen, unless it depends on something that is unfinished.
+    /// Starts a command at the playhead, unless it depends on something that is unfinished.
     pub(super) fn submit(&mut self, command: Command) -> Result<(), String> {
         let is_join = matches!(command, Command::Membership { change: Change::Join(_), .. });
         let may_wait = self.player.stop().is_some() && (!is_join || self.document.is_lesson());

@@ -121,12 +121,14 @@ impl Session {
     /// The run at the result of the last action, with all of its stages. Unlike [`Session::saved`], it
     /// does not hash the trace, so it is cheap enough for every change.
     pub fn autosave(&self) -> Saved {
-        if self.player.has_stages() {
+        let bookmark = Bookmark { pick: None, ..self.bookmark() };
+        if let Some(rest) = self.rest() {
+            return rest.document.unrecorded(Bookmark { moment: rest.moment, ..bookmark });
+        } else if self.player.has_stages() {
             return self.at_result().autosave();
         }
-        let now = self.bookmark();
-        let moment = self.player.stop().map_or(now.moment, |it| it.end);
-        self.document.unrecorded(Bookmark { moment, pick: None, ..now })
+        let moment = self.player.stop().map_or(bookmark.moment, |stop| stop.end);
+        self.document.unrecorded(Bookmark { moment, ..bookmark })
     }
 
     /// The same state, in which the open document is the user's work.

@@ -72,13 +72,12 @@ impl Session {
 
     pub(super) fn give(&mut self, input: Input) -> Result<(), String> {
         if !input.has_own_time() && self.awaited().is_some() {
-            self.wait_for_loading(Action::Now(input));
+            self.wait_for_loading(Action::InTurn(input));
             return Ok(());
         }
+        self.interrupt_playback();
         self.pending.guess = None;
         self.take_up_step();
-        let is_early =
-            !input.has_own_time() && self.player.is_playing() && self.player.stop().is_some();
         let has_rewound = !input.has_own_time() && self.rewind_exercise();
         match input {
             Input::Command(command) => self.submit(command),
@@ -93,9 +92,6 @@ impl Session {
             Input::WhatIf(id, delay) => self.what_if(id, delay),
             Input::Hold(id) => self.hold(id),
         }?;
-        if is_early {
-            self.player.hurry();
-        }
         if has_rewound && self.notice.is_none() {
             self.say(dynamo_words::exercise::REWOUND.into(), false);
         }

@@ -27,7 +27,10 @@ pub enum Merge {
 impl Session {
     pub(super) fn merge(&mut self, action: Merge) -> Result<(), String> {
         match action {
-            Merge::Open(read) => self.open_merge(read),
+            Merge::Open(read) => {
+                self.go_to_turn();
+                self.open_merge(read);
+            }
             Merge::Choose(draft) => self.selection_mut().choose(draft),
             Merge::Put => {
                 let Some(it) = self.selection_mut().merging.take() else { return Ok(()) };
@@ -49,6 +52,7 @@ impl Session {
 
     /// Skips to where a conflict would begin, and returns the state there and the key.
     pub fn conflict_start(&mut self) -> Option<(View, Key)> {
+        self.go_to_turn();
         self.finish_step();
         Some((self.view(), self.preset_key()?))
     }

@@ -203,7 +203,7 @@ impl Session {
         let saved = example.script().parse::<Saved>().map_err(|it| it.to_string())?;
         self.selection_mut().tool.take_if(|tool| tool.is_gallery());
         self.open(saved, Activity::Example(example));
-        self.toggle();
+        self.play();
         Ok(())
     }
 
@@ -226,7 +226,8 @@ impl Session {
 
     /// What a saved file contains.
     pub fn saved(&self) -> Saved {
-        self.document.saved(self.bookmark())
+        let shared = self.with_all_clicks();
+        shared.document.saved(shared.bookmark())
     }
 
     /// The text to save: that of a custom lesson, or else the script with its branches.
@@ -237,7 +238,13 @@ impl Session {
 
     /// What a link contains: only the shown run.
     pub fn link(&self) -> Link {
-        self.document.link(self.bookmark())
+        let shared = self.with_all_clicks();
+        shared.document.link(shared.bookmark())
+    }
+
+    /// A file or a link must not reopen before the clicks that the picture has yet to reach.
+    fn with_all_clicks(&self) -> Session {
+        if self.player.is_lagging() { self.at_result() } else { self.clone() }
     }
 
     pub(super) fn bookmark(&self) -> Bookmark {

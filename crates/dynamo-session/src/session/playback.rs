@@ -24,9 +24,9 @@ pub enum Playback {
     Show(EventId, Option<Pick>),
     /// Goes to the next event in this direction.
     Step(Way),
-    /// Plays the next step of the run, or returns to the end of the previous one.
+    /// Finishes the playing step, else plays the next one; or returns to the end of the previous one.
     Advance(Way),
-    /// The same for a presenter, who also moves through a lesson or an explanation.
+    /// A presenter's press, which is always a whole step, also of a lesson or an explanation.
     Page(Way),
     /// Goes to the end of the step with this index.
     GoTo(usize),
@@ -57,17 +57,20 @@ pub enum Clock {
 
 impl Session {
     pub(super) fn control_playback(&mut self, action: Playback) {
+        let was_playing = self.player.is_playing();
+        self.interrupt_playback();
         match action {
             Playback::Seek(moment) => self.pause_at(moment),
             Playback::Aim(moment) => self.aim_at(moment),
             Playback::Show(id, pick) => self.show(id, pick),
             Playback::Step(way) => self.step(way),
+            Playback::Advance(Way::Forward) if was_playing => self.finish_motion(),
             Playback::Advance(way) if self.chapter().is_none() => self.advance(way),
             Playback::Advance(way) | Playback::Page(way) => self.page(way),
             Playback::GoTo(step) => self.go_to(step),
             Playback::Rewind => self.pause_at(Moment::default()),
-            Playback::Toggle => self.toggle(),
-            Playback::Pause => self.player.set_playing(false),
+            Playback::Toggle if !was_playing => self.play(),
+            Playback::Toggle | Playback::Pause => self.player.set_playing(false),
             Playback::Speed(speed) => self.user.habits.speed = speed,
             Playback::RunUntil(condition) => {
                 self.player.set_playing(false);
@@ -78,6 +81,10 @@ impl Session {
 
     pub(super) fn follow_clock(&mut self, action: Clock) {
         match action {
+            Clock::Tick(millis) if self.player.is_lagging() => {
+                self.player.reduce_lag(&self.document.run, millis)
+            }
+            Clock::Still if self.player.is_lagging() => self.player.catch_up(),
             Clock::Tick(millis) => self.play_on(Some(millis)),
             Clock::Still => self.play_on(None),
             Clock::SearchOn => self.search_on(),
@@ -136,16 +143,19 @@ impl Session {
         self.pause_at(found.unwrap_or_default());
     }
 
-    pub(super) fn toggle(&mut self) {
-        if self.player.is_playing() {
-            self.player.set_playing(false);
-        } else if !self.play_step() && !self.is_at_limit() {
+    /// Resumes an unfinished action up to its rest, or else lets time run.
+    pub(super) fn play(&mut self) {
+        if !self.play_step() && !self.is_at_limit() {
             self.player.set_playing(true);
-            // Play continues past the result of the last action, unless commands wait for it.
-            if !self.player.has_stages() {
-                self.player.clear_stop();
-            }
         }
+    }
+
+    /// Shows the result of the action or the step that is playing, and begins no other.
+    pub(super) fn finish_motion(&mut self) {
+        if self.player.is_free() {
+            self.advance(Way::Forward);
+        }
+        self.skip_to_result();
     }
 
     /// Plays on for so many milliseconds of real time, or else to the next still picture.

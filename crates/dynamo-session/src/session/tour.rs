@@ -5,7 +5,7 @@ use std::rc::Rc;
 use dynamo_core::NodeId;
 use dynamo_sim::{Command, EventId, Moment, View};
 
-use super::{Input, Merge, Session};
+use super::{Input, Interrupts, Merge, Session};
 use crate::document::activity::Activity;
 use crate::document::file::extensible;
 use crate::selection::tool::Tool;
@@ -21,7 +21,7 @@ use crate::trace::stops::Stop;
 /// A move within the tour.
 #[derive(Clone, Debug)]
 pub enum Touring {
-    /// Takes the suggested next step.
+    /// Finishes the playing step, or else takes the suggested one.
     Next,
     /// Takes it with this answer to its prediction, if it has one.
     Predict(usize),
@@ -37,7 +37,10 @@ pub enum Touring {
 
 impl Session {
     pub(super) fn tour(&mut self, action: Touring) -> Result<(), String> {
+        let is_watching = self.is_watching();
+        self.interrupt_playback();
         match action {
+            Touring::Next | Touring::Predict(_) if is_watching => self.skip_to_insight(),
             Touring::Next => self.follow_suggestion()?,
             Touring::Predict(answer) => self.follow_with(Some(answer))?,
             Touring::Chapter(chapter) => self.enter(chapter),
@@ -51,7 +54,7 @@ impl Session {
     /// The step that follows the result of the action that is playing.
     pub fn suggestion(&self) -> Option<Suggestion> {
         let Activity::Chapter(chapter, example) = self.document.activity else { return None };
-        let mut result = self.clone();
+        let mut result = self.interrupted(Interrupts::Playback);
         result.skip_to_result();
         let run = &result.document.run;
         let view = run.get().view_at(result.playhead());
@@ -68,6 +71,11 @@ impl Session {
     pub fn is_first_screen(&self) -> bool {
         self.chapter() == Some(Chapter::Handoff)
             && self.document.run.get().script().lines.len() == 1
+    }
+
+    /// Whether a step plays whose result the reader has to see before the next one is offered.
+    pub fn is_watching(&self) -> bool {
+        self.player.is_playing() && !self.is_first_screen()
     }
 
     /// What the picture shows. While a step plays, that is only the question which it answers.
@@ -87,6 +95,15 @@ impl Session {
             let key = self.selection.focus.as_ref()?;
             Insight { verdict, ..Insight::of(run, &self.view(), key, chapter) }
         })
+    }
+
+    /// An example plays without a stop, and is one step of the tour.
+    fn skip_to_insight(&mut self) {
+        if self.player.is_free() && self.document.activity.example().is_some() {
+            self.pause_at(Moment::at(self.document.run.horizon()).max(self.playhead()));
+        } else {
+            self.finish_motion();
+        }
     }
 
     pub(super) fn follow_suggestion(&mut self) -> Result<(), String> {

@@ -17,7 +17,7 @@ use dynamo_session::trace::problems::lacks_context;
 use dynamo_sim::{Command, View};
 use itertools::Itertools;
 
-use super::{Case, after, command, key, submitted, view};
+use super::{Case, PACES, after, command, key, script, submitted, view, view_in_turn, waited};
 
 /// A control of free play. Requests name the number of their client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -62,7 +62,7 @@ impl Click {
         let key = key();
         let preset = |preset| {
             let obstacle = obstacle(&session.document.run, view, &key, preset);
-            obstacle.is_none().then_some(Action::now(preset))
+            obstacle.is_none().then_some(Action::in_turn(preset))
         };
         Some(match self {
             Click::Put(client) => {
@@ -73,11 +73,11 @@ impl Click {
             }
             Click::Get(client) => submitted(&format!("c{client} get {key}")),
             Click::Delete => submitted(&format!("c1 delete {key}")),
-            Click::Crash(node) => Action::now(Command::Crash(node)),
-            Click::Restart(node) => Action::now(Command::Restart(node)),
-            Click::Slow => Action::now(slow_replica(view, &key)?),
+            Click::Crash(node) => Action::in_turn(Command::Crash(node)),
+            Click::Restart(node) => Action::in_turn(Command::Restart(node)),
+            Click::Slow => Action::in_turn(slow_replica(view, &key)?),
             Click::Partition => preset(Preset::Partition)?,
-            Click::Heal => Action::now(Command::Heal),
+            Click::Heal => Action::in_turn(Command::Heal),
             Click::Conflict => preset(Preset::Conflict)?,
             Click::AddNode => preset(Preset::AddNode)?,
             Click::Sloppy(true) => command("set mode=sloppy"),
@@ -114,12 +114,23 @@ pub struct Visit<'a> {
     pub before: &'a Session,
     pub action: &'a Action,
     pub session: &'a Session,
+    /// For each of the [`PACES`], the state in which that user would click again.
+    hasty: &'a [Session],
 }
 
 impl Visit<'_> {
     /// The clicks in words.
     pub fn name(&self) -> String {
         name(self.clicks)
+    }
+
+    /// The paces at which these clicks give another script.
+    pub fn pace_faults(&self) -> Vec<String> {
+        let scripts = self.hasty.iter().map(|session| session.autosave().script().to_string());
+        let others = scripts.zip(PACES).filter(|(text, _)| *text != script(self.session));
+        others
+            .map(|(text, millis)| format!("{}, {millis} ms apart:\n{text}", self.name()))
+            .collect()
     }
 
     /// Whether a sequence ends here.
@@ -150,7 +161,10 @@ pub fn visit<T: Send>(depth: usize, examine: &(dyn Fn(&Visit<'_>) -> T + Sync)) 
     let walk = Walk { depth, examine, claimed: Mutex::default(), results: Mutex::default() };
     thread::scope(|scope| {
         for _ in 0..thread::available_parallelism().map_or(1, usize::from) {
-            scope.spawn(|| walk.descend(&Session::default(), &[], &[]));
+            scope.spawn(|| {
+                let start = Session::default();
+                walk.descend(&start, &PACES.map(|_| start.clone()), &[], &[]);
+            });
         }
     });
     walk.results.into_inner().expect("no panic").into_values().collect()
@@ -169,7 +183,7 @@ struct Walk<'a, T> {
 }
 
 impl<T> Walk<'_, T> {
-    fn descend(&self, before: &Session, past: &[Click], positions: &[usize]) {
+    fn descend(&self, before: &Session, hasty: &[Session], past: &[Click], positions: &[usize]) {
         let view = view(before);
         for (position, click) in Click::all(&view).into_iter().enumerate() {
             let (clicks, positions) =
@@ -190,12 +204,17 @@ impl<T> Walk<'_, T> {
                 assert!(click == Click::Delete && lacks_context(&error.text), "{}", error.text);
                 continue;
             }
+            let press = |(early, millis): (&Session, usize)| {
+                let action = click.action(early, &view_in_turn(early)).expect("an enabled control");
+                waited(&early.reduce(action), millis)
+            };
+            let hasty = &hasty.iter().zip(PACES).map(press).collect_vec();
             if is_mine {
-                let result = (self.examine)(&Visit { clicks, before, action, session });
+                let result = (self.examine)(&Visit { clicks, before, action, session, hasty });
                 self.results.lock().expect("no panic").insert(positions.clone(), result);
             }
             drop(case);
-            self.descend(session, clicks, &positions);
+            self.descend(session, hasty, clicks, &positions);
         }
     }
 }

@@ -50,16 +50,21 @@ pub fn asked(hash: &str) -> Option<Action> {
 
 /// The action of a button that gives this command.
 pub fn command(line: &str) -> Action {
-    Action::now(
+    Action::in_turn(
         line.parse::<dynamo_sim::Command>().unwrap_or_else(|error| panic!("{line}: {error}")),
     )
 }
 
-/// The same in free play, where a request comes from the form, which may choose its coordinator.
+/// The same command, aimed at the moment on screen.
+pub fn aimed(line: &str) -> Action {
+    Action::now(line.parse::<Command>().expect(line))
+}
+
+/// The button's action in free play, where a request comes from the form, which may choose its coordinator.
 pub fn submitted(line: &str) -> Action {
     match command(line) {
-        Action::Now(Input::Command(Command::Operation(request))) => {
-            Action::Now(Input::Request(request))
+        Action::InTurn(Input::Command(Command::Operation(request))) => {
+            Action::InTurn(Input::Request(request))
         }
         other => other,
     }
@@ -111,8 +116,24 @@ pub fn view(session: &Session) -> View {
     session.document.run.get().view_at(session.playhead())
 }
 
+/// The cluster from which the controls take their targets.
+pub fn view_in_turn(session: &Session) -> View {
+    session.rest().map_or_else(|| view(session), |rest| View::clone(rest.view()))
+}
+
+/// The milliseconds between the clicks of three users who do not wait for results.
+pub const PACES: [usize; 3] = [200, 1_000, 3_000];
+
+/// The state after so many milliseconds with motion on.
+pub fn waited(session: &Session, millis: usize) -> Session {
+    (0..millis / 100).fold(session.clone(), |session, _| session.reduce(Clock::Tick(100.0)))
+}
+
 /// The caption on screen.
 pub fn caption(session: &Session) -> String {
+    if let Some(text) = session.player.lagging_caption() {
+        return text.into();
+    }
     Sight::of(session, session.playhead()).caption(session.caption()).unwrap_or_default()
 }
 
@@ -145,6 +166,7 @@ pub fn shown(session: &Session, moment: Moment) -> Shown {
         comparison: None,
         report: None,
         step_view: Rc::default(),
+        rest: session.rest().cloned(),
     }
 }
 

@@ -44,7 +44,7 @@ fn action(view: &View, key: &str, may_join: bool, dice: &mut Dice) -> Action {
         7..=10 => command(&format!("{client} get {key:?} {via}")),
         11 => command(&format!("{client} put other{} tea", dice.below(9))),
         12..=15 if !view.links.cuts.is_empty() => command("heal"),
-        12 | 13 => Action::now(Preset::Partition),
+        12 | 13 => Action::in_turn(Preset::Partition),
         14 | 15 => {
             let all = nodes.iter().map(String::as_str).chain(["c1", "c2", "c3"]);
             let other = nodes.iter().find(|it| *it != node).expect("two nodes");
@@ -56,10 +56,10 @@ fn action(view: &View, key: &str, may_join: bool, dice: &mut Dice) -> Action {
         21 if *node != nodes[0] => {
             command(&format!("cut {node} {} {}", dice.pick(&["to", "from"]), nodes[0]))
         }
-        16 if may_join => Action::now(Preset::AddNode),
+        16 if may_join => Action::in_turn(Preset::AddNode),
         _ => match view.nodes.iter().find(|it| !it.1.is_up()).filter(|_| dice.below(2) == 0) {
             Some((down, _)) => command(&format!("restart {down}")),
-            None => Action::now(Preset::CrashReplica),
+            None => Action::in_turn(Preset::CrashReplica),
         },
     }
 }

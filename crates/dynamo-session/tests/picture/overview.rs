@@ -259,14 +259,14 @@ fn action(view: &View, dice: &mut Dice) -> Action {
     match (dice.below(16), down) {
         (0..=2, _) => command(&format!("c{client} put k{key} v{} context none", dice.below(9))),
         (3, _) => command(&format!("c1 put k{key} v{}", dice.below(9))),
-        (4, _) => Action::Now(Input::AddKeys(8)),
-        (5 | 6, _) => Action::now(Preset::AddNode),
-        (7 | 8, _) => Action::now(Preset::RemoveNode(node)),
-        (9, _) => Action::now(Preset::Tokens(dice.pick(&[1, 4]))),
-        (10, _) => Action::now(Preset::Replicas(dice.pick(&[2, 3]))),
+        (4, _) => Action::InTurn(Input::AddKeys(8)),
+        (5 | 6, _) => Action::in_turn(Preset::AddNode),
+        (7 | 8, _) => Action::in_turn(Preset::RemoveNode(node)),
+        (9, _) => Action::in_turn(Preset::Tokens(dice.pick(&[1, 4]))),
+        (10, _) => Action::in_turn(Preset::Replicas(dice.pick(&[2, 3]))),
         (11 | 12, None) => command(&format!("{} {node}", dice.pick(&["crash", "crash", "wipe"]))),
         (11..=13, Some(down)) => command(&format!("restart {down}")),
-        (14, _) if view.links.cuts.is_empty() => Action::now(Preset::Partition),
+        (14, _) if view.links.cuts.is_empty() => Action::in_turn(Preset::Partition),
         _ => command("heal"),
     }
 }
@@ -283,7 +283,7 @@ fn every_dot_count_and_arrow_is_what_the_nodes_store_or_did() {
             4 + seed % 5
         );
         let start = with_setup(&fields).reduce(Select::Mode(Mode::Keys));
-        let mut session = after(&start, Action::Now(Input::AddKeys(dice.pick(&[5, 24]))));
+        let mut session = after(&start, Action::InTurn(Input::AddKeys(dice.pick(&[5, 24]))));
         for _ in 0..12 {
             let (before, old) = (view(&session), picture(&session, Mode::Keys, SIZES[0]));
             session = after(&session, action(&before, &mut dice));
@@ -351,7 +351,7 @@ fn following_a_run_record_by_record_gives_the_same_inventory_as_reading_the_disk
 fn a_healthy_cluster_shows_no_damage_while_writes_are_in_flight() {
     let session = after(
         &Session::default().reduce(Select::Mode(Mode::Keys)),
-        Action::Now(Input::AddKeys(48)),
+        Action::InTurn(Input::AddKeys(48)),
     );
     for millis in 0..170 {
         let then = session.paused_at(Moment::at(Time(millis * 1_000)));
@@ -468,9 +468,10 @@ fn one_key_names_the_other_keys_and_counts_them_on_their_nodes() {
 fn a_new_weight_or_new_tokens_are_compared_with_the_state_before_the_click() {
     let start = after(
         &Session::default().reduce(Select::Mode(Mode::Keys)),
-        Action::Now(Input::AddKeys(48)),
+        Action::InTurn(Input::AddKeys(48)),
     );
-    for action in [Action::now(Preset::Weight(NodeId(5), 3)), Action::Now(Input::Tokens(32))] {
+    for action in [Action::in_turn(Preset::Weight(NodeId(5), 3)), Action::InTurn(Input::Tokens(32))]
+    {
         let session = after(&start, action);
         let (before, now) = (view(&start), view(&session));
         check_moves(&before, &now, &picture(&session, Mode::Keys, SIZES[0]));

@@ -110,7 +110,7 @@ fn a_key_is_named_even_if_a_tile_covers_its_position() {
 
 #[test]
 fn six_nodes_keep_their_values_and_power_buttons_in_a_small_embed() {
-    let session = after(&clicked(&["c1 put basket milk"]), Action::now(Preset::AddNode));
+    let session = after(&clicked(&["c1 put basket milk"]), Action::in_turn(Preset::AddNode));
     for height in [360.0, 366.0, 375.0, 400.0] {
         let picture = Picture::of(&session, Size::new(360.0, height));
         check_room(&picture);

@@ -10,7 +10,7 @@ use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::{Moment, Time};
 
 fn act(session: &Session, command: &str) -> Session {
-    session.reduce(Action::now(command.parse::<dynamo_sim::Command>().expect("a command")))
+    session.reduce(Action::in_turn(command.parse::<dynamo_sim::Command>().expect("a command")))
 }
 
 fn switched_on() -> Session {
@@ -35,13 +35,13 @@ fn traffic_plays_in_real_time_and_no_action_stops_it() {
     assert_eq!(session.playhead().time, Time(12_001_000));
     assert_eq!(session.mode(), Mode::Keys);
     let actions = [
-        Action::now(Preset::CrashReplica),
-        Action::now(Preset::Partition),
-        Action::now("set r=1".parse::<dynamo_sim::Command>().unwrap()),
-        Action::now("heal".parse::<dynamo_sim::Command>().unwrap()),
-        Action::now(Preset::AddNode),
-        Action::now("c1 put basket milk".parse::<dynamo_sim::Command>().unwrap()),
-        Action::now(Preset::Conflict),
+        Action::in_turn(Preset::CrashReplica),
+        Action::in_turn(Preset::Partition),
+        Action::in_turn("set r=1".parse::<dynamo_sim::Command>().unwrap()),
+        Action::in_turn("heal".parse::<dynamo_sim::Command>().unwrap()),
+        Action::in_turn(Preset::AddNode),
+        Action::in_turn("c1 put basket milk".parse::<dynamo_sim::Command>().unwrap()),
+        Action::in_turn(Preset::Conflict),
     ];
     for action in actions {
         let before = session.playhead().time;
@@ -80,7 +80,7 @@ fn default_traffic_has_few_siblings_until_a_partition() {
         (0..10).map(at).sum()
     };
     let healthy = watched(switched_on(), 20);
-    let parted = watched(healthy.reduce(Action::now(Preset::Partition)), 20);
+    let parted = watched(healthy.reduce(Action::in_turn(Preset::Partition)), 20);
     let counts = [conflicts(&healthy), conflicts(&parted)];
     assert!(counts[0] <= 40 && counts[1] >= 100, "{counts:?}");
 }
@@ -99,7 +99,7 @@ fn automatic_speed_plays_a_heavy_workload_at_a_hundred_requests_per_second() {
 #[test]
 #[ignore = "slow"]
 fn default_traffic_lasts_five_minutes_and_says_when_it_reaches_the_limit() {
-    let faulty = switched_on().reduce(Action::now(Preset::CrashReplica));
+    let faulty = switched_on().reduce(Action::in_turn(Preset::CrashReplica));
     let end = faulty.reduce(Playback::Seek(Moment::at(Time(3_000_000_000))));
     assert!(end.playhead().time > Time(300_000_000), "{}", end.playhead());
     assert!(end.notice.is_some_and(|it| it.text.contains("reached the limit")));
@@ -108,7 +108,7 @@ fn default_traffic_lasts_five_minutes_and_says_when_it_reaches_the_limit() {
 #[test]
 fn the_same_run_with_a_strict_quorum_gets_the_same_traffic_and_faults() {
     let session = watched(switched_on(), 6).reduce(Branching::Vary(Variant::Sloppy(false)));
-    let session = watched(session.reduce(Action::now(Preset::Partition)), 5);
+    let session = watched(session.reduce(Action::in_turn(Preset::Partition)), 5);
     let both = report(&session);
     let [(sloppy, one), (strict, other)] = &both.runs[..] else { panic!("two runs") };
     assert_eq!([sloppy, strict], ["sloppy quorum", "strict quorum"]);

@@ -184,7 +184,7 @@ fn any_step_of_random_clicks_can_be_a_question() {
             let index = draw.below(13) as usize;
             let action = LINES
                 .get(index)
-                .map_or_else(|| Action::now(PRESETS[index - LINES.len()]), |it| command(it));
+                .map_or_else(|| Action::in_turn(PRESETS[index - LINES.len()]), |it| command(it));
             list = after(&list, action);
         }
         for step in 0..labels(&list).len() {

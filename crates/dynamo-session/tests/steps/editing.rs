@@ -32,7 +32,7 @@ fn a_put_before_a_crash_finds_the_node_up() {
 fn a_join_during_a_partition_is_one_step() {
     let session = [Preset::Partition, Preset::AddNode]
         .into_iter()
-        .fold(clicked(&["c1 put basket a"]), |it, preset| after(&it, Action::now(preset)));
+        .fold(clicked(&["c1 put basket a"]), |it, preset| after(&it, Action::in_turn(preset)));
     assert_eq!(labels(&session)[..4], ["put", "partition", "add n6", "gossip"]);
 }
 
@@ -40,7 +40,7 @@ fn a_join_during_a_partition_is_one_step() {
 fn steps_return_after_traffic() {
     let session = Session::default();
     let traffic = session.document.run.index().loads.next_traffic(session.playhead());
-    let on = session.reduce(Action::now(Command::Workload(traffic))).reduce(Clock::Still);
+    let on = session.reduce(Action::in_turn(Command::Workload(traffic))).reduce(Clock::Still);
     let put = on.reduce(command("workload off")).reduce(command("c1 put basket a"));
     assert!(put.document.run.index().steps.is_after_traffic());
 }
@@ -48,7 +48,8 @@ fn steps_return_after_traffic() {
 #[test]
 fn links_and_files_keep_the_caption_mode_and_view_of_any_step() {
     let session = clicked(&["crash n3", "c1 put basket a", "restart n3"]);
-    let session = after(&session.reduce(Select::Mode(Mode::Keys)), Action::Now(Input::AddKeys(4)));
+    let session =
+        after(&session.reduce(Select::Mode(Mode::Keys)), Action::InTurn(Input::AddKeys(4)));
     assert_eq!(labels(&session)[4..], ["handoff", "4 puts"]);
     let edited = captioned(&session.reduce(Playback::GoTo(4)), 4, "[hint] Home.")
         .with_outline(&|it| it.items[4].look.view = Some(Tab::Replicas), false);
@@ -194,8 +195,8 @@ fn random_clicks_rewinds_moves_and_edits_keep_steps_in_order() {
                 }
                 (kind, _) => {
                     let next = match kind % 2 {
-                        0 => after(&session, Action::now(new.clone())),
-                        _ => session.reduce(Action::now(new.clone())).at_result(),
+                        0 => after(&session, Action::in_turn(new.clone())),
+                        _ => session.reduce(Action::in_turn(new.clone())).at_result(),
                     };
                     if next.document.tree != session.document.tree {
                         // A crash or restart takes the place of a later one that it makes pointless.

@@ -28,10 +28,10 @@ fn click(session: &Session, text: &str) -> Session {
     let action = match text.split_once(' ').unwrap_or((text, "")) {
         ("Hold", to) => Action::Now(Input::Hold(write(to))),
         ("Drop", to) => Action::Now(Input::WhatIf(write(to), None)),
-        ("Add", _) => Action::now(Preset::AddNode),
-        ("Partition", _) => Action::now(Preset::Partition),
+        ("Add", _) => Action::in_turn(Preset::AddNode),
+        ("Partition", _) => Action::in_turn(Preset::Partition),
         _ if let Ok(Command::Operation(request)) = text.parse() => {
-            Action::Now(Input::Request(request))
+            Action::InTurn(Input::Request(request))
         }
         _ => command(text),
     };
@@ -75,7 +75,7 @@ fn attempt(start: &Session, presses: &str) -> Session {
             let is_up = session.document.run.get().view_at(session.playhead()).nodes[&node].is_up();
             session = after(
                 &session,
-                Action::now(if is_up { Command::Crash(node) } else { Command::Restart(node) }),
+                Action::in_turn(if is_up { Command::Crash(node) } else { Command::Restart(node) }),
             );
             continue;
         }

@@ -56,7 +56,7 @@ pub fn show_me(session: &Session, risk: Risk) -> Option<Action> {
     let values = [Value::new("jam").ok()?, Value::new("rye").ok()?];
     let Demonstration { commands, end } =
         demonstrate(&end.document.run.get(), end.playhead(), risk, &key, &values)?;
-    Some(Action::Now(Input::Plan(Rc::new(Plan { commands, end }))))
+    Some(Action::InTurn(Input::Plan(Rc::new(Plan { commands, end }))))
 }
 
 pub struct Tab {
@@ -109,7 +109,7 @@ impl Tab {
     }
 
     pub fn command(&mut self, line: &str) -> &mut Tab {
-        self.act(Action::now(line.parse::<dynamo_sim::Command>().expect(line)))
+        self.act(Action::in_turn(line.parse::<dynamo_sim::Command>().expect(line)))
     }
 
     pub fn follow(&mut self, hash: &str) -> &mut Tab {

@@ -73,7 +73,8 @@ pub fn edit(
     }
     let (items, script) = (session.outline().items, document.tree.script(document.place));
     let step = below(items.len().max(1));
-    let command = |line: &str| Action::now(line.parse::<dynamo_sim::Command>().expect("a command"));
+    let command =
+        |line: &str| Action::in_turn(line.parse::<dynamo_sim::Command>().expect("a command"));
     let put = command(&format!("c1 put basket {value}"));
     Some(match below(if items.is_empty() { 5 } else { 17 }) {
         0..=2 => (session.reduce(put), local(adding(&value, ""))),

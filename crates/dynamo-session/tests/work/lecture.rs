@@ -177,9 +177,9 @@ fn work_after_presenting_is_progress_and_the_last_task_completes_the_lesson() {
 #[ignore = "slow"]
 fn a_branch_at_any_step_leaves_the_original_byte_for_byte() {
     let original = week().session;
-    let presets = [Preset::CrashReplica, Preset::AddNode, Preset::Conflict].map(Action::now);
+    let presets = [Preset::CrashReplica, Preset::AddNode, Preset::Conflict].map(Action::in_turn);
     for step in [0, 1, 4, 7] {
-        for action in presets.iter().cloned().chain([Action::Now(Input::AddKeys(3))]) {
+        for action in presets.iter().cloned().chain([Action::InTurn(Input::AddKeys(3))]) {
             let branch = original.reduce(Playback::GoTo(step)).reduce(action).at_result();
             let branch = after_all(&branch, &["c1 get ledger"]);
             assert_eq!(branch.document.tree.branches().len(), 1, "{}", branch.text());

@@ -28,7 +28,12 @@ pub struct AilingProps {
 
 impl AilingProps {
     /// `removable` has a Remove button already.
-    pub fn of(shown: &Shown, key: &Key, removable: Option<NodeId>) -> AilingProps {
+    pub fn of(
+        shown: &Shown,
+        key: &Key,
+        removable: Option<NodeId>,
+        on_screen: &View,
+    ) -> AilingProps {
         let (view, change) = (&shown.view, change_status(&shown.view));
         let remedies = view.nodes.iter().filter_map(|(&id, node)| {
             let (verb, command) = match node.is_up() {
@@ -50,7 +55,7 @@ impl AilingProps {
         if let Some(id) = blocker.filter(|_| blocker != removable) {
             remedies.push(("Remove", view.name(id), Press::Preset(Preset::RemoveNode(id))));
         }
-        AilingProps { remedies, change: change.unwrap_or_default() }
+        AilingProps { remedies, change: change_status(on_screen).unwrap_or_default() }
     }
 }
 

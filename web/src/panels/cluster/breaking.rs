@@ -7,8 +7,8 @@ use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Navigate, Select};
-use dynamo_sim::Command;
 use dynamo_sim::script::Workload;
+use dynamo_sim::{Command, View};
 use dynamo_words as say;
 
 use super::ailing::{Ailing, AilingProps};
@@ -29,7 +29,7 @@ pub struct Breaking {
 }
 
 impl Breaking {
-    pub fn of(props: &ClusterProps, key: &Key) -> Breaking {
+    pub fn of(props: &ClusterProps, key: &Key, on_screen: &View) -> Breaking {
         let ClusterProps { shown, can_reset, part } = props;
         let (view, loads) = (&shown.view, &shown.run.index().loads);
         let preset = |name: &str, preset| {
@@ -67,7 +67,7 @@ impl Breaking {
         }
         Breaking {
             offers: all,
-            ailing: AilingProps::of(shown, key, removable),
+            ailing: AilingProps::of(shown, key, removable, on_screen),
             traffic: loads.at(view.moment),
             next_traffic: loads.next_traffic(view.moment),
             can_reset: *can_reset,
@@ -86,7 +86,7 @@ impl Breaking {
             if self.can_reset { { link(say::controls::RESET.into(), "Start again with a new cluster", Action::Navigate(Navigate::Reset)) } }
         };
         let other = if self.traffic.is_some() { Workload::off() } else { self.next_traffic };
-        let toggle = dispatch.callback::<MouseEvent>(Action::now(Command::Workload(other)));
+        let toggle = dispatch.callback::<MouseEvent>(Action::in_turn(Command::Workload(other)));
         let rate = self.traffic.map(|it| say::traffic::rate(it.rate, say::number::keys(it.keys)));
         let rate = rate.map(|text| match self.can_reset {
             true => {

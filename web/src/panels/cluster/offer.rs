@@ -46,9 +46,9 @@ impl Offer {
     pub fn html(&self, dispatch: &Dispatch) -> Html {
         let (action, obstacle) = match self.press.clone() {
             Press::Preset(Preset::Conflict) => return html! { <CreateConflict /> },
-            Press::Do(command) => (Action::now(command), None),
-            Press::Preset(preset) => (Action::now(preset), None),
-            Press::AddKeys => (Action::Now(Input::AddKeys(BATCH)), None),
+            Press::Do(command) => (Action::in_turn(command), None),
+            Press::Preset(preset) => (Action::in_turn(preset), None),
+            Press::AddKeys => (Action::InTurn(Input::AddKeys(BATCH)), None),
             Press::Blocked(why) => (Action::Say(why.clone()), Some(why)),
         };
         let label = (self.name != self.text).then(|| self.name.clone());

@@ -66,7 +66,7 @@ impl Settings {
         let ((n, r, w), [most_n, most]) = (self.quorum.into(), self.limits);
         let replicas = html! {
             <NumberChoice label="N" about={say::controls::N} now={n} most={most_n} is_costly=true
-                obstacle={self.fixed_n.clone()} on_choose={send.reform(|n| Action::now(Preset::Replicas(n)))} />
+                obstacle={self.fixed_n.clone()} on_choose={send.reform(|n| Action::in_turn(Preset::Replicas(n)))} />
         };
         if let Some(ring) = self.ring.clone() {
             let body = html! {
@@ -80,7 +80,7 @@ impl Settings {
         if !self.has_quorum {
             return Html::default();
         }
-        let set = send.reform(|setting| Action::now(Command::Set(setting)));
+        let set = send.reform(|setting| Action::in_turn(Command::Set(setting)));
         let mode =
             |is_on| Setting::Mode(if is_on { Strictness::Sloppy } else { Strictness::Strict });
         let risks = dispatch.callback::<MouseEvent>(Select::Tool(Some(Tool::Risks)));

@@ -146,10 +146,10 @@ fn faults(shown: &Shown, dispatch: &Dispatch, id: EventId, name: &MessageName) -
     let is_possible = |is_dropped| is_changeable(&shown.run.get(), id, is_dropped);
     let mut actions = Vec::new();
     if let Some(release) = release(&shown.view, id) {
-        actions.push(("Release".into(), Action::now(release)));
+        actions.push(("Release".into(), Action::in_turn(release)));
         let get = overtaking_get(&shown.view, id).filter(|_| dispatch.session().has_shortcuts());
         actions.extend(get.map(|(node, get)| {
-            (format!("Get through {}", shown.view.name(node)), Action::now(get))
+            (format!("Get through {}", shown.view.name(node)), Action::in_turn(get))
         }));
     } else if is_possible(false) && !is_ever_held(shown, id) {
         actions.push(match hold::reference(name) {

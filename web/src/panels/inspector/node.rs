@@ -39,7 +39,7 @@ pub fn inspect(
                 <span class={if view.is_up() { "state is-up" } else { "state is-down" }}>
                     { if view.is_up() { say::common::UP } else { say::common::DOWN } }
                 </span>
-                { process_button(dispatch, id, view.is_up()) }
+                { process_button(dispatch, id, shown.in_turn().view.nodes.get(&id).is_some_and(|node| node.is_up())) }
                 { node_menu(shown, dispatch, id, open) }
             </div>
             { storage(shown, dispatch, id, view) }
@@ -275,7 +275,7 @@ fn next_peer(shown: &Shown, dispatch: &Dispatch, id: NodeId, view: &NodeView) ->
     let dispatch = dispatch.clone();
     let name = on_choose(move |peer| {
         if let Some(peer) = forms::node(&peer) {
-            dispatch.dispatch(Action::now(Command::Gossip(id, peer)));
+            dispatch.dispatch(Action::in_turn(Command::Gossip(id, peer)));
         }
     });
     let peers = shown.nodes().into_iter().filter(|peer| *peer != id);

@@ -60,7 +60,7 @@ pub fn CreateConflict() -> Html {
         let onsubmit = on_submit(move || {
             if let [Ok(one), Ok(other)] = values.clone() {
                 close.emit(());
-                dispatch.dispatch(Action::Now(Input::Conflict([one, other])));
+                dispatch.dispatch(Action::InTurn(Input::Conflict([one, other])));
                 // After the dialog has returned the focus to its button.
                 Timeout::new(0, move || _ = (!is_wide).then(show_result)).forget();
             }

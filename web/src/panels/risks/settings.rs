@@ -17,7 +17,7 @@ use crate::state::store::Dispatch;
 pub fn controls(dispatch: &Dispatch, shown: &Shown) -> Html {
     let (dispatch, view) = (dispatch.clone(), &shown.view);
     let send = Callback::from(move |action| dispatch.dispatch(action));
-    let set = send.reform(|setting| Action::now(Command::Set(setting)));
+    let set = send.reform(|setting| Action::in_turn(Command::Set(setting)));
     let ((n, r, w), [most_n, most]) = (view.quorum().into(), quorum_limits(view));
     let other_n = Preset::Replicas(if n == 1 { 2 } else { 1 });
     let obstacle = key_of(shown).and_then(|key| obstacle(&shown.run, view, &key, other_n));
@@ -28,7 +28,7 @@ pub fn controls(dispatch: &Dispatch, shown: &Shown) -> Html {
         <>
             <div class="quorum-numbers">
                 <NumberChoice label="N" about={say::N} now={n} most={most_n} is_costly=true {obstacle}
-                    on_choose={send.reform(|n| Action::now(Preset::Replicas(n)))} />
+                    on_choose={send.reform(|n| Action::in_turn(Preset::Replicas(n)))} />
                 <NumberChoice label="R" about={say::R} now={r} {most} on_choose={set.reform(Setting::R)} />
                 <NumberChoice label="W" about={say::W} now={w} {most} on_choose={set.reform(Setting::W)} />
             </div>

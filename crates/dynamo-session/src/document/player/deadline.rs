@@ -21,6 +21,48 @@ fn playing_time(from: Time, to: Time) -> f64 {
     SLOWEST * gap / (1.0 + gap / LONGEST_GAP)
 }
 
+/// A stretch of a run, divided at its events, so that compressing it shortens idle time most.
+pub(super) struct Gaps {
+    start: Time,
+    /// The end of each gap, and its usual real time in milliseconds.
+    all: Vec<(Time, f64)>,
+}
+
+impl Gaps {
+    pub fn of(run: &SharedRun, start: Time, end: Time) -> Gaps {
+        let told = &run.index().told;
+        let (past, future) = told.split_at(told.partition_point(|event| event.time <= start));
+        let events = future.iter().map(|event| event.time).take_while(|time| *time < end);
+        let mut from = past.last().map_or(start, |event| event.time);
+        let mut all = Vec::new();
+        for to in events.chain([end]) {
+            if from < to {
+                let ahead = to.since(from.max(start)).as_micros() as f64;
+                all.push((to, playing_time(from, to) * ahead / to.since(from).as_micros() as f64));
+            }
+            from = to;
+        }
+        Gaps { start, all }
+    }
+
+    pub fn millis(&self) -> f64 {
+        self.all.iter().map(|(_, millis)| millis).sum()
+    }
+
+    /// The simulation time after a share of the real time.
+    pub fn time_after(&self, share: f64) -> Time {
+        let (mut from, mut elapsed) = (self.start, self.millis() * share);
+        for &(to, millis) in &self.all {
+            if elapsed < millis {
+                let micros = to.since(from).as_micros() as f64 * elapsed / millis;
+                return from + Duration::micros(micros.ceil() as u64);
+            }
+            (from, elapsed) = (to, elapsed - millis);
+        }
+        from
+    }
+}
+
 impl Player {
     /// Limits the time in which the stop and the stages behind it are reached.
     pub(super) fn set_deadline(&mut self) {
@@ -40,30 +82,7 @@ impl Player {
         let (now, end) = (self.playhead().time, course.stop.end.time);
         let left = (deadline - STAGE * course.queue.len() as f64).max(millis);
         self.deadline = Some(deadline - millis);
-        let told = &run.index().told;
-        let [first, last] = [now, end].map(|time| told.partition_point(|it| it.time <= time));
-        let before = told[..first].last().map_or(now, |it| it.time);
-        let times = || told[first..last.max(first)].iter().map(|it| it.time).chain([end]);
-        // Each gap, without its past, and the real time that it takes.
-        let gaps = || {
-            [before].into_iter().chain(times()).zip(times()).filter(|(from, to)| from < to).map(
-                |(from, to)| {
-                    let start = from.max(now);
-                    let part =
-                        to.since(start).as_micros() as f64 / to.since(from).as_micros() as f64;
-                    (start, to, playing_time(from, to) * part)
-                },
-            )
-        };
-        let total: f64 = gaps().map(|(.., length)| length).sum();
-        let mut share = (total > left || left <= millis).then(|| total * millis / left)?;
-        for (start, to, length) in gaps() {
-            if share < length {
-                let micros = to.since(start).as_micros() as f64 * share / length;
-                return Some(start + Duration::micros(micros.ceil() as u64));
-            }
-            share -= length;
-        }
-        Some(end)
+        let gaps = Gaps::of(run, now, end);
+        (gaps.millis() > left || left <= millis).then(|| gaps.time_after(millis / left))
     }
 }

@@ -15,7 +15,7 @@ use dynamo_sim::{EventId, Moment, TraceEvent};
 
 use crate::trace::shared::SharedRun;
 use beats::Rank;
-pub(super) use beats::{Beat, reading_time};
+pub(super) use beats::{Beat, GLANCE, reading_time};
 use motions::{Feature, Motions};
 
 /// A length of real time in milliseconds, for a viewer to whom something is new or known.
@@ -31,8 +31,6 @@ const EVENTFUL: Times = Times { new: 9_000.0, known: 4_000.0 };
 const LONGEST: Times = Times { new: 15_000.0, known: 6_000.0 };
 /// What forwarding and each further timer add to a limit.
 const DETOUR: Times = Times { new: 3_000.0, known: 1_000.0 };
-/// The limit of an action that was clicked during another.
-const HURRIED: Times = Times { new: 2_800.0, known: 2_800.0 };
 /// Playback ends with a whole frame, so a schedule stays this far below its limit.
 const MARGIN: f64 = 40.0;
 /// The part of the shorter limit that messages take at most, unless a caption slows them.
@@ -80,8 +78,6 @@ pub(super) struct Click {
     pub spent: f64,
     /// How many topics had been seen before it.
     pub known: usize,
-    /// Whether it came during the motion of another.
-    pub is_hurried: bool,
 }
 
 #[derive(Debug, PartialEq)]
@@ -109,9 +105,6 @@ impl Showing<'_> {
 
     fn limits(&self, motions: &Motions) -> Option<Times> {
         let Some(click) = self.click else { return self.is_action.then_some(LONGEST) };
-        if click.is_hurried {
-            return Some(HURRIED);
-        }
         if !self.is_action || self.later_stages > 0 || click.spent > 0.0 {
             return Some(LONGEST);
         }

@@ -33,21 +33,9 @@ pub(super) struct Progress {
 impl Player {
     /// Makes what is playing an action of free play, which is quick once the user knows it.
     pub(crate) fn begin_click(&mut self, habits: &Habits) {
-        self.click =
-            self.stop().map(|_| Click { spent: 0.0, known: habits.seen.len(), is_hurried: false });
+        self.click = self.stop().map(|_| Click { spent: 0.0, known: habits.seen.len() });
         self.progress = None;
         self.set_deadline();
-    }
-
-    /// The user did not wait for the last action, and so is not watching this one.
-    pub(crate) fn hurry(&mut self) {
-        if let Some(click) = &mut self.click {
-            click.is_hurried = true;
-        }
-    }
-
-    fn is_hurried(&self) -> bool {
-        self.click.is_some_and(|click| click.is_hurried)
     }
 
     /// The moment after so much more real time, or else of the next still. There is none under a
@@ -68,16 +56,13 @@ impl Player {
         let first = progress.beat;
         let moment = match millis {
             Some(millis) => progress.play(millis, &mut self.rate),
-            None if self.is_hurried() => None,
             None => progress.next_still(),
         };
-        if !self.is_hurried() {
-            for topic in
-                progress.schedule.beats[first..progress.beat].iter().flat_map(|beat| &beat.topics)
-            {
-                if !habits.seen.contains(topic) {
-                    Rc::make_mut(&mut habits.seen).push(*topic);
-                }
+        for topic in
+            progress.schedule.beats[first..progress.beat].iter().flat_map(|beat| &beat.topics)
+        {
+            if !habits.seen.contains(topic) {
+                Rc::make_mut(&mut habits.seen).push(*topic);
             }
         }
         if let (Some(click), None) = (&mut self.click, moment) {

@@ -15,13 +15,13 @@ use crate::session::Action;
 use crate::words::{capital, labels};
 
 fn change(change: Change) -> Action {
-    Action::now(Command::Membership { change, via: None })
+    Action::in_turn(Command::Membership { change, via: None })
 }
 
 impl Row<'_> {
     pub(super) fn cluster(&mut self, command: &Command) {
         let view = self.view;
-        let same = Action::now(command.clone());
+        let same = Action::in_turn(command.clone());
         match command {
             Command::Set(setting) => self.setting(setting),
             Command::Cut(cut) => {
@@ -33,7 +33,7 @@ impl Row<'_> {
                     _ => self.partition(cut),
                 }
                 if !view.links.cuts.is_empty() {
-                    self.button(say::controls::HEAL, Action::now(Command::Heal));
+                    self.button(say::controls::HEAL, Action::in_turn(Command::Heal));
                 }
             }
             Command::Heal => self.button(say::controls::HEAL, same),
@@ -56,7 +56,7 @@ impl Row<'_> {
             Command::Membership { change: Change::Strategy(it), .. } => self.strategy(*it),
             Command::Membership { change: Change::Replicas(_), .. } => {
                 let n = self.count("N", quorum_limits(view)[0], view.quorum().n());
-                self.button("Change N", Action::now(Preset::Replicas(n)));
+                self.button("Change N", Action::in_turn(Preset::Replicas(n)));
             }
             _ => self.for_node(&command.to_string(), same),
         }
@@ -75,7 +75,7 @@ impl Row<'_> {
             .collect_vec();
         let names = ends.iter().map(|it| Names::of(self.view).endpoint(*it)).collect_vec();
         let [from, to] = ["From", "To"].map(|list| ends[self.choose(list, names.clone(), 0)]);
-        let action = (from != to).then(|| Action::now(command(from, to)));
+        let action = (from != to).then(|| Action::in_turn(command(from, to)));
         self.add(
             label,
             Control::Button(action.ok_or_else(|| "Choose two different ends first.".into())),
@@ -115,7 +115,7 @@ impl Row<'_> {
         let command =
             format!("{name} {id} {rest}").parse().ok().filter(|it| is_offered(self.run, view, it));
         let why = || format!("“{label}” does not apply to {} now.", view.name(*id));
-        self.add(&label, Control::Button(command.map(Action::now).ok_or_else(why)));
+        self.add(&label, Control::Button(command.map(Action::in_turn).ok_or_else(why)));
     }
 
     fn setting(&mut self, setting: &Setting) {
@@ -128,7 +128,7 @@ impl Row<'_> {
             Setting::Mode(Strictness::Sloppy | Strictness::Strict) => {
                 let is_on = view.settings.strictness == Strictness::Sloppy;
                 let other = if is_on { Strictness::Strict } else { Strictness::Sloppy };
-                let action = Action::now(Command::Set(Setting::Mode(other)));
+                let action = Action::in_turn(Command::Set(Setting::Mode(other)));
                 return self.add(say::controls::SLOPPY, Control::Switch(is_on, Some(action)));
             }
             Setting::R(_) => ("R", counts()),
@@ -146,7 +146,7 @@ impl Row<'_> {
             let command = forms::setting(spec.name, value, n, members);
             let name =
                 if spec.choices().is_empty() { value.clone() } else { labels::choice(value) };
-            (name, Some(command.map_or_else(Action::Fail, Action::now)))
+            (name, Some(command.map_or_else(Action::Fail, Action::in_turn)))
         };
         let options: Vec<_> = values.iter().map(option).collect();
         match self.controls.iter_mut().find(|it| it.0 == label) {
@@ -214,7 +214,7 @@ impl Row<'_> {
         }
         self.button(
             &format!("{}{suffix}", say::controls::PARTITION),
-            Action::now(Command::Cut(cut)),
+            Action::in_turn(Command::Cut(cut)),
         );
     }
 

@@ -59,20 +59,22 @@ impl Row<'_> {
         let action = match (fault, chosen.clone()) {
             (MessageFault::Deliver, _) => {
                 let mut ids = chosen.iter().chain(&held).map(|it| it.0);
-                ids.find_map(|id| release(view, id)).map(Action::now).ok_or("No message is held.")
+                ids.find_map(|id| release(view, id))
+                    .map(Action::in_turn)
+                    .ok_or("No message is held.")
             }
             (_, None) => Err("There is no such message yet. Send a request first."),
             (hold::HOLD, Some((id, _))) if release(view, id).is_some() => {
                 Err("It is held already.")
             }
-            (hold::HOLD, Some((id, _))) => Ok(Action::Now(Input::Hold(id))),
-            (MessageFault::Lose, Some((id, _))) => Ok(Action::Now(Input::WhatIf(id, None))),
+            (hold::HOLD, Some((id, _))) => Ok(Action::InTurn(Input::Hold(id))),
+            (MessageFault::Lose, Some((id, _))) => Ok(Action::InTurn(Input::WhatIf(id, None))),
             (MessageFault::Delay(by), Some((id, _))) => {
-                Ok(Action::Now(Input::WhatIf(id, Some(by))))
+                Ok(Action::InTurn(Input::WhatIf(id, Some(by))))
             }
             (MessageFault::Copy(_), Some((id, name))) => hold::reference(&name)
                 .filter(|_| view.flights.contains_key(&id))
-                .map(|it| Action::now(Command::Message(it, fault)))
+                .map(|it| Action::in_turn(Command::Message(it, fault)))
                 .ok_or("Go to a moment at which this message is in flight."),
         };
         self.add(label, Control::Button(action.map_err(String::from)));

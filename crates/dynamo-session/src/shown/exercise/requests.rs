@@ -51,7 +51,7 @@ impl Row<'_> {
         let batch = solution.iter().filter(|it| is_from_batch(it)).count();
         if batch >= BATCH {
             solution.retain(|it| !is_from_batch(it));
-            self.button("Add keys", Action::Now(Input::AddKeys(batch as u16)));
+            self.button("Add keys", Action::InTurn(Input::AddKeys(batch as u16)));
         }
         let Some(first) = solution.first() else { return };
         let any = |test: &dyn Fn(&OperationCommand) -> bool| solution.iter().any(|it| test(it));
@@ -126,8 +126,8 @@ impl Row<'_> {
                 _ if kind == Verb::Put && is_merging && form.value.is_empty() => {
                     Err(format!("{client} has read siblings. Enter the value that replaces them."))
                 }
-                Ok(Command::Operation(request)) => Ok(Action::Now(Input::Request(request))),
-                Ok(command) => Ok(Action::now(command)),
+                Ok(Command::Operation(request)) => Ok(Action::InTurn(Input::Request(request))),
+                Ok(command) => Ok(Action::in_turn(command)),
                 Err(wrong) => Err(wrong.key.or(wrong.value).or(wrong.needed).unwrap_or_default()),
             };
             self.add(label, Control::Button(action));

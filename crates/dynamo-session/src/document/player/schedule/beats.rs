@@ -11,7 +11,7 @@ use super::{Showing, Topic};
 
 /// The time to read a word, and to recognize a known caption; in milliseconds.
 const WORD: f64 = 250.0;
-const GLANCE: f64 = 400.0;
+pub const GLANCE: f64 = 400.0;
 /// The part of a caption's time in which nothing has to move.
 const STILL_SHARE: f64 = 0.1;
 /// A cue is skipped if this many follow it within `CROWDED`.
