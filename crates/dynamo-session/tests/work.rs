@@ -53,6 +53,18 @@ fn only_an_edit_makes_a_document() {
 }
 
 #[test]
+fn a_stored_run_keeps_its_seed_and_an_untouched_cluster_of_either_seed_is_blank() {
+    for (seed, line, resumed) in [(1, "", 2424), (2424, "", 2424), (1, "at 1s crash n1\n", 1)] {
+        let text = Session::blank().to_string().replace("seed=2424", &format!("seed={seed}"));
+        let storage = Fake::default();
+        storage.write(Scope::Browser, "own-run", &text.replace("until", &format!("{line}until")));
+        let tab = Tab::load(storage, "#free", Arrival::Visit);
+        assert_eq!(tab.list().is_empty(), line.is_empty());
+        assert_eq!(tab.session.document.tree.trunk().setup.seed.0, resumed);
+    }
+}
+
+#[test]
 fn ten_runs_without_a_text_stay_and_so_does_free_play() {
     let mut tab = Tab::first();
     tab.title("Week 7").act(Navigate::Reset).command("crash n1");

@@ -6,6 +6,7 @@ use dynamo_session::course::progress::Next;
 use dynamo_session::document::route::Route;
 use dynamo_session::session::{Action, Clock, Session, Touring};
 use dynamo_session::storage::workspace::Workspace;
+use dynamo_session::tour::chapter::{free_play, tour_cluster};
 
 use crate::adapters::{library, package, reload};
 use crate::platform::location::{base, hash, is_embedded, parameter};
@@ -32,7 +33,9 @@ fn home() -> Option<Action> {
 /// The session that the page begins with, and the workspace that stores it.
 pub fn session() -> (Session, Workspace) {
     let asked = asked(&hash()).or_else(home).into_iter();
-    let begun = asked.fold(Session::default(), |session, action| session.begun_by(action));
+    // A host's commands must keep their results.
+    let empty = Session::new(if is_embedded() { tour_cluster() } else { free_play() });
+    let begun = asked.fold(empty, |session, action| session.begun_by(action));
     let (mut session, mut workspace) = (caught_up(begun), Workspace::new(library::open()));
     if Form::of_the_address() == Form::Page {
         session = reload::resumed(session, &mut workspace);

@@ -11,6 +11,7 @@ use std::path::Path;
 use std::sync::LazyLock;
 
 use dynamo_session::selection::why;
+use dynamo_session::tour::chapter::{free_play, tour_cluster};
 use dynamo_sim::Moment;
 use dynamo_sim::explain::Question;
 use dynamo_sim::transcript::transcript;
@@ -157,7 +158,12 @@ impl<'a> Wording<'a> {
 #[ignore = "slow"]
 fn the_first_clicks_have_true_statements_documented_times_and_clear_pictures() {
     let folder = std::env::var_os("WORDING");
-    let all = visit(depth(), &|visit| examine(visit, folder.is_some()));
+    let mut all = visit(free_play, depth(), &|visit| examine(visit, folder.is_some()));
+    // Free play's seed avoids forwarding, while that of an embed begins with it.
+    all.extend(visit(tour_cluster, 1, &|visit| Findings {
+        name: format!("{} (seed 1)", visit.name()),
+        ..examine(visit, folder.is_some())
+    }));
     if let Some(folder) = folder {
         Wording::of(all.iter()).save(Path::new(&folder));
     }

@@ -52,7 +52,14 @@ pub enum Navigate {
 impl Default for Session {
     /// A healthy, empty cluster.
     fn default() -> Self {
-        let Saved { tree, shown, .. } = fresh(free_play());
+        Session::new(free_play())
+    }
+}
+
+impl Session {
+    /// Free play on an empty cluster with this setup.
+    pub fn new(setup: Setup) -> Self {
+        let Saved { tree, shown, .. } = fresh(setup);
         let selection = Selection::opening(tree.trunk(), Bookmark::default(), None);
         let document = Document::open(tree, shown, Activity::Own, 0);
         Session {
@@ -66,9 +73,7 @@ impl Default for Session {
             notice: None,
         }
     }
-}
 
-impl Session {
     pub(super) fn navigate(&mut self, action: Navigate) -> Result<(), String> {
         match action {
             Navigate::Open(saved) => self.show_run(*saved),

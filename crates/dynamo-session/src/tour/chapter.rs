@@ -3,7 +3,7 @@
 use dynamo_core::{Duration, Quorum};
 use dynamo_scene::overview::Mode;
 use dynamo_sim::latency::Model;
-use dynamo_sim::{Script, Setup};
+use dynamo_sim::{Script, Seed, Setup};
 
 /// A chapter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -54,7 +54,7 @@ static ROWS: [Row; 6] = [
             "when-the-keeper-dies-too",
         ],
         mode: Mode::Key,
-        setup: free_play,
+        setup: tour_cluster,
     },
     Row {
         chapter: Chapter::Quorums,
@@ -64,7 +64,7 @@ static ROWS: [Row; 6] = [
         subjects: "quorums, stale reads",
         lessons: &["n-r-and-w", "one-request-in-a-thousand"],
         mode: Mode::Key,
-        setup: free_play,
+        setup: tour_cluster,
     },
     Row {
         chapter: Chapter::Conflicts,
@@ -79,7 +79,7 @@ static ROWS: [Row; 6] = [
             "r-plus-w-and-still-stale",
         ],
         mode: Mode::Key,
-        setup: free_play,
+        setup: tour_cluster,
     },
     Row {
         chapter: Chapter::Repair,
@@ -93,7 +93,7 @@ static ROWS: [Row; 6] = [
             "values-that-rise-again",
         ],
         mode: Mode::Key,
-        setup: free_play,
+        setup: tour_cluster,
     },
     Row {
         chapter: Chapter::Scaling,
@@ -113,7 +113,7 @@ static ROWS: [Row; 6] = [
         subjects: "gossip, failure detection",
         lessons: &["gossip", "who-seems-down-and-to-whom", "a-node-leaves"],
         mode: Mode::Gossip,
-        setup: || Setup { nodes: 7, ..free_play() },
+        setup: || Setup { nodes: 7, ..tour_cluster() },
     },
 ];
 
@@ -185,20 +185,26 @@ impl Chapter {
 
 /// One replica of each key and one hashed token, so that only hashing decides where a key is.
 fn unreplicated() -> Setup {
-    let mut setup = free_play();
+    let mut setup = tour_cluster();
     let one = Quorum::new(1, 1, 1).unwrap_or(setup.quorum);
     (setup.quorum, setup.config.replicas) = (one, 1);
     setup.layout.even = false;
     setup
 }
 
-/// The cluster of free play.
+/// The cluster of a new run in free play. With this seed, the load balancer sends c1's first four
+/// requests to n1 and its next four to replicas of `basket`, so no first put is forwarded.
+pub fn free_play() -> Setup {
+    Setup { seed: Seed(2424), ..tour_cluster() }
+}
+
+/// The cluster of the tour, whose links are recognised by it, and of an embed without a script.
 ///
 /// Anti-entropy is off. It runs on its own timer, and would often repair a replica before the hint
 /// or the read that the user is watching. The latency has a short tail: with the default one, about
 /// one response in a hundred misses the replica timeout, and a healthy cluster stores hints. The
 /// timeouts let a request try all five nodes, so that counting those that are up predicts its result.
-pub fn free_play() -> Setup {
+pub fn tour_cluster() -> Setup {
     let mut setup = Setup::default().evenly_spaced();
     setup.latency =
         Model::Lognormal { median: Duration::millis(4), p99: Duration::millis(7) }.into();

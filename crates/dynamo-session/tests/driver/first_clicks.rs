@@ -14,7 +14,7 @@ use dynamo_session::commands::proposal;
 use dynamo_session::commands::versioning::with_versioning;
 use dynamo_session::session::{Action, Navigate, Session};
 use dynamo_session::trace::problems::lacks_context;
-use dynamo_sim::{Command, View};
+use dynamo_sim::{Command, Setup, View};
 use itertools::Itertools;
 
 use super::{Case, PACES, after, command, key, script, submitted, view, view_in_turn, waited};
@@ -157,12 +157,16 @@ pub fn is_within(depth: usize, clicks: &[Click]) -> bool {
 
 /// Examines each click, on all cores, and returns the results in depth-first order. A beginning
 /// that several sequences share is examined once.
-pub fn visit<T: Send>(depth: usize, examine: &(dyn Fn(&Visit<'_>) -> T + Sync)) -> Vec<T> {
+pub fn visit<T: Send>(
+    setup: fn() -> Setup,
+    depth: usize,
+    examine: &(dyn Fn(&Visit<'_>) -> T + Sync),
+) -> Vec<T> {
     let walk = Walk { depth, examine, claimed: Mutex::default(), results: Mutex::default() };
     thread::scope(|scope| {
         for _ in 0..thread::available_parallelism().map_or(1, usize::from) {
             scope.spawn(|| {
-                let start = Session::default();
+                let start = Session::new(setup());
                 walk.descend(&start, &PACES.map(|_| start.clone()), &[], &[]);
             });
         }

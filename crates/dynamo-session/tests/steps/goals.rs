@@ -167,7 +167,8 @@ fn starting_over_leaves_a_dead_end() {
     let start = begin(&teach(GUIDE, "get .. get", "Read milk.").0);
     // Time alone spoils it too: a fallback node hands the write off.
     let waited = attempt(&start, "Power n5").reduce(Playback::Seek(Moment::at(Time(5_000_000))));
-    for stuck in [attempt(&start, "Send to=n1; Get; Send to=n2; Get; Send to=n3; Get"), waited] {
+    for stuck in [attempt(&start, "Send to=n1; Get; Get; Send to=n2; Get; Send to=n3; Get"), waited]
+    {
         assert!(is_dead_end(&stuck));
         let again = stuck.reduce(Action::Read(Reader::StartsOver));
         assert!(attempt(&again, "Send to=n3; Get").is_step_over());

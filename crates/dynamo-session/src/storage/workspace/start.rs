@@ -49,10 +49,11 @@ fn is_work(hash: &str, text: &str) -> bool {
     given.map(Tree::new) != Some(saved.tree)
 }
 
-/// Whether it is an untouched cluster. Those of earlier releases have fewer settings than today's.
+/// Whether it is an untouched cluster. Those of earlier releases have fewer settings than today's,
+/// and seed 1.
 fn is_blank(saved: Saved) -> bool {
     let (text, blank) = (saved.tree.trunk().to_string(), Session::blank().to_string());
-    let is_default = |word| blank.split_whitespace().any(|it| it == word);
+    let is_default = |word| word == "seed=1" || blank.split_whitespace().any(|it| it == word);
     saved.tree.branches().is_empty() && text.split_whitespace().all(is_default)
 }
 
