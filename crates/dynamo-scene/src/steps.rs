@@ -15,6 +15,7 @@ pub mod notes;
 mod outage;
 mod passages;
 mod placement;
+mod quorum;
 mod repair;
 mod requests;
 pub(crate) mod sentences;
@@ -50,6 +51,7 @@ const LOOK_BACK: usize = 40;
 pub struct Steps {
     timeline: Timeline,
     requests: requests::Requests,
+    quorum: quorum::Quorum,
     handoff: handoff::Handoff,
     repair: repair::Repairs,
     membership: membership::Changes,
@@ -84,6 +86,7 @@ impl Steps {
         faults::see(line, at, self.requests.in_flight(record.moment.time));
         messages::see(line, at);
         self.requests.see(line, at);
+        self.quorum.see(line, at, self.requests.is_reading);
         self.handoff.see(line, at, self.requests.is_reading);
         self.repair.see(line, at, is_loaded || self.requests.is_batch());
         self.membership.see(line, at);
@@ -260,8 +263,8 @@ impl Steps {
                 }
                 let (engine, letters) = (view.engine, &|key: &_| Letters::of(view, Some(key)));
                 let (view, audit) = (Some(view), Some(audit));
-                let text =
-                    Narrator { trace, id, names, engine, letters, view, audit, step }.sentence()?;
+                let narrator = Narrator { trace, id, names, engine, letters, view, audit, step };
+                let text = requests::captions::with_conflict(&narrator, narrator.sentence()?);
                 let text = faults::timed(text, step, view);
                 Some(Caption { id, text, is_narrated: false })
             },

@@ -206,3 +206,25 @@ fn all_keys_marks_a_deleted_key() {
     let put = |session, number| after_all(&session, &[&format!("c2 put key{number} a")]);
     assert_says(&drawn(&(0..12).fold(deleted, put)), "deleted-key");
 }
+
+#[test]
+fn why_knows_that_a_client_has_seen_its_own_write() {
+    let text = explanation(&case("why-knows-a-clients-own-write"), "c1.5");
+    assert_says(&text, "c1 wrote both, but in between a stale get replaced its context");
+    assert!(!text.contains("had not read"), "{text}");
+}
+
+#[test]
+fn why_says_how_a_version_has_spread_beyond_its_write_quorum() {
+    let repaired = explanation(&case("why-names-the-repair"), "c1.4");
+    assert_says(&repaired, "n2 had received B by read repair.");
+    let put = "put basket milk via n1 w=1";
+    for (lines, means) in [
+        (&[put][..], "from its put"),
+        (&["crash n3", put, "restart n3"], "by hinted handoff"),
+        (&[put, "wipe n3", "restart n3", "repair n3"], "by anti-entropy"),
+    ] {
+        let session = after_all(&clicked(lines), &["get basket via n3 r=1"]);
+        assert_says(&explanation(&session, "c1.2"), &format!("n3 had received A {means}"));
+    }
+}

@@ -1,5 +1,6 @@
 //! A viewer can watch a timeout, a hint, a handoff and a conflict happen.
 
+mod captions;
 mod times;
 
 use dynamo_scene::layout::Size;
@@ -46,20 +47,21 @@ fn a_hint_flies_after_its_timeout_has_run_down() {
     let expected = [
         "c1 writes basket.",
         "n1 sends B to n2 and n3.",
+        "n1 needs W = 2 acknowledgements.",
         "The put succeeded. n1 still waits for n3.",
         "n3 is down. Timeout: n1 sends B to fallback n4.",
         "Sloppy quorum: n4 stores B as a hint for n3.",
     ];
     assert_eq!(put.texts(), expected);
-    assert_dial(&put, expected[2], "n3");
+    assert_dial(&put, expected[3], "n3");
     for frame in put.frames.iter().step_by(10) {
         let is_flying =
             shapes(frame, sizes()[0]).iter().any(|item| item.class == "hint-chip flying");
         if is_flying {
-            assert_eq!(caption(frame), expected[3]);
-            assert_eq!(caption(&frame.reduce(Playback::Pause)), expected[3]);
+            assert_eq!(caption(frame), expected[4]);
+            assert_eq!(caption(&frame.reduce(Playback::Pause)), expected[4]);
         }
-        if caption(frame) == expected[2] {
+        if caption(frame) == expected[3] {
             assert!(view(frame).under_way.is_empty(), "the client has its response");
         }
     }
@@ -126,6 +128,7 @@ fn a_conflict_has_three_parts_and_its_values_pass_each_other() {
         "Both write. Neither context has the other’s write.",
         "The replicas will keep B and C: neither replaces the other.",
         "c1 reads basket.",
+        "n1 needs R = 2 replies.",
         "c1 gets B and C: siblings, written concurrently.",
     ];
     assert_eq!(conflict.texts(), expected);

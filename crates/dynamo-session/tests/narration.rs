@@ -91,15 +91,20 @@ fn stores_basket(session: &Session, node: u16) -> bool {
 const PUT: &str = "c1 put basket milk via n5";
 
 #[test]
-fn a_put_has_three_captions_and_a_get_two() {
+fn a_put_has_four_captions_and_a_get_three() {
     let empty = cluster("nodes=5 latency=constant-4ms");
     assert_eq!(
         told(&empty, "c1 put basket milk via n1"),
-        ["c1 writes basket.", "n1 sends A to n2 and n3.", "Put succeeded: write quorum reached."]
+        [
+            "c1 writes basket.",
+            "n1 sends A to n2 and n3.",
+            "n1 needs W = 2 acknowledgements.",
+            "Put succeeded: write quorum reached."
+        ]
     );
     assert_eq!(told(&empty, PUT)[1], "n5 is not a replica, so it forwards to n1.");
-    let get = told(&watched(&empty, &[PUT]), "c1 get basket via n5");
-    assert_eq!(get, ["c1 reads basket.", "c1 gets A, “milk”."]);
+    let get = told(&watched(&empty, &[PUT]), "c1 get basket via n2");
+    assert_eq!(get, ["c1 reads basket.", "n2 needs R = 2 replies.", "c1 gets A, “milk”."]);
 }
 
 #[test]
@@ -116,16 +121,16 @@ fn the_writes_have_a_caption_of_their_own_with_w_1() {
 
 #[test]
 fn a_plain_put_plays_within_four_seconds() {
-    let forwarded = watch(start(&Session::default(), "c1 put basket milk"));
-    assert!(forwarded.seconds <= 7.0, "{} s, of which forwarding may take 3", forwarded.seconds);
+    let forwarded = watch(start(&Session::default(), PUT));
+    assert!(forwarded.playing <= 7.0, "{} s, of which forwarding may take 3", forwarded.playing);
     let first = watch(start(&Session::default(), "c1 put basket milk via n1"));
-    assert!(first.seconds <= 4.0, "{} s, including its last caption", first.seconds);
+    assert!(first.playing <= 4.0, "{} s", first.playing);
     let mut plain = 0;
     for seed in dynamo_seeds::seeds(100) {
         let put =
             watch(start(&cluster(&format!("nodes=5 seed={seed}")), "c1 put basket milk via n1"));
         // A slow message can cause a timeout.
-        if put.captions.len() == 3 {
+        if put.captions.len() == 4 {
             plain += 1;
             assert!((2.0..=4.0).contains(&put.playing), "{seed}: {} s", put.playing);
         }
@@ -211,15 +216,15 @@ fn a_workload_has_no_captions_for_its_requests() {
 fn an_outage_is_told_from_the_hint_to_its_handoff() {
     let crashed = watched(&Session::default(), &["crash n3"]);
     let first = told(&crashed, "c1 put basket milk via n1");
-    assert_eq!(first[4], "Sloppy quorum: n4 stores A as a hint for n3.");
+    assert_eq!(first[5], "Sloppy quorum: n4 stores A as a hint for n3.");
     let written = watched(&crashed, &["c1 put basket milk via n1"]);
     assert_eq!(told(&written, "c1 put basket tea via n1")[1], "n1 sends B to n2 and fallback n4.");
     let all = told(&crashed, "c1 put basket milk via n1 w=3");
-    assert_eq!(all[2..4], ["n1 waits for n3.", "n3 is down. Timeout: n1 sends A to fallback n4."]);
-    assert_eq!(all[5], "Put succeeded: fallback n4 counted toward W.");
+    assert_eq!(all[3..5], ["n1 waits for n3.", "n3 is down. Timeout: n1 sends A to fallback n4."]);
+    assert_eq!(all[all.len() - 1], "Put succeeded: fallback n4 counted toward W.");
     // Meanwhile n4 offers the hint to the dead node, which is no handoff.
     let waited = written.reduce(Playback::Seek(dynamo_sim::Moment::at(Time(5_000_000))));
-    assert_eq!(caption(&waited), first[4]);
+    assert_eq!(caption(&waited), first[5]);
     assert_eq!(
         told(&waited, "restart n3"),
         [

@@ -106,9 +106,10 @@ pub(super) fn of(
         let (here, there) = (Endpoint::Node(coordinator), Endpoint::Node(*node));
         cuts.holds_back(here, there) || cuts.holds_back(there, here)
     };
-    let is_partitioned = |other| {
+    // A client has seen its own write, wherever that is stored.
+    let is_partitioned = |other: RequestId| {
         let holders = oracle.nodes_with(other, key);
-        !holders.is_empty() && holders.iter().all(is_cut_off)
+        other.client != put.client && !holders.is_empty() && holders.iter().all(is_cut_off)
     };
     let is_overlapping = |other| match puts.acknowledged(other) {
         Some(acknowledged) => acknowledged > puts.began(put),

@@ -66,6 +66,12 @@ impl<'a> Inquiry<'a> {
                 continue;
             }
             let mut reason = other.reason.describe(put);
+            if other.reason == Unseen::MissedByRead && other.with.client == put.client {
+                reason = format!(
+                    "{} wrote both, but in between a stale get replaced its context",
+                    put.client
+                );
+            }
             if other.reason == Unseen::Partitioned
                 && let Some(round) = rounds.iter().find(|it| it.decided.is_some()).or(rounds.last())
                 && let Some(there) = puts.coordinator(other.with)

@@ -1,5 +1,6 @@
 //! An explanation as at most four steps: the faults, the writes that matter, and the result.
 
+mod spread;
 mod unconfirmed;
 
 use alloc::format;
@@ -199,6 +200,9 @@ impl Case<'_> {
                 });
                 // The picture says what the earlier notes do.
                 reason.text.drain(..reason.text.len().saturating_sub(1));
+                if both.is_empty() && self.flag.is_none() {
+                    reason.text.extend(spread::sentence(trace, view, read.request, write.request));
+                }
                 if both.is_empty() { "The quorums do not overlap" } else { "The quorums overlap" }
             }
             _ if puts.len() > 1 => "The get found siblings",

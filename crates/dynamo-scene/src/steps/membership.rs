@@ -4,7 +4,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::{Change, Fact, NodeId, Operation};
+use dynamo_core::{Change, Fact, Key, Message, MessageName, NodeId, Operation, TaskKind};
 use dynamo_sim::{TraceEvent, View};
 
 use super::narrator::{Narrator, named};
@@ -12,9 +12,9 @@ use super::subject::{Kind, Subject};
 use super::timeline::{At, Timeline};
 use crate::gossip::{self, Spread};
 use crate::overview::{Rebalance, Telling, share, share_range};
-use crate::phrases::length;
 use crate::phrases::members::change_named;
 use crate::phrases::overview::{counted, news, unit};
+use crate::phrases::{key_words, length};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Changes {
@@ -22,11 +22,20 @@ pub(super) struct Changes {
     storing: Vec<NodeId>,
     /// Whether the latest rebalance has had a caption for its transfers, and for the new ring.
     told: [bool; 2],
+    /// Whether a key in flight has had a caption since the last command.
+    has_told_transfer: bool,
 }
 
 impl Changes {
     pub fn see(&mut self, line: &mut Timeline, at: &At<'_>) {
         match &at.record.event {
+            TraceEvent::CommandApplied { .. } => self.has_told_transfer = false,
+            TraceEvent::MessageSent { message, .. }
+                if is_transfer(message) && !self.has_told_transfer && !line.steps.is_empty() =>
+            {
+                self.has_told_transfer = true;
+                line.cue_in(line.steps.len() - 1, at);
+            }
             // The caption of the command covers the node that receives it.
             TraceEvent::Noted { node, fact: Fact::ChangeHeard { .. } }
                 if line.command.is_none_or(|it| it.1.time < at.record.moment.time) =>
@@ -71,6 +80,25 @@ impl Changes {
             line.cue(at);
         }
     }
+}
+
+/// Whether a message copies a key to its new owner.
+pub(super) fn is_transfer(message: &Message) -> bool {
+    matches!(message.as_write().map(|write| &write.subject),
+        Some(dynamo_core::Subject::Task(task)) if matches!(task.kind, TaskKind::Transfer { .. }))
+}
+
+/// A key on its way to a new owner, which may replace the sender.
+pub(super) fn transfer(narrator: &Narrator<'_>, name: &MessageName, key: &Key) -> Option<String> {
+    let view = narrator.view?;
+    let ring = view.newest().pending.as_ref().map_or(&view.ring, |pending| &pending.next);
+    let owners = ring.preference(key, view.founding.n());
+    let keeps_key = owners.primaries().iter().any(|node| name.from == (*node).into());
+    let [from, to] = [name.from, name.to].map(|end| narrator.names.endpoint(end));
+    Some(match keeps_key {
+        true => format!("{from} copies {} to its new replica {to}.", key_words(key)),
+        false => format!("{to} takes over {} from {from}.", key_words(key)),
+    })
 }
 
 /// A caption is about all nodes, and a diagram about one.

@@ -6,8 +6,8 @@ use alloc::vec::Vec;
 use dynamo_check::audit::Audit;
 use dynamo_core::{Endpoint, EngineKind, Fact, Key, NodeId, Replica, RequestId, Versions};
 use dynamo_sim::account::Account;
-use dynamo_sim::trace::Record;
-use dynamo_sim::view::NodeView;
+use dynamo_sim::trace::{Access, Record};
+use dynamo_sim::view::{NodeView, RequestView};
 use dynamo_sim::{EventId, Trace, TraceEvent, View};
 use dynamo_words as say;
 
@@ -114,6 +114,15 @@ pub fn versions(view: &View, key: &Key, puts: &mut dyn Iterator<Item = RequestId
 /// The same for one put.
 pub(super) fn version(view: &View, key: &Key, put: RequestId) -> String {
     versions(view, key, &mut [put].into_iter())
+}
+
+/// What a put or a delete has written: `B`, `tombstone B`.
+pub(super) fn written(view: &View, put: &RequestView) -> String {
+    let name = version(view, &put.started.key, put.started.request);
+    match put.started.access {
+        Access::Put { value: None, .. } => alloc::format!("tombstone {name}"),
+        _ => name,
+    }
 }
 
 /// A set of nodes in All keys or Gossip, whose captions have room for one more name.

@@ -126,7 +126,7 @@ fn behind(time: Time) -> Moment {
 }
 
 /// A record and its causes, the latest first.
-fn causes(trace: &Trace, id: EventId) -> impl Iterator<Item = (EventId, &Record)> {
+pub(super) fn causes(trace: &Trace, id: EventId) -> impl Iterator<Item = (EventId, &Record)> {
     let with_record = |id| Some((id, trace.get(id)?));
     core::iter::successors(with_record(id), move |(_, record)| with_record(record.cause?))
 }

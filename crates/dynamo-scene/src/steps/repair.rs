@@ -148,7 +148,8 @@ fn affected(it: &Narrator<'_>, own: Endpoint) -> (String, usize) {
 pub(super) fn read_repair(it: &Narrator<'_>, by: &str, node: NodeId) -> String {
     let get = it.step.and_then(|step| it.view?.requests.get(step.requests.first()?));
     let owner = get.and_then(|get| get.replicas.iter().find(|asked| asked.node == node)?.hint());
-    match affected(it, node.into()) {
+    let stale = it.step.map_or(core::slice::from_ref(&node), |step| &step.nodes);
+    match (nodes(it.names, stale), stale.len()) {
         (all, 2..) => format!("Read repair: {all} were stale, so {by} updates them."),
         (fallback, _) if let Some(owner) = owner => {
             format!("Read repair: fallback {fallback} is sent a copy for {}.", it.names.node(owner))

@@ -12,7 +12,7 @@ use dynamo_words::{caption, fact as say, number, recovery};
 
 use super::narrator::Narrator;
 use super::requests::captions as requests;
-use super::{faults, forwarding, handoff, membership, messages, repair};
+use super::{faults, forwarding, handoff, membership, messages, quorum, repair};
 use crate::mark::hint_owner;
 use crate::overview::{Overview, Rumour};
 use crate::phrases::members::{bad_change_named, change_named};
@@ -102,8 +102,18 @@ fn message(it: &Narrator<'_>, sent: EventId) -> Option<String> {
     if let Message::Hashes(_) | Message::Mend(_) = message {
         return is_sent.then(|| repair::difference(ends, message.key()));
     }
+    if let Subject::Request(request) = name.subject
+        && is_sent
+        && quorum::begins_wait(message)
+    {
+        let coordinator = if message.is_request() { &ends[0] } else { &ends[1] };
+        return quorum::need(it, request, coordinator);
+    }
     let write = message.as_write()?;
     match name.subject {
+        _ if is_sent && membership::is_transfer(message) => {
+            membership::transfer(it, name, &write.slot.key)
+        }
         _ if handoff::is_handoff(message) => Some(handoff::delivery(it, ends, write)),
         Subject::Request(put) if is_sent => requests::replication(it, put, &ends[0]),
         _ => (!is_sent && write.slot.store == Store::Main && hint_owner(message).is_some())
@@ -115,6 +125,11 @@ pub(crate) fn decision(it: &Narrator<'_>, actor: Endpoint, fact: &Fact) -> Optio
     let (names, by) = (it.names, &it.names.endpoint(actor));
     let name = |node: &NodeId| names.node(*node);
     Some(match fact {
+        Fact::Coordinates { request, .. }
+            if let Some(text) = quorum::outsider(it, *request, by) =>
+        {
+            text
+        }
         Fact::Coordinates { request, key, replicas, needed, .. } => {
             let (all, fallbacks) = requests::replicas(names, replicas);
             say::coordinates(by, request.client, key_words(key), needed, all, fallbacks)

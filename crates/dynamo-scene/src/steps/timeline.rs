@@ -194,8 +194,17 @@ impl Timeline {
         self.cue_at(at.id, self.now);
     }
 
+    /// Gives the record a caption within a step, and leaves that step as it is.
+    pub fn cue_in(&mut self, step: usize, at: &At<'_>) {
+        self.insert_cue(self.steps[step].id, at.id, self.now);
+    }
+
     pub fn cue_at(&mut self, record: EventId, moment: Moment) {
         let step = self.find(&|it| it.record == record).map_or(record, |it| self.steps[it].id);
+        self.insert_cue(step, record, moment);
+    }
+
+    fn insert_cue(&mut self, step: EventId, record: EventId, moment: Moment) {
         let overtaking = self.overtaken_by.map_or(EventId(u32::MAX), |it| it.0);
         let is_later = |it: &&Cue| it.moment > moment || it.step >= overtaking && it.step < record;
         let index = self.cues.len() - self.cues.iter().rev().take_while(is_later).count();

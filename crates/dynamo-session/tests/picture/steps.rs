@@ -13,7 +13,7 @@ use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_session::tour::famous::RUNS;
 use dynamo_sim::View;
 use dynamo_sim::hold::is_held;
-use dynamo_sim::trace::Ended;
+use dynamo_sim::trace::{Access, Ended};
 
 use crate::integration::driver::runs;
 
@@ -95,8 +95,27 @@ impl Still<'_> {
             .1
     }
 
+    /// The step's put has succeeded, and its context had none of the versions that a text names.
+    fn check_conflict(&self, text: &str) {
+        let put =
+            self.step.requests.last().and_then(|put| self.view.requests.get(put)).expect("a put");
+        let Access::Put { replaces, .. } = &put.started.access else { panic!("a get") };
+        assert!(matches!(put.ended, Some((_, Ended::Stored, _))));
+        let named = Still { text, ..*self }.versions();
+        for (number, other) in self.view.minted[&put.started.key].iter().enumerate() {
+            let is_covered = replaces.contains(other) || *other == put.started.request;
+            assert!(!is_covered || !named.contains(&Names::of(self.view).version(number)));
+        }
+    }
+
     /// Checks the caption, and returns which kind of statement it is.
     fn check(&self) -> Option<&'static str> {
+        if let Some((before, others)) = self.text.split_once(" conflicts with ") {
+            self.check_conflict(others);
+            if let Some((text, _)) = before.rsplit_once(". ") {
+                return Still { text, ..*self }.check();
+            }
+        }
         let (view, text, nodes) = (self.view, self.text, self.nodes());
         for node in &nodes {
             assert!(

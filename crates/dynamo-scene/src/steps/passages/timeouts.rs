@@ -11,7 +11,7 @@ use dynamo_sim::{EventId, Moment, Time, Trace, TraceEvent, View, hold};
 
 use super::{Passage, Passages, Plot, Wait, armed, behind, causes};
 use crate::phrases::Names;
-use crate::steps::narrator::{nodes, noted, version};
+use crate::steps::narrator::{nodes, noted, written};
 use crate::steps::subject::Kind;
 use crate::steps::timeline::{At, Timeline};
 
@@ -178,9 +178,10 @@ pub(super) fn fallback(
     request: RequestId,
     to: &[NodeId],
 ) -> Option<String> {
-    let action = match view.requests.get(&request)?.started.access {
+    let state = view.requests.get(&request)?;
+    let action = match state.started.access {
         Access::Get { .. } => "asks".into(),
-        Access::Put { .. } => format!("sends {} to", version(view, &wait.key, request)),
+        Access::Put { .. } => format!("sends {} to", written(view, state)),
     };
     let role = if to.len() == 1 { "fallback " } else { "" };
     let [peers, to] = [&wait.peers[..], to].map(|all| nodes(Names::of(view), all));
@@ -193,8 +194,16 @@ pub(super) fn fallback(
 }
 
 pub(super) fn giving_up(view: &View, wait: &Wait, request: RequestId) -> Option<String> {
+    let primaries = view.primaries(&wait.key);
+    let mut others = view.ring.members().iter().filter(|member| !primaries.contains(&member.node));
+    let has_fallback = others.any(|member| {
+        view.nodes.get(&member.node).is_some_and(|node| node.is_up())
+            && !view.links.cuts.holds_back(wait.node.into(), member.node.into())
+    });
     Some(match view.requests.get(&request)?.started.strictness {
-        Strictness::Strict => "Timeout. A strict quorum counts no fallbacks.".into(),
+        Strictness::Strict if has_fallback => {
+            "Timeout. A strict quorum counts no fallbacks.".into()
+        }
         _ => format!("Timeout: {} has no quorum.", view.name(wait.node)),
     })
 }

@@ -9,7 +9,7 @@ use dynamo_core::{
     Endpoint, EngineKind, NodeId, Operation, Outcome, Refusal, Replica, RequestId, Store,
     Strictness,
 };
-use dynamo_sim::account::{Account, Claim};
+use dynamo_sim::account::{Account, Claim, Words};
 use dynamo_sim::trace::{Access, Doubt, Ended, Record, Started};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{EventId, Trace, TraceEvent, View};
@@ -17,9 +17,9 @@ use dynamo_words as say;
 
 use crate::phrases::{Names, ended_after_named, is_unconfirmed, isolated, key_words, listed};
 use crate::steps::narrator::{
-    MOST_READ, Narrator, counted_fallbacks, few, nodes, version, versions,
+    MOST_READ, Narrator, counted_fallbacks, few, nodes, version, versions, written,
 };
-use crate::steps::{Step, Subject, handoff};
+use crate::steps::{Kind, Step, Subject, handoff};
 
 /// A caption has room for a second cause within this many bytes.
 const LONGEST_CAUSES: usize = 48;
@@ -95,10 +95,6 @@ pub fn replication(it: &Narrator<'_>, put: RequestId, by: &str) -> Option<String
     let mut to: Vec<String> = primaries.into_iter().map(|to| it.names.endpoint(to)).collect();
     to.extend(fallbacks.into_iter().map(|to| format!("fallback {}", it.names.endpoint(to))));
     Some(format!("{by} sends {} to {}.", written(view, put), few(&to)))
-}
-
-fn written(view: &View, put: &RequestView) -> String {
-    version(view, &put.started.key, put.started.request)
 }
 
 fn is_fallback(request: &RequestView, node: Endpoint) -> bool {
@@ -187,6 +183,9 @@ fn explained(it: &Narrator<'_>, request: RequestId, ended: &Ended) -> Option<Str
                 let loser = version(view, key, discard.write);
                 return Some(format!("{verb} succeeded, but last write wins discarded {loser}."));
             }
+            if let Some(conflict) = conflict(it, *request) {
+                return Some(format!("{verb} succeeded, but {conflict}."));
+            }
             let fallbacks = counted_fallbacks(account).into_iter();
             let fallbacks: Vec<NodeId> = fallbacks.map(|replica| replica.node).collect();
             let named = nodes(it.names, &fallbacks);
@@ -210,11 +209,43 @@ fn explained(it: &Narrator<'_>, request: RequestId, ended: &Ended) -> Option<Str
     })
 }
 
+/// Names the versions that a put has not replaced, as a clause.
+fn conflict(narrator: &Narrator<'_>, put: RequestId) -> Option<String> {
+    let (view, concurrent) = (narrator.view?, narrator.audit?.concurrent(put));
+    let put = view.requests.get(&put).filter(|put| has_succeeded(put) && !concurrent.is_empty())?;
+    let others = versions(view, &put.started.key, &mut concurrent.iter().map(|other| other.with));
+    Some(format!("{} conflicts with {others}", written(view, put)))
+}
+
+/// A late write to a fallback has the last caption of its put, which must still name a conflict.
+pub fn with_conflict(narrator: &Narrator<'_>, text: String) -> String {
+    let is_last = |step: &&Step| step.kind == Kind::Hint && step.record == narrator.id;
+    let Some(step) = narrator.step.filter(is_last) else { return text };
+    let event = narrator.trace.get(narrator.id).map(|record| &record.event);
+    match (step.requests.last().and_then(|put| conflict(narrator, *put)), event) {
+        (None, _) => text,
+        (Some(conflict), Some(TraceEvent::MessageLost { .. })) => {
+            format!("The write succeeded, but {conflict}.")
+        }
+        (Some(conflict), _) => format!("{text} {}.", Words::capitalized(conflict)),
+    }
+}
+
 /// The last write to a fallback is lost.
 pub fn lost_hint(it: &Narrator<'_>) -> Option<String> {
     let put = it.step.filter(|step| step.subject == Subject::Fallback)?.requests.last()?;
     let (view, account) = (it.view?, Account::of(it.trace, it.view?, *put)?);
-    account.words(view).unhinted(&account.unhinted(it.trace, view)?)
+    if let Some(unhinted) = account.unhinted(it.trace, view) {
+        return account.words(view).unhinted(&unhinted);
+    }
+    let TraceEvent::MessageLost { sent, .. } = it.trace.get(it.id)?.event else { return None };
+    let fallback = it.names.endpoint(it.trace.message(sent)?.0.to);
+    has_succeeded(view.requests.get(put)?)
+        .then(|| format!("The write succeeded, but did not reach fallback {fallback}."))
+}
+
+fn has_succeeded(put: &RequestView) -> bool {
+    matches!(put.ended, Some((_, Ended::Stored, _)))
 }
 
 /// A request that has not succeeded, with its first causes.

@@ -9,7 +9,7 @@ mod motions;
 
 use std::mem::Discriminant;
 
-use dynamo_core::Fact;
+use dynamo_core::{Fact, MessageKind};
 use dynamo_scene::steps::{Kind, Plot};
 use dynamo_sim::{EventId, Moment, TraceEvent};
 
@@ -44,6 +44,7 @@ const PUT_SHARE: f64 = 0.42;
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Topic {
     Cue { step: Option<Kind>, event: Discriminant<TraceEvent>, fact: Option<Discriminant<Fact>> },
+    Message { step: Option<Kind>, kind: MessageKind },
     Passage(Discriminant<Plot>),
     Motion(Feature),
 }
@@ -171,6 +172,12 @@ fn drop_caption(beats: &mut Vec<Beat>, index: usize) {
 fn fit(beats: &mut Vec<Beat>, limit: f64, most: f64) {
     const FASTER: f64 = 0.9;
     const ROUNDS: usize = 12;
+    // A late reply after the result is not worth a caption before it.
+    if length(beats) > limit
+        && let [.., result @ Beat { is_result: true, .. }] = &mut beats[..]
+    {
+        hasten(std::slice::from_mut(result), 0.5, 1.0);
+    }
     for round in 0..4 * ROUNDS {
         while length(beats) > limit {
             let costs_time = |index: &usize| {

@@ -86,7 +86,14 @@ pub(super) fn of(showing: &Showing<'_>, motions: &Motions) -> Vec<Beat> {
         if is_repeated && beat.rank < Rank::Featured {
             beat.rank = Rank::Repeated;
         }
+        // Known details would flash by, and distract from what the request is about.
+        let is_detail = showing.is_request
+            && !motions.is_healthy
+            && beat.rank < Rank::Featured
+            && beat.topics.first().is_some_and(|topic| showing.seen.contains(topic))
+            && !entry.record.is_some_and(|record| ends_step(&run.index().steps, record));
         match beats.last_mut() {
+            Some(last) if is_detail && last.rank != Rank::Waiting => last.absorb(beat),
             Some(last) if last.text == beat.text || interrupts => last.absorb(beat),
             _ => beats.push(beat),
         }
@@ -159,6 +166,9 @@ impl Beat {
         let topic =
             passage.map(|passage| Topic::Passage(discriminant(&passage.plot))).or_else(|| {
                 let step = steps.step_of(record?).map(|step| step.kind);
+                if let Some((name, _)) = run.trace().message(record?) {
+                    return Some(Topic::Message { step, kind: name.kind });
+                }
                 let record = run.trace().get(record?)?;
                 let fact = noted(record).map(|(_, fact)| discriminant(fact));
                 Some(Topic::Cue { step, event: discriminant(&record.event), fact })

@@ -27,6 +27,7 @@ pub enum Feature {
     Hint,
     Handoff,
     Repair,
+    Transfer,
     Conflict,
     Timeout,
     HintTimer,
@@ -197,6 +198,7 @@ fn feature(last: &View, message: &Message, is_conflict: bool) -> Option<Feature>
         Subject::Task(task) => match task.kind {
             TaskKind::Handoff { .. } => Some(Feature::Handoff),
             TaskKind::Repair { .. } => Some(Feature::Repair),
+            TaskKind::Transfer { .. } => Some(Feature::Transfer),
             _ => None,
         },
         _ if write.slot.store != Store::Main => Some(Feature::Hint),
