@@ -87,7 +87,8 @@ fn a_verbatim_line_may_name_several_nodes_and_keeps_its_time_route_and_number() 
         assert!(session.playhead().time == Time(2_000_000) && !session.player.is_playing());
     }
     let text = script(&session);
-    for line in ["crash n4\n", "crash n5\n", "c1.7 get x\n", "c1.8 get x\n", "c2.1 put x two\n"] {
+    for line in ["crash n4\n", "crash n5\n", "c1.7 get x\n", "c1.8 get x\n", "c2.1 put x \"two\"\n"]
+    {
         assert!(text.contains(line), "{line}{text}");
     }
 }
