@@ -17,7 +17,7 @@ use dynamo_scene::steps::explanation::Reason;
 use dynamo_scene::words::Names;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::view::RequestView;
-use dynamo_sim::{EventId, Place, Tree, View};
+use dynamo_sim::{Command, EventId, Place, TraceEvent, Tree, View};
 use dynamo_words as say;
 
 use crate::merge::Merging;
@@ -105,6 +105,32 @@ impl Shown {
         let Some(rest) = &self.rest else { return self.clone() };
         let run = rest.document.run.clone();
         Shown { events: run.events_at(rest.moment), view: rest.view().clone(), run, ..self.clone() }
+    }
+
+    /// Whether nothing has been stored, lost or returned since an earlier state, as right after a
+    /// click on Put. It may say no where it cannot tell quickly.
+    pub fn has_data_of(&self, earlier: &Shown) -> bool {
+        const MOST_READ: usize = 64;
+        let run = self.run.get();
+        let is_in_transit = |index| {
+            use TraceEvent::*;
+            matches!(
+                run.trace().get(EventId(index as u32)).map(|record| &record.event),
+                Some(
+                    CommandApplied { command: Command::Operation(_), .. }
+                        | OperationStarted(_)
+                        | MessageSent { .. }
+                        | MessageArrived { .. }
+                        | DiskAsked { .. }
+                        | TimerArmed { .. }
+                        | TimerDisarmed { .. }
+                        | TimerFired { .. }
+                )
+            )
+        };
+        self.run.continues(&earlier.run, earlier.events)
+            && (earlier.events..earlier.events + MOST_READ).contains(&self.events)
+            && (earlier.events..self.events).all(is_in_transit)
     }
 
     /// A step or an explanation's picture can end without an event.

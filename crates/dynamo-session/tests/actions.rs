@@ -11,7 +11,7 @@ use dynamo_session::session::{Action, Clock, Playback, Select, Session};
 use dynamo_session::trace::cluster;
 use dynamo_sim::trace::Ended;
 
-use crate::integration::driver::{FRAME, aimed, animated, cluster, command, play, view};
+use crate::integration::driver::{FRAME, aimed, animated, cluster, command, play, shown, view};
 
 fn basket() -> Key {
     Key::new("basket").expect("a key")
@@ -201,4 +201,16 @@ fn undo_keeps_no_run_of_an_action_that_was_playing() {
     let next = playing.reduce(aimed("c2 get basket"));
     drop(playing);
     assert!(next.can_undo() && run.upgrade().is_none());
+}
+
+#[test]
+fn a_click_on_put_leaves_the_data_as_it_is_until_a_node_stores_it() {
+    let now = |session: &Session| shown(session, session.playhead());
+    let [milk, jam] = ["put basket milk", "put basket jam"]
+        .map(|line| animated(&Session::default(), command(line)));
+    let put = milk.reduce(command("put basket tea"));
+    assert!(now(&put).has_data_of(&now(&milk)));
+    for other in [put.at_result(), milk.reduce(command("wipe n1")), jam] {
+        assert!(!now(&other).has_data_of(&now(&milk)));
+    }
 }

@@ -13,6 +13,7 @@ use dynamo_scene::history::{History, Version};
 use dynamo_scene::replicas::{Notation, merged};
 use dynamo_scene::steps::versions;
 use dynamo_session::selection::step_view::Scheme;
+use dynamo_session::shown::Shown;
 use dynamo_sim::View;
 use dynamo_sim::trace::Ended;
 use dynamo_words as say;
@@ -74,8 +75,24 @@ fn foldable(history: &History, most: usize) -> usize {
     (1..=most).rfind(is_past).unwrap_or(0)
 }
 
+#[derive(Properties)]
+struct HistoryProps {
+    shown: Shown,
+}
+
+/// The graph is the costliest part of a render, and most events leave it as it is.
+impl PartialEq for HistoryProps {
+    fn eq(&self, other: &Self) -> bool {
+        let (one, other) = (&self.shown, &other.shown);
+        one.focus == other.focus
+            && one.merging == other.merging
+            && one.step_view == other.step_view
+            && (one.has_data_of(other) || other.has_data_of(one))
+    }
+}
+
 #[component]
-fn KeyHistory(PanelProps { shown }: &PanelProps) -> Html {
+fn KeyHistory(HistoryProps { shown }: &HistoryProps) -> Html {
     let dispatch = use_dispatch();
     let most = use_state_eq(|| FIRST);
     let chosen = use_state_eq(Vec::<RequestId>::new);

@@ -1,7 +1,7 @@
 //! A run that all components share, with its index.
 
 use std::cell::{Ref, RefCell};
-use std::rc::Rc;
+use std::rc::{Rc, Weak};
 
 use dynamo_check::audit::Audit;
 use dynamo_check::audit::health::Health;
@@ -38,6 +38,8 @@ pub struct SharedRun {
     admission: Rc<RefCell<Admission>>,
     /// The last two readings. The later one can be ahead of the playhead.
     saved: Rc<RefCell<Vec<Reading>>>,
+    /// The run before the last command, and the number of records that both have.
+    origin: (Weak<RefCell<Run>>, usize),
 }
 
 impl PartialEq for SharedRun {
@@ -56,8 +58,8 @@ impl SharedRun {
     fn of(run: Run, index: RunIndex) -> Self {
         let health = Rc::new(RefCell::new(Health::new(&run.script().setup)));
         let (run, saved) = (Rc::new(RefCell::new(run)), Rc::default());
-        let (placement, admission) = Default::default();
-        SharedRun { run, index: Rc::new(index), health, placement, admission, saved }
+        let (placement, admission, origin) = Default::default();
+        SharedRun { run, index: Rc::new(index), health, placement, admission, saved, origin }
     }
 
     /// The same run with one more command.
@@ -67,8 +69,9 @@ impl SharedRun {
         let end = self.get().known_until().max(run.script().horizon());
         run.approach_within(end, usize::MAX, run.work() + AT_ONCE);
         let admission = Rc::new(RefCell::new(self.admission.borrow().up_to(common)));
+        let origin = (Rc::downgrade(&self.run), common);
         if common < SAVE_EVERY {
-            return SharedRun { admission, ..SharedRun::new(run) };
+            return SharedRun { admission, origin, ..SharedRun::new(run) };
         }
         let is_common = |it: &&Reading| it.0.records().max(it.1.audit().records()) <= common;
         let (mut index, mut health) = match self.saved.borrow().iter().rfind(is_common) {
@@ -79,7 +82,7 @@ impl SharedRun {
         health.follow(run.trace(), common);
         let saved = vec![(Rc::new(index.clone()), Rc::new(health.clone()))];
         index.read_on(&mut run);
-        let next = SharedRun { admission, ..SharedRun::of(run, index) };
+        let next = SharedRun { admission, origin, ..SharedRun::of(run, index) };
         next.health.replace(health);
         next.saved.replace(saved);
         next
@@ -313,6 +316,13 @@ impl SharedRun {
     /// Whether both are handles of the same run.
     pub fn is_same_run(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.run, &other.run)
+    }
+
+    /// Whether it is known to begin with so many records of another run.
+    pub fn continues(&self, earlier: &Self, records: usize) -> bool {
+        let (origin, common) = &self.origin;
+        self.is_same_run(earlier)
+            || origin.as_ptr() == Rc::as_ptr(&earlier.run) && records <= *common
     }
 
     /// The number of records up to and including a moment.
