@@ -1,4 +1,4 @@
-//! The first clicks of free play state only what is true, keep the documented times and end in a
+//! The first clicks of free play state only what is true, keep their time limits and end in a
 //! clear picture. `first_clicks.txt` lists their wording.
 //!
 //! `UPDATE_EXPECT=1` rewrites that list. `WORDING=FOLDER` saves the texts of all played sequences

@@ -1,4 +1,4 @@
-//! The times of docs/page.md hold in some cases beyond the tree of first clicks.
+//! The limits of automatic playback hold in some cases beyond the tree of first clicks.
 
 use dynamo_core::NodeId;
 use dynamo_session::session::Session;

@@ -1,4 +1,4 @@
-//! The times of docs/page.md hold for an action, when it is new and when it is known.
+//! The limits of automatic playback hold for an action, when it is new and when it is known.
 
 use std::ops::Range;
 
