@@ -6,6 +6,16 @@ use similar::algorithms::{DiffHook, myers};
 
 /// The words and punctuation marks of a text, each with the white space before it.
 pub fn words(text: &str) -> Vec<&str> {
+    split(text, &[',', ':'])
+}
+
+/// The words as release 0.2.1 found them, which split a time at its colon. Stored drafts depend on
+/// them.
+pub fn released_words(text: &str) -> Vec<&str> {
+    split(text, &[','])
+}
+
+fn split<'a>(text: &'a str, between_digits: &[char]) -> Vec<&'a str> {
     // Chinese and Japanese have no spaces, so each character counts as a word.
     let is_letter = |c: char| {
         let is_alone = matches!(c, '\u{3000}'..='\u{9fff}' | '\u{ff00}'..='\u{ffef}');
@@ -14,11 +24,13 @@ pub fn words(text: &str) -> Vec<&str> {
     let (mut words, mut start, mut is_in_word) = (Vec::new(), 0, false);
     for (at, c) in text.char_indices() {
         let (before, after) = (&text[start..at], &text[at + c.len_utf8()..]);
-        // Addresses and numbers stay whole.
+        // Addresses, numbers and times stay whole.
         let joins = match c {
             '-' => after.starts_with(is_letter),
             '.' | '@' | '_' | '\'' => is_in_word && after.starts_with(is_letter),
-            ',' => before.ends_with(char::is_numeric) && after.starts_with(char::is_numeric),
+            _ if between_digits.contains(&c) => {
+                before.ends_with(char::is_numeric) && after.starts_with(char::is_numeric)
+            }
             _ => is_letter(c),
         };
         if !(is_in_word && joins) && before.ends_with(|c: char| !c.is_whitespace()) {

@@ -165,19 +165,32 @@ impl Table {
 
     fn words(&mut self, reference: &str, texts: &[Option<&str>], path: &Path) {
         let runs = prose::runs(reference, texts);
-        let mut place = String::from(if runs.len() > 1 { "the start" } else { "" });
+        let start = String::from(if runs.len() > 1 { "the start" } else { "" });
+        let mut place = [start.clone(), start];
+        let after = |words: Vec<&str>| {
+            format!("after “{}”", shortened(&words[words.len().saturating_sub(3)..].concat()))
+        };
+        let has_time = |text: &String| prose::words(text) != prose::released_words(text);
         for cells in runs {
             let mut all = cells.iter().flatten();
-            let label = match all.next().filter(|first| all.all(|it| it == *first)) {
+            let [label, released] = match all.next().filter(|first| all.all(|it| it == *first)) {
                 Some(equal) => {
-                    let words = prose::words(equal);
-                    let end = words[words.len().saturating_sub(3)..].concat();
-                    place = format!("after “{}”", shortened(&end));
-                    format!("“{}”", shortened(equal))
+                    place = [prose::words(equal), prose::released_words(equal)].map(after);
+                    let quoted = format!("“{}”", shortened(equal));
+                    [quoted.clone(), quoted]
                 }
-                None => place.clone(),
+                None => {
+                    // A part of that time may have been in the previous row.
+                    if cells.iter().flatten().any(has_time) {
+                        let previous = self.rows.len().saturating_sub(1);
+                        self.lists.unchanged = self.lists.unchanged.min(previous);
+                    }
+                    place.clone()
+                }
             };
-            self.row(Kind::Words, &Path { label, ..path.clone() }, cells);
+            // The ID is derived from the released label, so that stored choices find their row.
+            let row = self.row(Kind::Words, &Path { label: released, ..path.clone() }, cells);
+            self.rows[row].label = label;
         }
     }
 

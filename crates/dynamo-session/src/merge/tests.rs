@@ -323,6 +323,24 @@ fn a_draft_can_be_stored_and_old_row_numbers_count_only_where_the_rows_are_the_s
 }
 
 #[test]
+fn a_time_is_one_word_and_stored_choices_beside_it_still_apply() {
+    let times = "Standup at 9:30 | Standup at 10:30 | Standup at 9:45";
+    assert_eq!(outcome(times, &by(ThreeWay)), "open: after “Standup at”");
+    // Row 1 was the hour.
+    let numbered = Draft::default().with(1, Choice::Typed("11".into()));
+    let draft = migrated(&numbered, &ancestry(times));
+    assert_eq!(fork(times, &draft).strays(&draft), ["11"]);
+
+    let places = "At 9:30 in Rome | At 9:30 in Oslo | At 9:30 in Lima";
+    let mut released = DefaultHasher::new();
+    ("after “:30 in”", &[Some(" Oslo"), Some(" Lima")][..]).hash(&mut released);
+    for id in [released.finish(), 1] {
+        let draft = migrated(&Draft::default().with(id, Choice::Sibling(1)), &ancestry(places));
+        assert!(outcome(places, &draft).starts_with("At 9:30 in Lima |"));
+    }
+}
+
+#[test]
 fn three_way_says_when_both_sides_replaced_an_item() {
     let said = |values, rule| fork(values, &by(rule)).replacements(&by(rule));
     let streets = "4 Elm Road, Eastwick | 9 Oak Lane, Eastwick | 2 Mill Way, Eastwick";
