@@ -251,10 +251,8 @@ impl Tile {
         pad(self.detail)
     }
 
-    /// A narrow coordinator needs that room for its role.
     fn power_inside(&self) -> bool {
-        let is_full = self.detail >= Detail::Compact && self.content.footer.is_some();
-        self.content.has_power && self.detail.has_values() && !is_full
+        self.content.has_power && self.detail.has_values()
     }
 
     /// The centre of the power button, and whether the tile has room for it.
