@@ -1,5 +1,5 @@
 /** The sheets that predate this check. Add nothing here. */
-const OLDER = "advice,charts,chips,controls,desk,embed,figures,focus,forced-colors,gallery,health,inspect,ladder,lesson,main,merge,overview,panels,print,risks,steps,timebar,twins,views";
+const OLDER = "advice,charts,chips,controls,desk,embed,figures,focus,forced-colors,gallery,health,inspect,ladder,lesson,main,overview,panels,print,risks,steps,timebar,twins,views";
 
 const TOKEN = "var\\(--text-(xs|s|m|l|xl|xxl)\\)";
 /** A token, or a size that scales between two of them. */

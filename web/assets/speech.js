@@ -13,8 +13,8 @@
 // Nothing runs before the first input, or for a frame of playback.
 {
   const ORDER = ["notice", "caption", "request", "result", "text"];
-  const BLOCKS = "p, li, div, h2, h3, dt, table, pre, summary, [role=note], .merge-warnings > *";
-  const UNSPOKEN = "[data-say], [aria-hidden], .actions, .button, .link[aria-label], :is(.version, .merge) .link, svg, dialog";
+  const BLOCKS = "p, li, div, h2, h3, dt, table, pre, summary, [role=note]";
+  const UNSPOKEN = "[data-say], [aria-hidden], .actions, .button, .link[aria-label], :is(.version, .merge) .link, .merge summary, svg, dialog";
   /** Changes within this time are one announcement; in milliseconds. */
   const SETTLES = 200;
 
@@ -48,7 +48,7 @@
       for (const node of parent.childNodes) {
         if (node instanceof Text) line.text += node.data;
         if (!(node instanceof Element) || node.matches(UNSPOKEN)) continue;
-        if (node.matches("details:not([open])")) continue;
+        if (node.matches("details:not([open], .merge-whole)")) continue;
         if (node.matches(BLOCKS)) lines.push({ block: node, text: "" });
         const into = node.matches(`${BLOCKS}, dd`) ? lines[lines.length - 1] : line;
         if (node.matches("dd")) into.text += ": ";

@@ -6,7 +6,7 @@
 // methods are left as they are.
 {
   // Elements that hold only data, and those in which a translator changes no node.
-  const DATA = ".version, .value, .time-chip, .dot, .mono, code, bdi, .is-clocks > :not(.merge-label)";
+  const DATA = ".version, .value, .time-chip, .dot, .mono, code, bdi";
   const SKIPPED = "svg, script, style, noscript, textarea, [translate=no]";
   // Nodes, clients and requests; clocks; the keys of a workload; N, R and W; versions except A and I.
   const NOTATION = String.raw`[nck]\d+(?:[.:]\d+)?|\[[^\[\]]*\d\)?\]|[B-HJ-Z]\d*`;

@@ -24,7 +24,8 @@ async function submit(page, siblings = 2) {
 
 const row = (page, name) => page.locator(".merge").getByRole("group", { name, exact: true });
 const checked = (page) => page.locator(".merge").getByRole("radio", { checked: true });
-const warnings = (page) => page.locator(".merge-warnings");
+const warnings = (page) => page.locator(".merge-warning");
+const result = (page, name) => page.getByLabel(`Result for ${name}`);
 const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true };
 const user = (changes) => JSON.stringify({ name: "Ada", email: "ada@old.example", plan: "free", visits: 10, cart: ["lamp", "rug"], ...changes });
 
@@ -42,25 +43,38 @@ journey("JSON objects are merged row by row, and the table says what each choice
   await page.getByRole("alert").getByText("Choose what to keep for email.").waitFor();
   await button(page, /^Union/).click();
   await row(page, "email").getByRole("radio", { name: "ada@new" }).check();
-  await row(page, "plan").getByRole("radio", { name: "free" }).check();
-  await expect(warnings(page)).toHaveText(/c2’s change of plan to “pro” is lost.*lamp comes back, although c1 removed it/);
+  await row(page, "plan").getByRole("radio", { name: "plan: free" }).check();
+  await expect(warnings(page)).toHaveText([/c2’s change of plan to “pro” is lost/, /counter/, /lamp comes back, although c1 removed it/]);
+  for (const name of ["plan", "visits", "cart: lamp"]) {
+    await button(page, "3 warnings").press("Enter");
+    await expect(warnings(row(page, name))).toBeFocused();
+  }
+  await page.locator(".merge-base summary").click();
+  await expect(page.locator(".merge-base .merge-text")).toHaveText(user(), { useInnerText: true });
   await clean(page);
   await page.reload();
   const ancestor = page.getByRole("switch", { name: "Show the common ancestor" });
   await ancestor.click();
-  await expect(page.locator(".merge")).not.toContainText(/Ancestor|removed|Three-way|Add up/);
+  await expect(page.locator(".merge")).not.toContainText(/added|removed|was |Three-way|Add up/);
   await ancestor.click();
   for (const remedy of ["Use c2’s", "Leave it out"]) await button(page, remedy).click();
   await expect(warnings(page)).toHaveText("If visits is a counter, an increment is lost: it should be 12. Add up the changes");
   await button(page, /^Three-way/).click();
-  await expect(page.locator(".merge-status")).toHaveText("One row is open: both sides changed visits.");
+  await button(page, "One row is open: both sides changed visits.").press("Enter");
+  await expect(row(page, "visits").getByRole("radio", { name: "visits: 11 +1" }).first()).toBeFocused();
   await expect(page.locator(".merge")).not.toContainText("12");
-  await row(page, "visits").getByRole("textbox").fill("13");
-  await expect(page.locator(".merge-status")).toHaveText("“13” is your own value: no sibling has it.");
+  // A row is one radio group: an arrow chooses within it, and Tab leaves it.
+  for (const key of ["ArrowRight", "Tab"]) await page.keyboard.press(key);
+  await expect(row(page, "visits").getByRole("radio", { name: "visits: 11 +1" }).last()).toBeChecked();
+  await expect(result(page, "visits")).toBeFocused();
+  await result(page, "visits").fill("13");
+  await expect(row(page, "visits")).toContainText("your own value");
   await button(page, "Add up the changes").press("Enter");
-  await expect(row(page, "visits").getByRole("textbox")).toBeFocused();
-  await expect(warnings(page)).toBeEmpty();
+  await expect(result(page, "visits")).toBeFocused();
+  await expect(warnings(page)).toHaveCount(0);
   const merged = user({ email: "ada@new.example", plan: "pro", visits: 12, cart: ["rug", "mug"] });
+  await page.locator(".merge-value summary").click();
+  await expect(page.locator(".merge-value .merge-text")).toHaveText(merged, { useInnerText: true });
   assert.equal(await submit(page), merged);
   await expect(button(page, "Put")).toBeFocused();
   await perform(page, "Get");
@@ -68,12 +82,31 @@ journey("JSON objects are merged row by row, and the table says what each choice
   await expect(page.locator("#put-value")).toHaveValue(merged);
 });
 
+journey("the paper's cart needs no scrolling, and no control moves while it is pressed", { hasTouch: true }, async ({ page }) => {
+  await merge(page, ["milk, tea, jam", "milk"], "milk, tea");
+  for (const [width, height, layout] of [[1280, 585, /is-beside/], [390, 664, /is-below/]]) {
+    await page.setViewportSize({ width, height });
+    await expect(page.locator(".merge")).toHaveClass(layout);
+    for (const name of ["Keep C", /^Union/, "Leave it out", /^Three-way/]) {
+      const box = await button(page, name).boundingBox();
+      await button(page, name).hover();
+      await page.mouse.down();
+      await rendered(page);
+      assert.deepEqual(await button(page, name).boundingBox(), box);
+      await page.mouse.up();
+      await rendered(page);
+      assert.equal(await page.locator(".merge > .pane-body").evaluate((it) => it.scrollHeight - it.clientHeight), 0, `${name} at ${width} px`);
+    }
+    await expect(page.locator(".merge-value")).toHaveText("D milk, jam");
+  }
+});
+
 journey("on a phone, single items are united into the version that the table showed", PHONE, async ({ page }) => {
   await merge(page, ["tea", "coffee"]);
   await button(page, /^Union/).tap();
   await expect(checked(page)).toHaveCount(0);
   await page.getByLabel("Compare as").selectOption("items");
-  const text = `D coffee, tea ${await page.locator(".is-clocks .merge-text").textContent()}`;
+  const text = `D coffee, tea ${(await page.locator(".merge-result .dot").textContent()).replace(/ covers.*/, "")}`;
   await clean(page, "the merge table");
   assert.equal(await submit(page), "coffee, tea");
   await seek(page, 900_000);
@@ -91,8 +124,9 @@ journey("records are matched as the user says, and a low window shows three rows
   await expect(matching.getByRole("option")).toHaveText(["“type”", "“amount”", "the whole record", "position"]);
   await expect(page.locator(".merge-status")).toHaveText("2 rows are open: both sides changed balance, log: withdraw.amount.");
   await matching.selectOption("the whole record");
-  await expect(page.locator(".merge [role=group] > .merge-row")).toHaveCount(3);
-  for (const it of await page.locator(".merge [role=group] > .merge-row").all()) await expect(it).toBeInViewport({ ratio: 0.99 });
+  await expect(page.locator(".is-choice")).toHaveCount(3);
+  await page.locator(".is-choice").last().evaluate((it) => it.scrollIntoView({ block: "end" }));
+  for (const it of await page.locator(".is-choice").all()) await expect(it).toBeInViewport({ ratio: 0.99 });
   await clean(page, "the matching of records", { part: ".merge" });
   await button(page, "Edit as text").tap();
   await expect(page.getByLabel("Merged value")).toHaveValue("");
@@ -124,10 +158,10 @@ journey("six siblings of 4,096 bytes with a tombstone leave Put on a phone's scr
   await button(page, "Merge siblings").tap();
   await button(page, /^Keep B/).tap();
   await expect(page.locator(".merge-value")).toContainText(value(1));
-  const sibling = page.locator(".merge-sibling").nth(1);
+  const sibling = page.locator(".is-head > .merge-side").nth(1);
   await sibling.locator("summary").tap();
   await expect(sibling.getByText(value(2))).toBeVisible();
-  await expect(button(page, "Put merged value")).toBeInViewport({ ratio: 1 });
+  for (const name of ["Union", "Put merged value"]) await expect(button(page, name)).toBeInViewport({ ratio: 1 });
   await fits(page);
   await button(page, "Edit as text").tap();
   await page.getByLabel("Merged value").fill("x".repeat(4097));
@@ -146,7 +180,7 @@ journey("in an exercise, the table does not give the answer away", { hash: "#les
   await button(page, "Merge siblings").click();
   await expect(page.locator(".merge .is-open")).toHaveCount(2);
   await page.getByRole("button", { name: /^Keep/ }).first().click();
-  await expect(page.locator(".merge")).not.toContainText(/Union|Three-way|Ancestor|added|lost|dropped/);
+  await expect(page.locator(".merge")).not.toContainText(/Union|Three-way|ancestor|added|removed|was |lost|dropped/);
   await perform(page, "Put merged value");
   await expect(answer(page)).toContainText("Put succeeded");
   await expect(page.locator(".dropped")).toHaveCount(0);

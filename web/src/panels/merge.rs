@@ -1,11 +1,13 @@
 //! Offers to merge the siblings that a client has read (4.4).
 
-mod body;
+mod cards;
+mod cells;
 mod conflict;
 mod form;
+mod layout;
+mod markup;
 mod matching;
 mod outlook;
-mod rows;
 mod rules;
 
 pub use conflict::CreateConflict;

@@ -87,6 +87,17 @@ impl Comparison {
         results
     }
 
+    /// The draft after a sibling is chosen in a row. That also restores what contains the row.
+    pub fn choose(&self, draft: &Draft, row: usize, column: usize) -> Draft {
+        let (results, mut draft) = (self.results(draft), draft.clone());
+        for at in std::iter::successors(Some(row), |at| self.rows()[*at].within) {
+            if at == row || results[at] == Some(None) {
+                draft = draft.with(self.rows()[at].id, Choice::Sibling(column));
+            }
+        }
+        draft
+    }
+
     /// What was typed for rows that the table no longer has.
     pub fn strays<'a>(&self, draft: &'a Draft) -> Vec<&'a str> {
         let gone = draft.rows.iter().filter(|it| self.rows().iter().all(|row| row.id != it.0));

@@ -28,7 +28,7 @@ pub struct Change {
     pub edit: Edit,
     /// Who made it, perhaps some versions before the sibling.
     pub author: ClientId,
-    before: Cell,
+    pub(super) before: Cell,
 }
 
 impl Change {
@@ -42,9 +42,7 @@ impl Change {
 /// A change that a row's result lacks.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Loss {
-    /// A few words for the row.
-    pub tag: String,
-    /// The same in full.
+    /// What is lost.
     pub sentence: String,
     /// The sibling that has the change.
     pub column: usize,
@@ -136,7 +134,7 @@ impl Comparison {
 }
 
 fn quote(row: &Row, cell: &Cell) -> Option<String> {
-    let text = row.show(cell).ok().filter(|_| row.kind != Kind::Item)?;
+    let text = row.show(cell).filter(|_| row.kind != Kind::Item)?;
     Some(format!("“{}”", shortened(&text)))
 }
 
@@ -165,11 +163,10 @@ pub(super) fn loss(row: &Row, change: &Change) -> Loss {
             )
         }
     };
-    let (tag, remedy) = match change.edit {
-        Edit::Removed if row.is_key() => ("comes back".into(), "Delete it".into()),
-        Edit::Removed => ("comes back".into(), "Leave it out".into()),
-        Edit::Written => (format!("drops {who}’s"), format!("Use {who}’s")),
-        Edit::Added | Edit::Changed => (format!("loses {who}’s change"), format!("Use {who}’s")),
+    let remedy = match change.edit {
+        Edit::Removed if row.is_key() => "Delete it".into(),
+        Edit::Removed => "Leave it out".into(),
+        Edit::Written | Edit::Added | Edit::Changed => format!("Use {who}’s"),
     };
-    Loss { tag, sentence, column: change.column, remedy }
+    Loss { sentence, column: change.column, remedy }
 }

@@ -13,6 +13,8 @@ use super::row::{Cell, Kind};
 /// A list whose result has several replacements for one item.
 #[derive(Debug, PartialEq)]
 pub struct Replacement {
+    /// The row of that item.
+    pub row: usize,
     /// What happened.
     pub sentence: String,
     /// The label for comparing the list in the other way.
@@ -30,8 +32,10 @@ impl Comparison {
         let results = self.results(draft);
         let replacement = |list: &List| {
             let is_text = list.content == Content::Text;
+            let (row, sentence) = self.replaced(list, &results)?;
             Some(Replacement {
-                sentence: self.replaced(list, &results)?,
+                row,
+                sentence,
                 remedy: if is_text { "Compare as words" } else { "Match by position" },
                 draft: draft.matching(&list.label, Matching::Position),
             })
@@ -40,7 +44,7 @@ impl Comparison {
         lists.filter_map(replacement).collect()
     }
 
-    fn replaced(&self, list: &List, results: &[Option<Cell>]) -> Option<String> {
+    fn replaced(&self, list: &List, results: &[Option<Cell>]) -> Option<(usize, String)> {
         // A list precedes those inside it.
         let owner = |at: &usize| self.lists().iter().rfind(|other| other.rows.contains(at));
         let is_item = |at: &usize| self.rows()[*at].kind == Kind::Item && owner(at) == Some(list);
@@ -65,9 +69,9 @@ impl Comparison {
             });
             let who = if self.ancestry.siblings.len() == 2 { "Both" } else { "Several" };
             let item = self.rows()[*at].subject();
-            is_replaced_twice.then(|| {
-                format!("{who} sides replaced “{item}”. The result keeps what each wrote instead.")
-            })
+            let sentence =
+                format!("{who} sides replaced “{item}”. The result keeps what each wrote instead.");
+            is_replaced_twice.then_some((*at, sentence))
         })
     }
 }

@@ -29,14 +29,28 @@ pub struct Row {
     pub id: u64,
     /// Empty for the whole value.
     pub(super) label: String,
-    /// How much of the label names a list, which the table prints above its rows.
-    pub indent: usize,
+    /// The last part of the label: a field, an index or an item. Words have none.
+    pub(super) name: String,
+    /// How many objects and lists contain it.
+    pub(super) depth: usize,
+    /// How much of the label names a list.
+    pub(super) indent: usize,
     /// What it compares.
     pub kind: Kind,
     /// One for each column. The siblings come first.
     pub cells: Vec<Cell>,
     /// The `Presence` row of what contains it.
     pub(super) within: Option<usize>,
+}
+
+/// The name of a nested object or array. Its other fields are those of a [`Row`].
+pub struct Heading {
+    /// The row that follows it.
+    pub row: usize,
+    pub label: String,
+    pub name: String,
+    pub depth: usize,
+    pub within: Option<usize>,
 }
 
 impl Row {
@@ -58,11 +72,6 @@ impl Row {
     /// Whether it chooses between a tombstone and a value.
     pub fn is_key(&self) -> bool {
         self.kind == Kind::Presence && self.label.is_empty()
-    }
-
-    /// Whether its cells are whole values.
-    pub fn is_whole(&self) -> bool {
-        self.is_editable() && self.label.is_empty()
     }
 
     /// Its heading.
@@ -89,22 +98,20 @@ impl Row {
         matches!(self.kind, Kind::String | Kind::Json | Kind::Words)
     }
 
-    /// The user's text in a cell, or else a description of the cell.
-    pub fn show(&self, cell: &Cell) -> Result<String, &'static str> {
-        let Some(text) = cell else { return Err(if self.is_key() { "deleted" } else { "absent" }) };
+    /// The user's text in a cell, if there is any.
+    pub(super) fn show(&self, cell: &Cell) -> Option<String> {
+        let text = cell.as_ref()?;
         let looks_equal = |it: &String| it != text && it.trim() == text.trim();
         let text = match self.kind {
-            Kind::Presence => return Err("present"),
-            Kind::Item if text.is_empty() => return Err("in the list"),
             Kind::Order => text.replace('\n', ", "),
             Kind::String => unquoted(text),
             Kind::Words if self.cells.iter().flatten().any(looks_equal) => {
                 text.replace(' ', "␣").replace('\n', "↵")
             }
             Kind::Words => text.trim_start().into(),
-            Kind::Json | Kind::Item => text.clone(),
+            Kind::Json | Kind::Item | Kind::Presence => text.clone(),
         };
-        if text.is_empty() { Err("nothing") } else { Ok(text) }
+        (!text.is_empty()).then_some(text)
     }
 
     /// The cell for a typed text. `None` if it must be JSON and is not.

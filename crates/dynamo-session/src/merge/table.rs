@@ -10,7 +10,7 @@ use itertools::Itertools;
 use super::lists::Lists;
 use super::order::{arranged, arranged_in_place, moved};
 use super::prose;
-use super::row::{Cell, Kind, Row, shortened};
+use super::row::{Cell, Heading, Kind, Row, shortened};
 use crate::sort::InOrder;
 
 /// Values that are nested deeper than this are chosen as a whole.
@@ -19,6 +19,7 @@ const DEEPEST: usize = 8;
 /// A row for each part of a value, and a column for each version.
 pub struct Table {
     pub rows: Vec<Row>,
+    pub headings: Vec<Heading>,
     pub lists: Lists,
     ids: Set<u64>,
     /// How many of the sources are siblings. A typed value follows them.
@@ -56,6 +57,7 @@ enum Shape {
 #[derive(Clone, Default)]
 struct Path {
     label: String,
+    name: String,
     depth: usize,
     indent: usize,
     /// How the list is matched of which it is an item.
@@ -74,6 +76,7 @@ impl Table {
     ) -> Table {
         let mut table = Table {
             rows: Vec::new(),
+            headings: Vec::new(),
             lists: Lists::new(matchings),
             ids: Set::new(),
             siblings,
@@ -85,14 +88,23 @@ impl Table {
     }
 
     fn row(&mut self, kind: Kind, path: &Path, cells: Vec<Cell>) -> usize {
-        let Path { label, indent, within, .. } = path.clone();
+        let Path { label, name, depth, indent, within, .. } = path.clone();
         let mut hasher = DefaultHasher::new();
         (&label, &cells[..self.siblings]).hash(&mut hasher);
         // A list may repeat an item.
         while !self.ids.insert(hasher.finish()) {
             hasher.write_u8(0);
         }
-        self.rows.push(Row { id: hasher.finish(), label, indent, kind, cells, within });
+        self.rows.push(Row {
+            id: hasher.finish(),
+            label,
+            name,
+            depth,
+            indent,
+            kind,
+            cells,
+            within,
+        });
         self.rows.len() - 1
     }
 
@@ -135,6 +147,11 @@ impl Table {
             let cells = texts.iter().map(|it| it.map(|_| rest.clone().unwrap_or_default()));
             self.row(Kind::Item, path, cells.collect());
         } else if let Some(notation) = nested.filter(|_| !is_missing) {
+            // An optional part is headed by the row that says whether it exists.
+            if may_be_absent && !is_root {
+                let Path { label, name, depth, within, .. } = path.clone();
+                self.headings.push(Heading { row: self.rows.len(), label, name, depth, within });
+            }
             let matching = (notation == Notation::Array).then(|| self.array(texts, path));
             return self.entries(notation, matching, texts, path);
         } else if !is_root || values.iter().all(|it| syntax_error(it).is_none()) {
@@ -228,6 +245,7 @@ impl Table {
             let begins_list = matching.is_some() && path.indent == 0;
             Path {
                 label: format!("{}{joint}{name}", path.label),
+                name,
                 depth: path.depth + 1,
                 indent: if begins_list { path.label.len() + joint.len() } else { path.indent },
                 matching: matching.clone(),

@@ -8,6 +8,8 @@ use super::Rule::{Keep, ThreeWay, Union};
 use super::numbers::sum;
 use super::*;
 
+mod cards;
+
 pub(super) fn version(client: usize, value: Option<&str>, parents: &[usize]) -> Version {
     let put = RequestId { client: ClientId(client as u16), operation: 1 };
     Version { put, value: value.map(String::from), parents: parents.into() }

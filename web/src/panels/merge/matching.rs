@@ -1,23 +1,23 @@
-//! The line above the rows of a list, which says and chooses how its items are matched.
+//! The field that says and chooses how the items of a list are matched.
 
 use dynamo_scene::json::Matching;
 use dynamo_session::merge::{Content, List};
 
-use super::rows::span;
+use super::markup::span;
 use crate::kit::fields::use_select;
 use crate::kit::prelude::*;
 use crate::kit::text::text;
 
-/// The props of [`ListHead`].
+/// The props of [`MatchingField`].
 #[derive(PartialEq, Properties)]
-pub struct ListHeadProps {
+pub struct MatchingFieldProps {
     pub list: List,
     pub on_choose: Callback<Matching>,
 }
 
-/// The name of a list, and the choice of its matching.
+/// The choice of a list's matching.
 #[component]
-pub fn ListHead(ListHeadProps { list, on_choose }: &ListHeadProps) -> Html {
+pub fn MatchingField(MatchingFieldProps { list, on_choose }: &MatchingFieldProps) -> Html {
     let now = list.offered.iter().position(|it| *it == list.matching).unwrap_or(0);
     let (offered, fallback) = (list.offered.clone(), list.matching.clone());
     let chosen = on_choose.reform(move |at: String| {
@@ -42,9 +42,9 @@ pub fn ListHead(ListHeadProps { list, on_choose }: &ListHeadProps) -> Html {
         Content::Text => "Compare as",
     };
     html! {
-        <label class="merge-list">
-            { span("merge-label", list.label.as_str().into()) }{ " " }{ span("", verb.into()) }
-            <select ref={node} class="input" {onchange}>{ options }</select>
+        <label class="merge-matching">
+            { span("hidden", list.label.as_str().into()) }{ " " }{ span("", verb.into()) }
+            <select ref={node} {onchange}>{ options }</select>
         </label>
     }
 }

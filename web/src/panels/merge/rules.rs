@@ -1,41 +1,45 @@
 //! The buttons that apply a rule to the whole value.
 
-use dynamo_session::merge::{Rule, Start};
+use dynamo_session::merge::{Draft, Rule, Start};
 use yew::prelude::*;
 
-use super::rows::{Rows, span};
+use super::cards::Cards;
+use super::markup::{all, span};
 
-/// One button for each rule. `ancestor` is the name of the common one.
-pub fn rules(rows: &Rows<'_>, ancestor: &str) -> Html {
-    let (ancestry, applied) = (&rows.comparison.ancestry, rows.comparison.rule(rows.draft));
-    let author = |column: usize| ancestry.sibling(column).put.client;
-    let button = |rule: Rule| {
-        let (name, about): (Html, String) = match rule {
-            Rule::Keep(column) => (
-                ["Keep ".into(), rows.chips[column].with(Html::default())].into_iter().collect(),
-                match rows.chips.len() {
-                    _ if ancestry.sibling(column).value.is_none() => "Deletes the key".into(),
-                    2 if author(0) != author(1) => {
-                        format!("Drops what {} wrote", author(1 - column))
-                    }
-                    2 => format!("Drops {}", rows.chips[1 - column].name),
-                    _ => "Drops the others".into(),
-                },
-            ),
-            Rule::Union => ("Union".into(), "Like the paper’s cart".into()),
-            Rule::ThreeWay => {
-                ("Three-way".into(), format!("Needs {ancestor}, which no real client gets"))
-            }
+impl Cards<'_> {
+    /// The rules that are not in the head of a card.
+    pub fn rules(&self) -> Html {
+        let mut rules = self.comparison.rules();
+        if self.layout.has_keep_in_heads() {
+            rules.retain(|rule| !matches!(rule, Rule::Keep(_)));
+        }
+        let lead = match (self.draft.is_text, rules.is_empty()) {
+            (true, true) => "",
+            (true, false) => "Type the value, or use a rule:",
+            (false, true) => "Choose a side in each row.",
+            (false, false) => "Choose a side in each row, or use a rule:",
         };
-        let next = rows.draft.starting(Start::Rule(rule));
-        let onclick = rows.choose.reform(move |_| next.clone());
-        let class = classes!("merge-rule", matches!(rule, Rule::Keep(_)).then_some("is-keep"));
+        let buttons: Html = rules.into_iter().map(|rule| self.rule(rule)).collect();
+        html! { <div class="merge-rules" role="group" aria-label="Rules">{ span("merge-lead", lead.into()) }{ buttons }</div> }
+    }
+
+    pub fn rule(&self, rule: Rule) -> Html {
+        let (name, about) = match rule {
+            Rule::Keep(column) => (format!("Keep {}", self.chips[column].name), ""),
+            Rule::Union => ("Union".into(), " keeps every item"),
+            Rule::ThreeWay => ("Three-way".into(), " keeps each side’s changes"),
+        };
+        let is_applied = self.comparison.rule(self.draft) == Some(rule);
+        let onclick = self.switch_to(self.draft.starting(Start::Rule(rule)));
         html! {
-            <button type="button" {class} aria-pressed={(applied == Some(rule)).to_string()} {onclick}>
-                { span("", name) }{ " " }{ span("merge-about", about.into()) }
+            <button type="button" class="merge-rule" aria-pressed={is_applied.to_string()} {onclick}>
+                { all(vec![name.into(), span("merge-about", about.into())]) }
             </button>
         }
-    };
-    let buttons: Html = rows.comparison.rules().into_iter().map(button).collect();
-    html! { <div class="merge-rules" role="group" aria-label="Rules">{ buttons }</div> }
+    }
+
+    /// A click that replaces the draft.
+    pub fn switch_to(&self, draft: Draft) -> Callback<MouseEvent> {
+        self.choose.reform(move |_| draft.clone())
+    }
 }

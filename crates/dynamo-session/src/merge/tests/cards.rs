@@ -1,0 +1,132 @@
+//! What the cards of a merge say.
+
+use super::*;
+
+const CART: &str = "milk, tea | milk, tea, jam | milk";
+const PROFILE: &str = "{'user':'kai','city':'Oslo','likes':7,'items':['milk','tea'],'tags':[]} \
+    | {'user':'kai','city':'Lima','likes':8,'items':['milk','tea'],'tags':[]} \
+    | {'user':'kai','city':'Oslo','likes':8,'items':['milk'],'tags':[]}";
+
+/// A line across all cards, with what can be chosen in brackets, and then its warnings.
+fn printed(line: &Line) -> String {
+    let phrase = |phrase: &Option<Phrase>| {
+        let Phrase { before, value, after, note, .. } = phrase.clone().unwrap_or_default();
+        let value = if line.is_choice { format!("[{value}]") } else { value };
+        format!("{before}{value}{after} {note}").trim_end().to_string()
+    };
+    let cards = line.sides.iter().chain([&line.result]).map(phrase).join(" | ");
+    let warnings = line.warnings.iter().map(|warning| format!(" ! {}", warning.label)).join("");
+    format!("{}{cards}{warnings}", "  ".repeat(line.depth))
+}
+
+fn cards(values: &str, draft: &Draft) -> Vec<String> {
+    fork(values, draft).lines(draft).iter().map(printed).collect()
+}
+
+#[test]
+fn a_line_shows_the_item_itself_and_the_result_fills() {
+    let draft = Draft::default();
+    assert_eq!(
+        cards(CART, &draft),
+        [
+            "milk | milk | milk",
+            "[tea] | [no tea] removed | [tea?]",
+            "[jam] added | [no jam] | [jam?]"
+        ]
+    );
+    assert_eq!(fork(CART, &draft).open_rows(&draft).as_deref(), Some("2 rows are open: tea, jam."));
+    assert_eq!(
+        cards(PROFILE, &by(Union)),
+        [
+            "user: kai | user: kai | user: kai",
+            "city: [Lima] was Oslo | city: [Oslo] | city: [choose or type]",
+            "likes: [8] +1 | likes: [8] +1 | likes: [8] ! Add up the changes",
+            "items: | items: | items:",
+            "  milk | milk | milk",
+            "  [tea] | [no tea] removed | [tea] ! Leave it out",
+            "tags: | tags: | tags:",
+        ]
+    );
+}
+
+#[test]
+fn words_that_differ_are_read_in_their_sentence_or_line() {
+    let first = |values| {
+        let lines = cards(values, &Draft::default());
+        lines.iter().filter_map(|line| line.split(" | ").next()).join(" / ")
+    };
+    assert_eq!(
+        first(
+            "| Hi. Meet at 9:30, in room 4 today. Bye. | Hi. Meet at 9:45, in room 5 today. Bye."
+        ),
+        "Hi. / Meet at [9:30], / in room [4] today. / Bye."
+    );
+    assert_eq!(
+        first("| web:\n  replicas: 3\n  port: 80\n  tls: on | web:\n  replicas: 5\n  port: 80"),
+        "web: /   replicas: [3] /   port: 80 /   [tls: on]"
+    );
+}
+
+#[test]
+fn each_card_has_the_whole_of_a_text() {
+    let words = [" a", " bé", ".", ",", "\n", "\n  c", " 9:30", "。", "茶"];
+    let ink = |text: &str| text.replace([' ', '\n', '␣', '↵'], "");
+    for seed in dynamo_seeds::seeds(300) {
+        let draw = |at: (u8, u8), end| Seed(seed).draw("word", &at).below(end) as usize;
+        let texts = [1, 2, 3].map(|version| {
+            let source = |at| if draw((version + 3, at), 6) == 0 { version } else { 0 };
+            format!("So: {}", (0..14).map(|at| words[draw((source(at), at), 9)]).join(""))
+        });
+        let draft = by(Keep(0));
+        let lines = fork(&texts.join("|"), &draft).lines(&draft);
+        for (card, text) in [&texts[1], &texts[2], &texts[1]].into_iter().enumerate() {
+            let phrases =
+                lines.iter().flat_map(|line| line.sides.get(card).unwrap_or(&line.result));
+            let shown = phrases.map(Phrase::text).join("").replace("(nothing)", "");
+            assert_eq!(ink(&shown), ink(text), "seed {seed}");
+        }
+    }
+}
+
+#[test]
+fn long_common_runs_fold_but_not_the_headings_of_a_difference() {
+    let value = |n| format!("{{'a':1,'b':[1,2],'c':3,'d':{{'e':1,'f':['x','{n}']}},'g':1}}");
+    let draft = Draft::default();
+    let lines = fork(&format!("| {} | {}", value(1), value(2)), &draft).lines(&draft);
+    assert_eq!(folds(&lines).into_iter().flatten().collect_vec(), [1, 2, 3, 4]);
+    let lists = lines.iter().filter(|line| line.list.is_some());
+    assert_eq!(lists.map(printed).collect_vec(), ["  f: | f: | f:"]);
+}
+
+#[test]
+fn without_the_ancestor_no_card_says_what_changed() {
+    for values in [CART, PROFILE, "tea | | tea, jam", "Call me now. | Call me. | Text me now."] {
+        for (is_exercise, rule) in [false, true].into_iter().cartesian_product([Keep(0), Keep(1)]) {
+            let draft = Draft { hides_ancestor: !is_exercise, ..by(rule) };
+            for line in Comparison::of(&ancestry(values), &draft, is_exercise).lines(&draft) {
+                assert!(line.sides.iter().flatten().all(|side| side.note.is_empty()), "{values}");
+                assert!(line.total.is_none() && (!is_exercise || line.warnings.is_empty()));
+                for Warning { sentence, .. } in line.warnings {
+                    assert!(!["added", "removed", "was"].iter().any(|it| sentence.contains(it)));
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn a_remedy_inside_a_deleted_value_restores_that_value() {
+    let (values, draft) = ("tea | | tea, jam", by(Keep(0)));
+    assert_eq!(
+        cards(values, &draft),
+        ["[key deleted] | [key kept] | [key deleted]", " | tea | ", " | jam added |  ! Use c2’s"]
+    );
+    let restored = fork(values, &draft).choose(&draft, 2, 1);
+    assert!(outcome(values, &restored).starts_with("tea, jam |"));
+}
+
+#[test]
+fn an_item_that_both_sides_replaced_has_the_warning() {
+    let lines = cards("a, b | a, c | a, d", &by(ThreeWay));
+    assert_eq!(lines[3], "no b removed | no b removed | no b ! Compare as words");
+}

@@ -1,0 +1,48 @@
+//! The elements that the parts of a merge share.
+
+use yew::prelude::*;
+
+use crate::parts::Abridged;
+
+/// A value with more characters may not fit into its line.
+const LONGEST_PLAIN: usize = 24;
+
+#[inline(never)]
+pub fn span(class: &'static str, content: Html) -> Html {
+    html! { <span {class}>{ content }</span> }
+}
+
+#[inline(never)]
+pub fn div(class: &'static str, hue: Option<&'static str>, content: Vec<Html>) -> Html {
+    html! { <div class={classes!(class, hue)}>{ all(content) }</div> }
+}
+
+#[inline(never)]
+pub fn all(content: Vec<Html>) -> Html {
+    content.into_iter().collect()
+}
+
+/// The user's text.
+pub fn wrapped(text: &str) -> Html {
+    html! { <bdi class="merge-text">{ breakable(text) }</bdi> }
+}
+
+/// Compact JSON has no spaces, so a line may also end after a comma.
+fn breakable(text: &str) -> Html {
+    text.split_inclusive(',').map(|part| html! { <>{ part }<wbr /></> }).collect()
+}
+
+/// A value in one line of about `most` characters, which opens to all of it. `None` is a tombstone.
+pub fn one_line(value: Option<&str>, siblings: &[&str], most: usize) -> Html {
+    match value {
+        None => span("is-description", "key deleted".into()),
+        Some("") => span("is-description", "(nothing)".into()),
+        Some(text) if text.chars().count() <= LONGEST_PLAIN && !text.contains('\n') => {
+            wrapped(text)
+        }
+        Some(text) => {
+            let Abridged { same, rest, .. } = Abridged::of(text, siblings, most);
+            html! { <details class="merge-whole"><summary><bdi>{ breakable(&(same + &rest)) }</bdi></summary>{ wrapped(text) }</details> }
+        }
+    }
+}
