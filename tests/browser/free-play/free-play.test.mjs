@@ -40,7 +40,7 @@ journey("the main job: put, crash a replica, put, hand off the hint, create sibl
 journey("a put succeeds right after N, R and W are set to 5, 4 and 4", FREE, async ({ page }) => {
   for (const [letter, value] of [["N", "5"], ["R", "4"], ["W", "4"]]) await quorum(page, letter).selectOption(value);
   await perform(page, "Put");
-  await answer(page).getByText(/Acknowledged by (n\d, ){3}n\d\. Later also by n\d\./).waitFor();
+  await answer(page).getByText(/Acknowledged by (n\d, ){2}n\d and n\d, later by n\d\./).waitFor();
   assert.match(await page.locator("rect.quorum.met").textContent(), /^W = 4: (n\d, ){2}n\d and n\d ✓/);
 });
 

@@ -46,12 +46,12 @@ journey("with the mouse: a write survives, a hint comes home, a conflict is merg
   await pause.click();
   await page.getByRole("button", { name: "Next step" }).click();
   await rested(page);
-  await answer(page).getByText("n4 stores it as a hint for n3.").waitFor(LONG);
+  await answer(page).getByText("n4 (hint for n3).").waitFor(LONG);
   await onRing(page, "n3: down").waitFor();
   await play.click();
   await page.waitForFunction(() => dynamo.trace().some(({ event }) => event.Noted?.fact.HintForgotten), null, { ...LONG, polling: 100 });
   await pause.click();
-  await answer(page).getByText(/Acknowledged by n1, n2\. Later also by n4\.$/).waitFor();
+  await answer(page).getByText(/Acknowledged by n1 and n2, later by n4\./).waitFor();
   assert.deepEqual([...(await replicas(page, "basket")).keys()].sort(), ["n1 own", "n2 own", "n3 own"]);
 
   // Two clients write without having read anything, so all three values stand side by side.

@@ -1,5 +1,6 @@
 // The result says whether it was right, and "Why?" starts with the root cause.
 import assert from "node:assert/strict";
+import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
 import { answer, card, chooseClient, clean, seek, settled } from "../helpers/page.mjs";
 
@@ -56,13 +57,27 @@ journey("a concurrent put tells not having read from not being able to", async (
   assert.match(await said(page), /^Put succeeded .* B jam /);
 });
 
-journey("a put still names the nodes that acknowledged it after one has left", async ({ page }) => {
+journey("after a node has left, a put is an earlier result that still names who acknowledged it", async ({ page }) => {
   await open(page, "nodes=5 positions=even; at 0s c1 put basket milk; at 1s leave n1", 0.5);
   const before = await said(page);
-  assert.match(before, /Acknowledged by n1, n2\. Later also by n3\.$/);
+  assert.match(before, /Acknowledged by n1 and n2, later by n3\. Why\?$/);
+  const mark = () => answer(page).locator(".ending").evaluate((it) => getComputedStyle(it, "::before").content);
+  assert.doesNotMatch(await mark(), /Earlier/);
   for (const seconds of [2, 3, 4, 6, 10, 29]) {
     await seek(page, seconds * 1_000_000);
     assert.equal(await said(page), before, `at ${seconds} s`);
+    assert.match(await mark(), /Earlier/);
+  }
+});
+
+journey("in a low column each sibling has a line, which keeps the name of what differs", { hash: "#free", viewport: { width: 1366, height: 641 } }, async ({ page }) => {
+  const put = (client) => `at ${client}s c${client} put app "replicas: ${client}\\nimage: web\\nport: 8080"`;
+  await open(page, `nodes=3; ${put(1)}; ${put(2)}; at 3s c1 get app`, 3.1);
+  const starts = answer(page).locator(".value-same");
+  await expect(starts).toHaveText(["replicas:", "replicas:"]);
+  for (const start of await starts.all()) {
+    await expect(start).toBeInViewport({ ratio: 0.99 });
+    assert.ok(await start.evaluate((it) => it.scrollWidth <= it.clientWidth));
   }
 });
 

@@ -10,7 +10,7 @@ journey("a first visitor writes, reads and deletes, and is told where it went", 
   await page.getByRole("button", { name: "Free play" }).click();
   await ask(page, "Put");
   await answer(page).getByText(/^Put succeeded in \d+ ms\./).waitFor();
-  await answer(page).getByText(/Acknowledged by n[123], n[123]\. Later also by n[123]\./).waitFor();
+  await answer(page).getByText(/Acknowledged by n[123] and n[123], later by n[123]\./).waitFor();
   await rested(page);
   await ask(page, "Get", { client: "c2" });
   await answer(page).getByText(/^Get succeeded in \d+ ms\./).waitFor();

@@ -13,7 +13,6 @@ use dynamo_sim::explain::Question;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
 use dynamo_words as say;
-use dynamo_words::decision::hint_kept;
 use dynamo_words::result_card;
 
 use crate::kit::prelude::*;
@@ -102,16 +101,19 @@ pub(crate) fn card(
     let flag = audit.flag(request, shown.events).filter(|it| it.anomaly != Anomaly::LostWrite);
     let lost = lost_since(shown, audit.flags(), last);
     let worst = lost.first().copied().or(flag);
-    let class = classes!("answer", worst.map(|it| flags::severity(it.anomaly)));
+    let steps = &shown.run.index().steps;
+    let mut past = steps.all()[..steps.over(shown.view.moment)].iter().rev();
+    let command = past.find_map(|step| step.commands.last());
+    let is_earlier = last.ended.as_ref().is_some_and(|(_, _, event)| command > Some(event));
+    // A write that a later command has lost is news.
+    let age = (is_earlier && lost.is_empty()).then_some("is-earlier");
+    let class = classes!("answer", worst.map(|it| flags::severity(it.anomaly)), age);
     // Once the picture has moved on, the result has to say what it belongs to.
     let has_moved_on = last.ended.as_ref().is_some_and(|(at, _, event)| {
         let mut others =
             shown.view.clients.keys().filter_map(|it| shown.view.requests.last_of(*it));
-        let steps = &shown.run.index().steps;
-        let mut past = steps.all()[..steps.over(shown.view.moment)].iter().rev();
-        let command = past.find_map(|step| step.commands.last());
-        shown.view.moment.time.since(*at) > OLD
-            || command > Some(event)
+        is_earlier
+            || shown.view.moment.time.since(*at) > OLD
             || others.any(|(_, it)| it.event > *event)
     });
     let mut parts =
@@ -157,7 +159,7 @@ fn answer(
         return html! {};
     };
     let failure = account.failure(shown.run.get().trace(), &shown.view);
-    let took = length(at.since(asked.at));
+    let took = &length(at.since(asked.at));
     let is_deletion = matches!(asked.started.access, Access::Put { value: None, .. });
     let said = match ended {
         Ended::Stored if is_deletion => say::play::deleted(took),
@@ -169,6 +171,13 @@ fn answer(
             more => say::play::in_conflict(more.len(), took),
         },
         Ended::Failed(_) | Ended::Unknown(_) => ended_after_named(ended, None, shown.names()),
+    };
+    // A low card needs the room of the duration for the siblings.
+    let said = match said.rsplit_once(&format!(" in {took}")) {
+        Some((start, end)) => {
+            html! { <>{ start }<span class="took">{ format!(" in {took}") }</span>{ end }</> }
+        }
+        None => said.into(),
     };
     let class = match tone(ended) {
         Tone::Good => "is-ok",
@@ -213,7 +222,7 @@ fn answer(
             <p class={classes!("ending", class)}>
                 { for other_client }{ other_key }{ said }if !is_stored { { " " }{ why.clone() }{ edit } }
             </p>
-            if is_stored { <p>{ typed(shown, key, request, &[], MOST_WRITTEN) }{ " " }{ why }{ places(shown, control, account) }</p> }
+            if is_stored { <p>{ typed(shown, key, request, &[], MOST_WRITTEN) }{ " " }<span class="stored-on">{ places(shown, control, account) }{ why }</span></p> }
             else if !siblings.is_empty() { <p class={classes!("returned", (siblings.len() > 1).then_some("has-siblings"))}>{ got }</p> }
             { concurrent(shown, asked) }
             if let Some(reason) = reason(shown, account, failure.as_ref()) { <p class="stored-on">{ reason }</p> }
@@ -292,7 +301,7 @@ fn losses(shown: &Shown, control: Controls<'_>, own: RequestId, lost: &[&Flag]) 
     }
 }
 
-/// The nodes that acknowledged a put, and the fallbacks that still have it as a hint. An
+/// One sentence on who acknowledged a put, and which fallbacks still have it as a hint. An
 /// acknowledgement does not say what a node stores: it may have kept another version.
 fn places(shown: &Shown, control: Controls<'_>, put: &Account) -> Html {
     let Some(attempt) = put.success() else { return html! {} };
@@ -301,31 +310,43 @@ fn places(shown: &Shown, control: Controls<'_>, put: &Account) -> Html {
     // An earlier coordinator may have stored it before.
     let first = attempt.outsider().filter(|_| put.attempts.len() == 1);
     let later = attempt.latecomers().filter(|node| Some(*node) != first).collect();
-    let [first, nodes, later] = [Vec::from_iter(first), in_time, later].map(|nodes| {
-        sorted(nodes).into_iter().map(|node| control(Control::Node(node))).collect::<Vec<_>>()
-    });
-    let responded = attempt.contacts.iter().filter(|contact| contact.response.is_some());
-    let hints = responded.map(|contact| contact.replica).filter_map(|fallback| {
-        let (owner, mut hints) = (fallback.hint()?, view.nodes.get(&fallback.node)?.hints());
-        hints.find(|hint| (hint.0, hint.1) == (owner, key))?.2.dot_of(id)?;
-        Some(format!(" {} {}.", view.name(fallback.node), hint_kept("it", view.name(owner))))
-    });
-    // A line may break after a button, which would leave its comma or full stop on the next one.
-    let sentence = |nodes: Vec<Html>| -> Html {
-        let count = nodes.len();
-        let item = |(node, number): (Html, usize)| {
-            html! { <>{ " " }<span class="sentence-end">{ node }{ if number < count { "," } else { "." } }</span></> }
+    let hint = |node: NodeId| {
+        let is_confirmed = |owner| {
+            let mut responded =
+                attempt.contacts.iter().filter(|contact| contact.response.is_some());
+            Some(node) == first
+                || responded.any(|contact| {
+                    contact.replica.node == node && contact.replica.hint() == Some(owner)
+                })
         };
-        nodes.into_iter().zip(1..).map(item).collect()
+        let (owner, ..) = view.nodes.get(&node)?.hints().find(|(owner, hinted, versions)| {
+            *hinted == key && versions.dot_of(id).is_some() && is_confirmed(*owner)
+        })?;
+        Some(format!(" (hint for {})", view.name(owner)))
     };
-    html! {
-        <span class="stored-on">
-            if !first.is_empty() { { " Stored first by" }{ sentence(first) } }
-            if !nodes.is_empty() { { " Acknowledged by" }{ sentence(nodes) } }
-            if !later.is_empty() { { " Later also by" }{ sentence(later) } }
-            { hints.collect::<String>() }
-        </span>
+    let verb = if first.is_some() { "acknowledged by " } else { "Acknowledged by " };
+    let mut clauses =
+        vec![("Stored first by ", Vec::from_iter(first)), (verb, in_time), ("later by ", later)];
+    clauses.retain(|(_, nodes)| !nodes.is_empty());
+    let mut sentence = Vec::new();
+    for (clause, (start, nodes)) in clauses.iter().enumerate() {
+        sentence.push(Html::from(*start));
+        for (at, node) in sorted(nodes.clone()).into_iter().enumerate() {
+            let joint = match nodes.len() - at {
+                1 if clause + 1 == clauses.len() => ".",
+                2 => " and",
+                _ => ",",
+            };
+            let is_repeated = clause > 0 && Some(node) == first;
+            let end = hint(node).filter(|_| !is_repeated).unwrap_or_default() + joint;
+            // A line may break after a button, which would leave its comma on the next one.
+            sentence.push(
+                html! { <span class="sentence-end">{ control(Control::Node(node)) }{ end }</span> },
+            );
+            sentence.push(" ".into());
+        }
     }
+    sentence.into_iter().collect()
 }
 
 /// The versions that a put did not replace, grouped by the reason.

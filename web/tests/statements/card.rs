@@ -160,22 +160,26 @@ fn judge_line(line: &str, result: &str, id: RequestId, facts: &Facts<'_>, verdic
             let (kind, is_true) = judge_reason(reason, id, other, facts);
             judge(kind, is_true);
         }
-    } else if line.contains(['.', ':']) && !line.contains("Acknowledged by") {
+    } else if line.contains(['.', ':']) && !line.to_lowercase().contains("acknowledged by") {
         let is_known = [" got ", "Waiting", "at ", " more "].iter().any(|part| line.contains(part));
         judge("card: unknown sentence", is_known);
     }
-    if let Some([list]) = parts(line, "Acknowledged by *.") {
+    // The owner of a hint, in parentheses, has acknowledged nothing.
+    let responders = line.split(['(', ')']).step_by(2).collect::<String>().to_lowercase();
+    let responders = responders.replace(", later by", ". later by");
+    if let Some([list]) = parts(&responders, "acknowledged by *.") {
         let is_quorum = nodes(list).len() >= request.started.needed.into();
         judge(
             "card: acknowledged",
             is_quorum && nodes(list).is_subset(&at_response().responders(id, None)),
         );
     }
-    if let Some([list]) = parts(line, "Later also by *.") {
+    if let Some([list]) = parts(&responders, "later by *.") {
         judge("card: acknowledged later", nodes(list).is_subset(&facts.responders(id, None)));
     }
-    for sentence in line.split('.') {
-        if let Some([fallback, owner]) = parts(sentence, "* stores it as a hint for *") {
+    for clause in line.split(')') {
+        if let Some([before, owner]) = parts(clause, "* (hint for *") {
+            let fallback = before.rsplit(' ').next().unwrap_or_default();
             let is_true = nodes(fallback).iter().all(|node| {
                 let mut hints = facts.view.nodes[node].hints();
                 hints.any(|it| nodes(owner).contains(&it.0) && it.2.dot_of(id).is_some())
