@@ -41,10 +41,14 @@ for (const [name, screen] of Object.entries(SCREENS)) {
     for (const [verb, client] of [["Put"], ["Put", "c2"], ["Get"], ["Crash a replica"], ["Put"], ["Put"], ["Crash a replica"], ["Put"], ["Put"]]) {
       await (verb.startsWith("Crash") ? button(page, verb).click() : ask(page, verb, { client }));
       await stayed(verb);
-      const others = [...verb === "Get" ? ["Merge siblings"] : [], "Put", "Partition", ...screen.hasTouch ? [] : ["Add node", "Reset"]];
+      const others = [...verb === "Get" ? ["Merge siblings"] : [], "Put", "Get", "Crash a replica", "Partition", "Create a conflict", ...screen.hasTouch ? ["Restart a node"] : ["Add node", "Reset"]];
       for (const it of [answer(page), ...others.map((it) => button(page, it))]) assert.ok(await isWhole(it), `${it} after ${verb}: ${await it.innerText()}`);
     }
     assert.match(await text(page), /crash n3\n[^]*crash n2\n/);
+    if (screen.hasTouch) {
+      await perform(page, "Restart a node");
+      assert.match(await text(page), /restart n\d\n/);
+    }
     await onRing(page, "n2").press("Enter");
     await button(page, "More for n2").click();
     assert.ok((await page.locator(".menu-list").boundingBox()).height < 700);

@@ -22,7 +22,7 @@ use crate::state::store::use_dispatch;
 pub enum Part {
     /// All controls.
     All,
-    /// Crash, and Partition or Heal.
+    /// Crash, and Partition or Heal. Free play adds Restart and Conflict.
     Faults,
     /// Adding and removing keys and nodes, in the modes that are about that.
     Members,

@@ -43,6 +43,14 @@ impl Breaking {
         if has_faults {
             all.push(preset(say::controls::CRASH, Preset::CrashReplica).shortened("Crash"));
         }
+        // On a phone, the Restart button of each node is below the window.
+        if *can_reset && *part == Part::Faults {
+            let press = match view.nodes.iter().find(|(_, node)| !node.is_up()) {
+                Some((id, _)) => Press::Do(Command::Restart(*id)),
+                None => Press::Blocked("No node is down.".into()),
+            };
+            all.push(Offer::new("Restart a node", press).shortened(say::faults::RESTART));
+        }
         if *can_reset && props.is_grouped() {
             let none =
                 || Press::Blocked("Every primary replica of this key is slow or down.".into());
@@ -58,11 +66,15 @@ impl Breaking {
         if *part == Part::Members && shown.mode == Mode::Keys {
             all.push(Offer::add_keys());
         }
+        // An embed's row of faults has no room for it.
+        let has_conflict = if *can_reset { has_faults } else { props.has_members() };
+        if has_conflict && removable.is_none() {
+            all.push(preset(say::controls::CONFLICT, Preset::Conflict).shortened("Conflict"));
+        }
         if props.has_members() {
-            all.push(match removable {
-                Some(id) => preset(&format!("Remove {}", view.name(id)), Preset::RemoveNode(id)),
-                None => preset(say::controls::CONFLICT, Preset::Conflict).shortened("Conflict"),
-            });
+            if let Some(id) = removable {
+                all.push(preset(&format!("Remove {}", view.name(id)), Preset::RemoveNode(id)));
+            }
             all.push(preset(say::controls::ADD_NODE, Preset::AddNode));
         }
         Breaking {

@@ -5,28 +5,17 @@ use dynamo_session::commands::conflict::conflicting_values;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::session::{Action, Input};
 use dynamo_words as say;
-use gloo_timers::callback::Timeout;
 
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::{Field, on_submit, on_type};
-use crate::kit::hooks::{WIDE, find, focus_first, use_media};
 use crate::kit::prelude::*;
 use crate::state::store::use_dispatch;
-
-/// On a phone, the button is far below the result of free play.
-fn show_result() {
-    if let Some(desk) = find(".controls") {
-        focus_first(".desk");
-        desk.set_scroll_top(0);
-    }
-}
 
 /// The button and its dialog.
 #[component]
 pub fn CreateConflict() -> Html {
     let dispatch = use_dispatch();
     let sides = use_state_eq(|| None::<[String; 2]>);
-    let is_wide = use_media(WIDE);
     let open = {
         let (dispatch, sides) = (dispatch.clone(), sides.setter());
         move |_: MouseEvent| {
@@ -61,8 +50,6 @@ pub fn CreateConflict() -> Html {
             if let [Ok(one), Ok(other)] = values.clone() {
                 close.emit(());
                 dispatch.dispatch(Action::InTurn(Input::Conflict([one, other])));
-                // After the dialog has returned the focus to its button.
-                Timeout::new(0, move || _ = (!is_wide).then(show_result)).forget();
             }
         });
         html! {
