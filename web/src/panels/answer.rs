@@ -65,7 +65,12 @@ pub fn Answer(props: &AnswerProps) -> Html {
         selected.replace((*client, id));
     }
     let is_selected = selected.borrow().1 == id && id.is_none_or(|it| it.0.client != *client);
-    let last = if is_selected { last_request(shown, *client) } else { latest };
+    // Until the picture has caught up, the form is ahead of it.
+    let last = if is_selected && !dispatch.session().player.is_lagging() {
+        last_request(shown, *client)
+    } else {
+        latest
+    };
     let Some(last) = last else { return html! {} };
     card(shown, last, *client, &|control| match control {
         Control::Node(id) => node(&dispatch, id),
