@@ -241,7 +241,14 @@ pub fn Write(props: &WriteProps) -> Html {
             row.place.emit((actions, panel))
         }
     };
-    html! { <section class={classes!("write", props.row.as_ref().map(|_| "is-row"))} aria-label={say::play::WRITE_AND_READ}>{ body }</section> }
+    // With `:has()` in their place, every new result would restyle the whole form.
+    let class = classes!(
+        "write",
+        props.row.as_ref().map(|_| "is-row"),
+        all.is_long().then_some("has-long-fields"),
+        (!is_main).then_some("can-merge")
+    );
+    html! { <section {class} aria-label={say::play::WRITE_AND_READ}>{ body }</section> }
 }
 
 /// The siblings that a client's next put would replace, in a few characters.

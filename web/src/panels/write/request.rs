@@ -32,6 +32,17 @@ pub struct RequestProps {
 /// The characters that fit into Key beside Value.
 const SHORT_KEY: usize = 8;
 
+impl RequestProps {
+    /// Whether the key and the value need a row each.
+    pub fn is_long(&self) -> bool {
+        self.has_long_key() || self.value.length > Some(LINE) || self.value.text.contains('\n')
+    }
+
+    fn has_long_key(&self) -> bool {
+        self.form.key.chars().count() > SHORT_KEY
+    }
+}
+
 /// The fields and the buttons. Nothing here depends on the moment, so it rests while time passes.
 #[component]
 pub fn Request(props: &RequestProps) -> Html {
@@ -53,8 +64,7 @@ pub fn Request(props: &RequestProps) -> Html {
     // The field may show only a line or two, which should be the first.
     let onblur = |_| find("#put-value").iter().for_each(|field| field.set_scroll_top(0));
     let lines = length.map_or(1, |length| length.div_ceil(LINE));
-    let has_long_key = form.key.chars().count() > SHORT_KEY;
-    let is_long = has_long_key || lines > 1 || value.contains('\n');
+    let (has_long_key, is_long) = (props.has_long_key(), props.is_long());
     html! {
         <>
             <div class={classes!("request-fields", is_long.then_some("is-long"), has_long_key.then_some("has-long-key"), length.map(|_| "grows"), is_open.then_some("is-open"))}>
