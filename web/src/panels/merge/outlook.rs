@@ -4,7 +4,7 @@ use dynamo_core::{ClientId, Key, RequestId, Value};
 use dynamo_scene::history::{History, Version};
 use dynamo_scene::replicas::Notation;
 use dynamo_session::merge::put;
-use dynamo_session::session::{Action, Navigate, Session};
+use dynamo_session::session::{Action, Session};
 use dynamo_sim::{Trace, View};
 
 /// The version that a merge creates, whatever its value.
@@ -70,6 +70,7 @@ fn since(trace: &Trace, view: &View, key: &Key, puts: &[RequestId]) -> History {
 
 #[cfg(test)]
 mod tests {
+    use dynamo_session::session::Navigate;
     use dynamo_sim::trace::Ended;
     use dynamo_sim::{Moment, Time};
 
