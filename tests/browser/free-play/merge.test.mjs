@@ -60,7 +60,7 @@ journey("JSON objects are merged row by row, and the table says what each choice
   for (const remedy of ["Use c2’s", "Leave it out"]) await button(page, remedy).click();
   await expect(warnings(page)).toHaveText("If visits is a counter, an increment is lost: it should be 12. Add up the changes");
   await button(page, /^Three-way/).click();
-  await button(page, "One row is open: both sides changed visits.").press("Enter");
+  await button(page, "One row is open: visits (changed by both sides).").press("Enter");
   await expect(row(page, "visits").getByRole("radio", { name: "visits: 11 +1" }).first()).toBeFocused();
   await expect(page.locator(".merge")).not.toContainText("12");
   // A row is one radio group: an arrow chooses within it, and Tab leaves it.
@@ -122,7 +122,7 @@ journey("records are matched as the user says, and a low window shows three rows
   await button(page, /^Three-way/).tap();
   const matching = page.getByLabel("Match records by");
   await expect(matching.getByRole("option")).toHaveText(["“type”", "“amount”", "the whole record", "position"]);
-  await expect(page.locator(".merge-status")).toHaveText("2 rows are open: both sides changed balance, log: withdraw.amount.");
+  await expect(page.locator(".merge-status")).toHaveText("2 rows are open: balance, log: withdraw.amount (changed by both sides).");
   await matching.selectOption("the whole record");
   await expect(page.locator(".is-choice")).toHaveCount(3);
   await page.locator(".is-choice").last().evaluate((it) => it.scrollIntoView({ block: "end" }));
@@ -144,6 +144,8 @@ journey("a long result is whole without field-sizing, and dots are explained", a
   await button(page, /^Keep A/).click();
   const field = row(page, "to").getByRole("textbox");
   await expect(field).toHaveValue(/^1 Long/);
+  await row(page, "to").locator(".merge-outcome").click({ position: { x: 4, y: 12 } });
+  await expect(field).toBeFocused();
   assert.ok(await field.evaluate((it) => {
     it.style.fieldSizing = "fixed";
     return it.clientHeight > 40 && it.scrollHeight <= it.clientHeight + 1;

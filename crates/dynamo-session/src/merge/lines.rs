@@ -47,18 +47,18 @@ impl Comparison {
             }
         }
         let why = match self.rule(draft).filter(|_| is_left_by_rule) {
-            Some(Rule::ThreeWay) if self.ancestry.siblings.len() == 2 => "both sides changed ",
-            Some(Rule::ThreeWay) => "several sides changed ",
-            Some(Rule::Union) => "the siblings differ in ",
+            Some(Rule::ThreeWay) if self.ancestry.siblings.len() == 2 => " (changed by both sides)",
+            Some(Rule::ThreeWay) => " (changed by several sides)",
+            Some(Rule::Union) => " (the values differ)",
             Some(Rule::Keep(_)) | None => "",
         };
         let named = names.iter().take(MOST_NAMED).join(", ");
         Some(match names.len() {
             0 => return None,
-            1 => format!("One row is open: {why}{named}."),
-            count @ 2..=MOST_NAMED => format!("{count} rows are open: {why}{named}."),
+            1 => format!("One row is open: {named}{why}."),
+            count @ 2..=MOST_NAMED => format!("{count} rows are open: {named}{why}."),
             count => {
-                format!("{count} rows are open: {why}{named} and {} more.", count - MOST_NAMED)
+                format!("{count} rows are open: {named} and {} more{why}.", count - MOST_NAMED)
             }
         })
     }

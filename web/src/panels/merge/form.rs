@@ -232,7 +232,9 @@ fn status(Cards { comparison, draft, merged, .. }: &Cards<'_>) -> Html {
             ("merge-status", None, to_open_row(comparison.open_rows(draft).unwrap_or_default()))
         }
     };
-    html! { <div {class} data-say="text" data-say-as={name}>{ content }</div> }
+    // A screen reader would repeat the whole text after each typed letter.
+    let say = (draft.typed().is_none() || !draft.is_text).then_some("text");
+    html! { <div {class} data-say={say} data-say-as={name}>{ content }</div> }
 }
 
 fn to_open_row(text: String) -> Html {
