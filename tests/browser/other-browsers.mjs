@@ -122,10 +122,10 @@ function describeBrowser([name, [[program, ...args], capabilities]]) {
     async function mainJob(toRestart = []) {
       await fixFrames();
       await click("Put");
-      await shows("Acknowledged by n1, n2. Later also by n3.");
+      await shows("Acknowledged by n1 and n2, later by n3.");
       await click("Crash a replica");
       await (await find(By.id("put-value"))).sendKeys(Key.END, ", tea", Key.ENTER);
-      await shows("n4 stores it as a hint for n3.");
+      await shows("n4 (hint for n3).");
       for (const label of [...toRestart, "Restart n3"]) await click(label);
       await shows("Handoff complete");
       for (const label of ["Create a conflict", "Put both"]) await click(label);

@@ -30,7 +30,7 @@ journey("each action of free play is announced once, in whole sentences", FREE, 
   await keys(page, "Tab Tab Enter");
   await expect(button(page, "Crash a replica")).toBeFocused();
   await says("Crash a replica", /^n3 crashes\.$/);
-  await says("Put", /^Put succeeded in \d+ ms\. A milk\. Acknowledged by n1, n2\. Later also by n4\. n4 [a-z ]+ hint for n3\.$/);
+  await says("Put", /^Put succeeded in \d+ ms\. A milk\. Acknowledged by n1 and n2, later by n4 \(hint for n3\)\.$/);
   await expect(page.locator(".ring-summary")).toHaveAccessibleName(/n3 down.*n1 has A.*n3 has nothing\. n4 has A as a hint for n3/);
   await says("Restart n3", /^Handoff complete[^.]*\.$/);
   await button(page, "Create a conflict").press("Enter");

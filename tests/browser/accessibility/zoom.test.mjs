@@ -16,7 +16,7 @@ async function reflows(page) {
     const faults = column.scrollWidth > column.clientWidth ? ["it scrolls sideways"] : [];
     if (getComputedStyle(column.localName === "html" ? document.body : column).overflowY === "hidden") faults.push("it cannot scroll");
     const start = column.scrollTop;
-    for (const it of column.querySelectorAll("h2, p, .button, .input, .lesson-answer, .choice, .merge-cell, .caption, .stage-field")) {
+    for (const it of column.querySelectorAll("h2, p, .button, .input, .lesson-answer, .choice, .merge-choice, .caption, .stage-field")) {
       if (!it.checkVisibility({ visibilityProperty: true }) || it.offsetHeight < 2 || it.closest(".hidden")) continue;
       column.scrollTop += it.getBoundingClientRect().top + it.offsetHeight / 2 - innerHeight / 2;
       const { left, right, top, bottom } = it.getBoundingClientRect();

@@ -168,7 +168,7 @@ journey("Put works by click and by Enter inside the sandboxed line that Share pr
   await hosted(visit, await line("#free"), async (_, frame) => {
     await frame.locator("#put-value").press("Enter");
     await more(frame);
-    await answer(frame).getByText(/Acknowledged by n[123], n[123]\. Later also by n[123]\./).waitFor();
+    await answer(frame).getByText(/Acknowledged by n[123] and n[123], later by n[123]\./).waitFor();
     await button(frame, "Create a conflict").click();
     await perform(frame, "Put both");
     await button(frame, "Merge siblings").click();

@@ -23,18 +23,18 @@ const DRAFTS = {
   "d9ca3ba": async (page, row) => {
     await expect(row("plan").getByRole("radio", { name: "team" })).toBeChecked();
     await expect(row("note").getByRole("textbox")).toHaveValue("called and wrote");
-    await expect(row("tags: old").getByRole("radio", { name: "absent" })).toBeChecked();
+    await expect(row("tags: old").getByRole("radio", { name: "no old" })).toBeChecked();
     await expect(row("cart: lamp.qty").getByRole("textbox")).toHaveValue("4");
     // That release had a row for each version of this record.
     await expect(row("team: b@example.org.role").getByRole("radio", { checked: true })).toHaveCount(0);
-    await expect(page.locator(".merge-warnings")).toContainText("“Zürich”");
+    await expect(page.locator(".merge .is-end")).toContainText("“Zürich”");
   },
   "42d8ea8": async (page, row) => {
     await expect(row("plan").getByRole("radio", { name: "team" })).toBeChecked();
     await expect(row("note").getByRole("textbox")).toHaveValue("called from Zürich");
     await expect(row("visits").getByRole("textbox")).toHaveValue("43");
     await expect(row("address").getByRole("radio", { name: "Oak" })).toBeChecked();
-    await expect(row("tags: old").getByRole("radio", { name: "absent" })).toBeChecked();
+    await expect(row("tags: old").getByRole("radio", { name: "no old" })).toBeChecked();
     await expect(row("tags: blue").getByRole("radio").first()).toBeVisible();
     await expect(row("tags: blue").getByRole("radio", { checked: true })).toHaveCount(0);
     await expect(row("cart: lamp.qty").getByRole("textbox")).toHaveValue("4");
