@@ -18,6 +18,7 @@ mod merge;
 mod open;
 mod plans;
 mod playback;
+mod presentation;
 mod select;
 mod tour;
 mod turns;
@@ -39,10 +40,10 @@ use action::Interrupts;
 pub use branches::Branching;
 pub use input::Input;
 pub use interruption::{Interruption, Origin};
-pub use lecture::Presenting;
 pub use merge::Merge;
 pub use open::Navigate;
 pub use playback::{Clock, Playback};
+pub use presentation::Presenting;
 pub use select::Select;
 pub use tour::Touring;
 pub use turns::Rest;
@@ -55,7 +56,7 @@ pub use why::Explain;
 pub struct Session {
     user: User,
     trail: Trail,
-    presentation: lecture::Presentation,
+    presentation: presentation::Presentation,
     /// What is open.
     pub document: Rc<Document>,
     /// The simulation time that is shown.

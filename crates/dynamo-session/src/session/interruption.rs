@@ -8,12 +8,11 @@ use std::rc::Rc;
 use dynamo_sim::{Bookmark, Saved};
 
 use super::Session;
-use super::lecture::{Lecture, Presentation};
+use super::presentation::{Lecture, LeftSlide, Presentation};
 use crate::course::lecture::{self, Presenter};
 use crate::document::Handle;
 use crate::document::activity::Activity;
 use crate::document::file::extensible;
-use crate::document::history::{History, Snapshot};
 use crate::selection::tool::Tool;
 
 /// A presentation that waits.
@@ -34,16 +33,6 @@ pub enum Origin {
     Lesson,
     /// In a run or its list of steps.
     Editor,
-}
-
-/// The slide that the lecturer has left, and can return to.
-#[derive(Debug, PartialEq)]
-pub(super) struct LeftSlide {
-    lecture: Rc<Lecture>,
-    slide: Snapshot,
-    history: Rc<History>,
-    index: usize,
-    copy: Handle,
 }
 
 impl Session {

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use dynamo_lessons::Act;
 use dynamo_sim::{Moment, Place};
 
-use super::interruption::LeftSlide;
+use super::presentation::{Lecture, Presentation};
 use super::{Action, Playback, Select, Session};
 use crate::course::lecture::{self, Click, Deck, Position, Presenter};
 use crate::course::outline::{Outline, Role};
@@ -16,79 +16,11 @@ use crate::course::paging::{Phase, Turn};
 use crate::course::slide::Slide;
 use crate::course::study::{Reader, Study};
 use crate::document::activity::Activity;
-use crate::document::history::{Snapshot, Trail};
-use crate::document::{Document, Handle};
 use crate::selection::step_view::StepView;
 use crate::selection::tool::Tool;
 use crate::trace::order::Way;
 
-/// A transition between the states of a presentation.
-#[derive(Clone, Debug)]
-pub enum Presenting {
-    /// Begins to present the open document.
-    Begin(Presenter),
-    /// Returns to the state before that.
-    End,
-    /// Stops presenting. On the full page, a copy of the slide stays open.
-    LeaveSlide,
-    /// Returns to that slide.
-    Resume,
-    /// Returns to where that presentation was started.
-    Abandon,
-}
-
-#[derive(Clone, Debug, PartialEq)]
-pub(super) enum Presentation {
-    Off,
-    Showing(Rc<Lecture>),
-    Interrupted(Rc<LeftSlide>),
-}
-
-impl Presentation {
-    /// Another document ends a lecture. One that is interrupted waits through examples and free
-    /// play, but not while a lesson is read or edited.
-    pub fn follow(&mut self, old: Handle, new: &Document) {
-        let ends = match self {
-            Presentation::Off => false,
-            Presentation::Showing(_) => new.identity.handle != old,
-            Presentation::Interrupted(_) => new.is_lesson() || new.has_own_text(),
-        };
-        if ends {
-            *self = Presentation::Off;
-        }
-    }
-}
-
-/// What is being presented.
-#[derive(Clone, Debug, PartialEq)]
-pub(super) struct Lecture {
-    pub presenter: Presenter,
-    /// The state to return to.
-    pub before: Snapshot,
-    pub trail: Trail,
-    /// The list from which it was started: that of its steps, or Your work.
-    pub origin: Option<Tool>,
-    /// Where each step of the revealed solution ends.
-    solution: Vec<Moment>,
-    /// The lesson, from which each slide starts.
-    document: Rc<Document>,
-}
-
 impl Session {
-    pub(super) fn change_presentation(&mut self, action: Presenting) {
-        match action {
-            Presenting::Begin(presenter) => self.begin_lecture(presenter),
-            Presenting::End => self.end_lecture(),
-            Presenting::LeaveSlide => self.leave_slide(),
-            Presenting::Resume => self.resume_lecture(),
-            Presenting::Abandon => self.end_interruption(),
-        }
-    }
-
-    pub(super) fn lecture(&self) -> Option<&Rc<Lecture>> {
-        if let Presentation::Showing(lecture) = &self.presentation { Some(lecture) } else { None }
-    }
-
     /// Whether a lesson or an authored run is being presented.
     pub fn is_lecture(&self) -> bool {
         self.lecture().is_some()

@@ -8,7 +8,7 @@ use dynamo_sim::recorded::Recorded;
 use dynamo_sim::{Bookmark, Moment, Saved, Script, Setup};
 use dynamo_words as say;
 
-use super::lecture::Presentation;
+use super::presentation::Presentation;
 use super::{Action, Pending, Session, User};
 use crate::course::outdated;
 use crate::course::study::Study;
