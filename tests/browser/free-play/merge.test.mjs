@@ -106,7 +106,7 @@ journey("on a phone, single items are united into the version that the table sho
   await button(page, /^Union/).tap();
   await expect(checked(page)).toHaveCount(0);
   await page.getByLabel("Compare as").selectOption("items");
-  const text = `D coffee, tea ${(await page.locator(".merge-result .dot").textContent()).replace(/ covers.*/, "")}`;
+  const text = `D coffee, tea ${(await page.locator(".merge-result .dot").textContent()).replace(/ replaces.*/, "")}`;
   await clean(page, "the merge table");
   assert.equal(await submit(page), "coffee, tea");
   await seek(page, 900_000);

@@ -124,8 +124,8 @@ impl Cards<'_> {
         };
         let clock = self.outlook.map(|outlook| match (outlook.replaces_all, self.chips.len()) {
             (false, _) => outlook.clock.clone(),
-            (true, 2) => format!("{} covers\u{a0}both", outlook.clock),
-            (true, _) => format!("{} covers\u{a0}all", outlook.clock),
+            (true, 2) => format!("{} replaces\u{a0}both", outlook.clock),
+            (true, _) => format!("{} replaces\u{a0}all", outlook.clock),
         });
         let root = self.comparison.lists().iter().position(|list| list.label.is_empty());
         let result = head(self.merged, " your merge".into(), clock.as_ref(), self.matching(root));
@@ -161,7 +161,7 @@ impl Cards<'_> {
 
     /// Every card shows the fold, but the keyboard stops at only one of them.
     fn fold(&self, at: usize, first: &Line, count: usize) -> Strip {
-        let label = format!("{count} more {}", if count == 1 { "row" } else { "rows" });
+        let label = format!("{count} equal {}", if count == 1 { "row" } else { "rows" });
         let button = |is_copy: bool| {
             html! {
                 <button type="button" class="merge-fold" aria-expanded={self.unfolded.contains(&at).to_string()}
