@@ -122,7 +122,7 @@ function describeBrowser([name, [[program, ...args], capabilities]]) {
     async function mainJob(toRestart = []) {
       await fixFrames();
       await click("Put");
-      await shows("Acknowledged by n1 and n2, later by n3.");
+      await shows("Acknowledged by n1 and n3, later by n2.");
       await click("Crash a replica");
       await (await find(By.id("put-value"))).sendKeys(Key.END, ", tea", Key.ENTER);
       await shows("n4 (hint for n3).");

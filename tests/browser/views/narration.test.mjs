@@ -16,7 +16,7 @@ journey("the arrow key visits each hop and the ring stays in place", FREE, async
     assert.ok(told.push(await caption(page)) < 30, told.join("\n"));
     assert.deepEqual(await page.locator(".stage-frame").boundingBox(), ring);
   }
-  assert.deepEqual([...new Set(told)], ["c1 writes basket.", "n1 sends A to n2 and n3.", "Put succeeded: write quorum reached."]);
+  assert.deepEqual([...new Set(told)], ["c1 writes basket.", "n1 sends A to n2 and n3.", "n1 needs W = 2 acknowledgements.", "Put succeeded: write quorum reached."]);
   assert.ok(told.filter((it) => it.includes("sends")).length >= 3, "the messages arrive one by one");
 });
 
