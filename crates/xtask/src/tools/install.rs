@@ -47,8 +47,6 @@ pub fn compile(package: &str, program: &str, version: &str, features: &str) -> O
     {
         install.env(format!("CARGO_PROFILE_RELEASE_{key}"), value);
     }
-    // Without the code for unwinding, they compile faster.
-    install.env("CARGO_PROFILE_RELEASE_PANIC", "abort");
     // The tools share many dependencies, which one directory compiles once.
     install.env("CARGO_TARGET_DIR", shell::root().join("target").join("tools"));
     install.env_remove("RUSTFLAGS");
