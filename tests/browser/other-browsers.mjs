@@ -131,7 +131,7 @@ function describeBrowser([name, [[program, ...args], capabilities]]) {
       for (const label of ["Create a conflict", "Put both"]) await click(label);
       await shows("Get returned 2 siblings");
       await click("Merge siblings");
-      await (await find(By.xpath("//button[span = 'Union']"))).click();
+      await (await find(By.xpath("//button[starts-with(., 'Union')]"))).click();
       await click("Put merged value");
       await shows("E replaces C and D");
     }
