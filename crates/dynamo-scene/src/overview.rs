@@ -9,18 +9,21 @@
 mod acknowledged;
 mod availability;
 mod chronicle;
+mod hop;
 mod inventory;
 mod outage;
 mod reach;
 mod rebalance;
 mod rumour;
 
-use dynamo_core::{ClientId, Key};
+use dynamo_core::message::Write;
+use dynamo_core::{ClientId, Key, NodeId};
 use dynamo_sim::{Trace, View};
 
 pub use availability::{Availability, Prediction, Predictions};
 pub use chronicle::Chronicle;
 pub(crate) use chronicle::{is_transfer, transfer_behind};
+pub use hop::Hop;
 pub use inventory::{Damage, Dot, Inventory, Load, Spoke, State};
 pub use outage::{Outage, Risk};
 pub use rebalance::{Forecast, Rebalance, share, share_range};
@@ -105,6 +108,12 @@ impl Placement {
     pub fn shown_rebalance(&self) -> Option<&Rebalance> {
         self.rebalance.as_ref().filter(|it| it.is_latest)
     }
+}
+
+/// Whether a write brings a node something that it lacks. All keys draws no other message.
+pub fn is_new_to(view: &View, node: NodeId, write: &Write) -> bool {
+    let stored = view.nodes.get(&node).and_then(|node| node.disk.get(&write.slot));
+    stored.is_none_or(|stored| !stored.includes(&write.versions))
 }
 
 /// What a mode other than One key is drawn from.

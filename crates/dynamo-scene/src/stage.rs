@@ -234,8 +234,15 @@ impl<'a> Drawing<'a> {
             let plain = Scene::of(view, &plan, None, None, pick);
             let walk = followed(overview, focus, self.is_typed)
                 .map(|key| Walk::of(view, key, None, false));
-            let scene =
-                Scene { focus, walk, has_power, is_fast, overview: Some(overview), ..plain };
+            let scene = Scene {
+                focus,
+                walk,
+                wait: self.wait,
+                has_power,
+                is_fast,
+                overview: Some(overview),
+                ..plain
+            };
             let mut board = None;
             return wanted
                 .iter()
@@ -340,6 +347,15 @@ fn paint_overview(
             overview::all_keys::paint_writes(scene, it, &mut items)
         }
         (Layer::Messages, Overview::Gossip(rumour)) => {
+            if let Some(wait) = scene.wait.filter(|wait| rumour.depends_on(wait)) {
+                let tiles = board.get_or_insert_with(new).tiles.iter().map(|tile| tile.area);
+                waiting::paint_dials(
+                    scene,
+                    wait,
+                    &mut Room::new(scene.plan, tiles.collect()),
+                    &mut items,
+                );
+            }
             overview::gossip::paint_messages(scene, rumour, &mut items)
         }
     }

@@ -174,6 +174,7 @@ impl Session {
         self.follow_lesson();
         self.follow_loading(before);
         self.follow_rest();
+        self.follow_schedule();
         let was_at_limit = before.is_at_limit() && before.document.run == self.document.run;
         if self.is_at_limit() && !was_at_limit {
             self.say(problems::run_ends(&self.document.run), true);

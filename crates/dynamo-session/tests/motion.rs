@@ -1,6 +1,8 @@
 //! A viewer can watch a timeout, a hint, a handoff and a conflict happen.
 
 mod captions;
+mod gossip;
+mod modes;
 mod times;
 
 use dynamo_scene::layout::Size;

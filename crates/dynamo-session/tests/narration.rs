@@ -6,6 +6,7 @@ use dynamo_scene::steps::{Caption, Cue};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::document::player::Speed;
 use dynamo_session::session::{Action, Clock, Navigate, Playback, Session};
+use dynamo_session::shown::sight::Sight;
 use dynamo_session::tour::famous::RUNS;
 use dynamo_session::trace::order::Way;
 use dynamo_session::trace::shared::SharedRun;
@@ -54,18 +55,25 @@ pub fn watch(mut session: Session) -> Viewing {
     let before = line(&session.document.run, &view(&session), None).map(|it| it.id);
     let is_resumed = session.player.is_playing() && session.caption().is_none();
     let (mut shown, mut read_at) = (before.filter(|_| is_resumed), 0.0);
+    let state = Sight::of(&session, session.playhead()).caption(None).filter(|_| is_resumed);
     loop {
         let held = session.caption();
-        if (held != shown || !session.player.is_playing())
-            && let Some(it) = line(&session.document.run, &view(&session), held)
-            && Some(it.id) != shown
-            && captions.last() != Some(&it.text)
+        let next = match session.player.fixed_caption() {
+            Some(text) if captions.is_empty() && state.as_deref() == Some(text) => None,
+            Some(text) => Some((None, text.to_string())),
+            None if held == shown && session.player.is_playing() => None,
+            None => line(&session.document.run, &view(&session), held)
+                .map(|it| (Some(it.id), it.text))
+                .filter(|(id, _)| *id != shown),
+        };
+        if let Some((id, text)) = next
+            && captions.last() != Some(&text)
         {
             assert!(millis >= read_at || !session.player.is_playing(), "{captions:#?}");
-            let count = it.text.split(' ').filter(|it| it.contains(char::is_alphanumeric)).count();
-            (shown, read_at) = (Some(it.id), millis.max(read_at) + count as f64 * 240.0);
+            let count = text.split(' ').filter(|it| it.contains(char::is_alphanumeric)).count();
+            (shown, read_at) = (id, millis.max(read_at) + count as f64 * 240.0);
             words += count;
-            captions.push(it.text);
+            captions.push(text);
         }
         if !session.player.is_playing() {
             let (playing, seconds) = (millis / 1e3, millis.max(read_at) / 1e3);

@@ -189,8 +189,8 @@ fn a_repeated_action_takes_at_most_four_seconds() {
         let (twice, second) = play(again.clone(), |_| false);
         assert!(second <= 4.0 && second <= first + 0.1, "{action:?}: {first} s, then {second} s");
         assert_eq!(view(&twice), view(&once));
-        // One key has a still for each caption.
-        let most = if again.mode() == Mode::Key { 6 } else { 4 };
+        // Each caption has a still, and All keys has few.
+        let most = if again.mode() == Mode::Keys { 4 } else { 6 };
         let stills = (0..most).fold(again, |it, _| it.reduce(Clock::Still));
         assert!(!stills.player.is_playing(), "{action:?} with reduced motion");
     }

@@ -104,7 +104,10 @@ journey("Gossip shows who told whom, and what nodes believe about the selected o
   await openAt(page, "setup nodes=3\nat 0s cut n1 n2 from n3\nat 0s c1 put cart a via n1\nat 1s replicas 2 via n1", 10_000_000);
   await mode(page, "Gossip");
   await stage(page).getByText("2 of 3 know").waitFor();
-  await page.getByRole("tabpanel").getByText(/n2 heard it from n1 at/).waitFor();
+  const after = await stage(page).locator("text", { hasText: /^[\d.]+\sm?s$/ }).textContent();
+  await page.getByRole("tabpanel").getByText(`n2 heard it from n1 after ${after}`).waitFor();
+  assert.deepEqual(await page.locator(".curve-name").allTextContents(), ["n1", "n2"]);
+  await caption(page, "The news stops at the partition: it cannot reach n3.");
   assert.match(await onRing(page, "n3").getAttribute("aria-label"), /not yet/);
   await onRing(page, "n3").click();
   await stage(page).locator("text", { hasText: "no reply in 25 ms" }).first().waitFor();

@@ -47,7 +47,8 @@ pub(super) fn with_view(
         let mut sight = Sight::of(&session, session.playhead());
         sight.is_animated = session.player.is_playing();
         sight.marked = session.marked_nodes();
-        let line = sight.caption(session.caption());
+        let fixed = session.player.fixed_caption().map(String::from);
+        let line = fixed.or_else(|| sight.caption(session.caption()));
         let seconds = (scene * FRAMES) as f64 * FRAME / 1_000.0;
         if let (Some(draw), Some((below, _))) = (&draw, &mut film.below) {
             if (scene % VIEW_SCENES == 0 || !session.player.is_playing())

@@ -86,7 +86,7 @@ pub fn RingArea(props: &RingProps) -> Html {
                 { offer }
             } else {
                 <Captions shown={shown.clone()} held={session.caption()} playing={session.player.is_playing()} {is_paced}
-                    fixed={player.lagging_caption().map(String::from)} advice={session.advice()} />
+                    fixed={player.fixed_caption().map(String::from)} advice={session.advice()} />
             }
             { props.corner.clone() }
             <div class="stage-notes"><Notes shown={shown.clone()} />{ props.notes.clone() }</div>

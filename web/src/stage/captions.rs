@@ -27,7 +27,7 @@ pub struct CaptionsProps {
     /// Whether the stage changes only once in each period of fast traffic.
     #[prop_or_default]
     pub is_paced: bool,
-    /// The text while the picture catches up with a click.
+    /// The text that the player has chosen, if any.
     pub fixed: Option<String>,
     /// A small line below the caption.
     pub advice: Option<&'static str>,
@@ -55,7 +55,7 @@ impl PartialEq for CaptionsProps {
 pub fn Captions(
     CaptionsProps { shown, held, playing, is_paced, fixed, advice }: &CaptionsProps,
 ) -> Html {
-    // Playback does not wait for the captions of the other modes, whose counts change all the time.
+    // Without a schedule, the counts in the captions of the other modes change all the time.
     let is_moving = *playing && shown.mode != Mode::Key;
     let readable = use_readable(vec![shown.clone()], is_moving && !is_paced).pop();
     let shown = readable.filter(|it| it.mode == shown.mode).unwrap_or_else(|| shown.clone());

@@ -1,9 +1,11 @@
-//! The Gossip view: what the stage draws in that mode, as a list (4.8).
+//! The Gossip view: what the stage draws in that mode, as a curve and a list (4.8).
+
+mod curve;
 
 use dynamo_scene::gossip::Phase;
 use dynamo_scene::overview::{Belief, Reason, Rumour, Telling};
+use dynamo_scene::words::length;
 use dynamo_scene::words::overview::news;
-use dynamo_scene::words::{instant, length};
 use dynamo_session::shown::Shown;
 use dynamo_words as say;
 use yew::prelude::*;
@@ -18,7 +20,7 @@ pub fn gossip(shown: &Shown, dispatch: &Dispatch) -> Html {
     let line = |id, text: String| html! { <li>{ node(dispatch, id) }{ " " }{ text }</li> };
     let rumour = shown.run.rumour(view, shown.pick.as_ref());
     let count = match &rumour {
-        Rumour::Change(it, _) => format!(
+        Rumour::Change(it, ..) => format!(
             "Nodes that know: {} of {}.",
             it.informed.len(),
             it.informed.len() + it.uninformed.len()
@@ -30,21 +32,34 @@ pub fn gossip(shown: &Shown, dispatch: &Dispatch) -> Html {
         ),
         Rumour::Nothing => String::new(),
     };
-    let (title, lines, note): (String, Html, _) = match rumour {
+    let (title, head, lines, note): (String, Html, Html, _) = match rumour {
         Rumour::Nothing => return nothing(say::views::NO_CHANGE),
-        Rumour::Change(spread, tellings) => {
-            let told = |it: &Telling| {
-                let from = it.from.map_or("an administrator".into(), |it| view.name(it));
-                line(it.node, format!("heard it from {from} at {}", instant(it.at)))
+        Rumour::Change(spread, tellings, _) => {
+            let told = |telling: &Telling| {
+                let source = match telling.from {
+                    Some(from) => format!("{} after {}", view.name(from), length(telling.after)),
+                    None => "an administrator".into(),
+                };
+                line(telling.node, format!("heard it from {source}"))
             };
             let waiting = spread.uninformed.iter().map(|it| line(*it, "does not know yet".into()));
             let phase = match spread.phase {
+                Phase::Spreading if !spread.uninformed.is_empty() => {
+                    "The change waits until all know."
+                }
                 Phase::Spreading => say::views::SPREADING,
                 Phase::Transferring => say::views::TRANSFERRING,
                 Phase::Switching => say::views::SWITCHING,
                 Phase::Complete => say::views::COMPLETE,
             };
-            (news(view, &spread.change), tellings.iter().map(told).chain(waiting).collect(), phase)
+            let title = format!("Nodes that know “{}”", news(view, &spread.change));
+            let head = html! {
+                <>
+                    { curve::curve(view, &tellings, spread.uninformed.len()) }
+                    { tag::hint("Each node that knows gossips with random peers.") }
+                </>
+            };
+            (title, head, tellings.iter().map(told).chain(waiting).collect(), phase)
         }
         Rumour::Health(about, beliefs) => {
             let belief = |it: &Belief| match it.reason {
@@ -56,13 +71,15 @@ pub fn gossip(shown: &Shown, dispatch: &Dispatch) -> Html {
                 }
             };
             let title = format!("What nodes believe about {}", view.name(about));
-            (title, beliefs.iter().map(belief).collect(), say::views::SUSPICION)
+            let head = tag::hint("Gossip carries membership changes, but no suspicions.");
+            (title, head, beliefs.iter().map(belief).collect(), say::views::SUSPICION)
         }
     };
     html! {
         <>
             { summary(count) }
             <h2>{ title }</h2>
+            { head }
             <ul class="plain rumour">{ lines }</ul>
             <p>{ note }</p>
             { tag::hint("Select a node to see what the others believe about it.") }

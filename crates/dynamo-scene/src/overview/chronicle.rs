@@ -9,9 +9,10 @@ use dynamo_core::{
     TaskKind,
 };
 use dynamo_sim::trace::{DiskFault, Record};
-use dynamo_sim::{Command, EventId, Time, Trace, TraceEvent};
+use dynamo_sim::{Command, EventId, Moment, Time, Trace, TraceEvent};
 
 use super::acknowledged::Puts;
+use super::hop::Hop;
 
 /// How many records are searched for the message that timed out.
 const MOST_SEARCHED: usize = 4_000;
@@ -27,8 +28,8 @@ pub struct Chronicle {
     pub(super) changes: Vec<(EventId, Stamp, Step)>,
     /// Suspicions and crashes.
     pub(super) suspicions: Vec<Suspicion>,
-    /// The first and the last time of each period in which transfers or hints are in flight.
-    transfers: Vec<(Time, Time)>,
+    /// In the order of their ends. Of the lost ones, only the first to each node is kept.
+    hops: Vec<Hop>,
     pub(super) puts: Puts,
     nodes: Map<NodeId, Knowledge>,
 }
@@ -76,15 +77,8 @@ impl Chronicle {
                 Command::Operation(it) => self.commands.push((id, now, Some(it.key.clone()))),
                 _ => self.commands.push((id, now, None)),
             },
-            TraceEvent::MessageSent { name, message, due } if message.as_write().is_some() => {
-                let Subject::Task(task) = &name.subject else { return };
-                if !matches!(task.kind, TaskKind::Transfer { .. } | TaskKind::Handoff { .. }) {
-                    return;
-                }
-                match self.transfers.last_mut() {
-                    Some((_, end)) if now <= *end => *end = (*due).max(*end),
-                    _ => self.transfers.push((now, *due)),
-                }
+            TraceEvent::MessageLost { sent, .. } => {
+                self.hops.extend(self.lost_hop(trace, *sent, record.moment))
             }
             TraceEvent::MessageArrived { sent } => {
                 if let Some((name, Message::History(news))) = trace.message(*sent)
@@ -97,7 +91,9 @@ impl Chronicle {
             }
             TraceEvent::DiskCompleted { asked, node, outcome } => {
                 match (trace.operation(*asked), outcome) {
-                    (Some(Operation::Keep { history }), _) => self.store(id, now, *node, history),
+                    (Some(Operation::Keep { history }), _) => {
+                        self.store(trace, id, record.moment, *node, history)
+                    }
                     (
                         Some(Operation::Update { request, .. }),
                         Outcome::Updated { versions, .. },
@@ -143,7 +139,21 @@ impl Chronicle {
         self.suspicions.push(Suspicion { id, by: nodes[0], about: nodes[1], is_down, message });
     }
 
-    fn store(&mut self, id: EventId, at: Time, node: NodeId, history: &History) {
+    fn lost_hop(&self, trace: &Trace, message: EventId, end: Moment) -> Option<Hop> {
+        let (name, Message::Gossip(_) | Message::History(_)) = trace.message(message)? else {
+            return None;
+        };
+        let (Endpoint::Node(from), Endpoint::Node(to)) = (name.from, name.to) else { return None };
+        let stamp = *self.nodes.get(&from)?.stored.iter().max()?;
+        let knows = self.nodes.get(&to).is_some_and(|known| known.stored.contains(&stamp));
+        if knows || self.hops.iter().any(|hop| hop.stamp == stamp && hop.to == to) {
+            return None;
+        }
+        let start = trace.get(message)?.moment;
+        Some(Hop { stamp, from, to, message, start, end, is_lost: true })
+    }
+
+    fn store(&mut self, trace: &Trace, id: EventId, end: Moment, node: NodeId, history: &History) {
         let known = self.nodes.entry(node).or_default();
         let mut working = None;
         for (stamp, entry) in history.iter() {
@@ -151,7 +161,21 @@ impl Chronicle {
                 let from = known.arrived.iter().find(|it| it.0 == *stamp).map(|it| it.1);
                 known.stored.push(*stamp);
                 known.arrived.retain(|it| it.0 != *stamp);
-                self.changes.push((id, *stamp, Step::Learned { node, from, at }));
+                self.changes.push((id, *stamp, Step::Learned { node, from, at: end.time }));
+                if let Some((from, message)) = from
+                    && let Some(sent) = trace.get(message)
+                {
+                    let (stamp, start) = (*stamp, sent.moment);
+                    self.hops.push(Hop {
+                        stamp,
+                        from,
+                        to: node,
+                        message,
+                        start,
+                        end,
+                        is_lost: false,
+                    });
+                }
             }
             if !matches!(entry.stage, Stage::Announced(_)) && !matches!(working, Some((_, false))) {
                 working = Some((*stamp, entry.stage == Stage::InEffect));
@@ -209,17 +233,14 @@ impl Chronicle {
         Some(self.changes.iter().rfind(|it| it.1 == advanced.1 && moves_data(&it.2))?.0.max(id))
     }
 
-    /// Whether a node learns of a membership change between two times.
-    pub fn is_spreading(&self, from: Time, until: Time) -> bool {
-        let is_between =
-            |step: &Step| matches!(step, Step::Learned { at, .. } if (from..until).contains(at));
-        self.changes.iter().any(|it| is_between(&it.2))
+    /// The hops of all membership changes.
+    pub fn hops(&self) -> &[Hop] {
+        &self.hops
     }
 
-    /// For how long transfers or hints are in flight between two times.
-    pub fn transfer_time(&self, from: Time, until: Time) -> Duration {
-        let overlap = |it: &(Time, Time)| it.1.min(until).0.saturating_sub(it.0.max(from).0);
-        Duration::micros(self.transfers.iter().map(overlap).sum())
+    /// The node about which a message changes another's mind, by timing out or by arriving.
+    pub fn evidence_about(&self, message: EventId) -> Option<NodeId> {
+        Some(self.suspicions.iter().rfind(|belief| belief.message == Some(message))?.about)
     }
 }
 

@@ -4,18 +4,22 @@
 use alloc::vec::Vec;
 
 use dynamo_core::{Duration, NodeId};
+use dynamo_sim::reach::are_connected;
 use dynamo_sim::{EventId, Moment, Time, Trace, View};
 
 use super::chronicle::{Chronicle, Step, Suspicion, is_among, last_sent};
+use super::hop::Hop;
 use crate::gossip::{self, Spread};
+use crate::wait::Wait;
 
 /// The subject of Gossip.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Rumour {
     /// No change and no failure so far.
     Nothing,
-    /// The latest membership change, and how each informed node learned of it, in order.
-    Change(Spread, Vec<Telling>),
+    /// The latest membership change; how each informed node learned of it, in order; and the hops
+    /// to the others, which are in flight or were lost to a fault that lasts.
+    Change(Spread, Vec<Telling>, Vec<Hop>),
     /// A node, and what each other running node believes about it.
     Health(NodeId, Vec<Belief>),
 }
@@ -31,6 +35,8 @@ pub struct Telling {
     pub message: Option<EventId>,
     /// When it stored the change.
     pub at: Time,
+    /// How long after the first node that was.
+    pub after: Duration,
 }
 
 /// What a node believes about another.
@@ -78,21 +84,41 @@ impl Rumour {
                 if !spread.uninformed.is_empty() || told > failure.map(|it| it.id) =>
             {
                 let mut tellings: Vec<Telling> = Vec::new();
+                let mut first = None;
                 for (_, step) in chronicle.steps(spread.stamp, events) {
                     if let Step::Learned { node, from, at } = *step {
                         // A node that has lost its disk learns it again.
                         tellings.retain(|it| it.node != node);
                         let (from, message) = from.unzip();
-                        tellings.push(Telling { node, from, message, at });
+                        let after = at.since(*first.get_or_insert(at));
+                        tellings.push(Telling { node, from, message, at, after });
                     }
                 }
                 tellings.retain(|it| spread.informed.contains(&it.node));
-                Rumour::Change(spread, tellings)
+                let hops = open_hops(chronicle, view, &spread);
+                Rumour::Change(spread, tellings, hops)
             }
             (.., Some(failure)) => health(trace, view, past, failure.about),
             _ => Rumour::Nothing,
         }
     }
+
+    /// Whether a timer decides what a node believes about the subject.
+    pub fn depends_on(&self, wait: &Wait) -> bool {
+        !wait.is_for_hint()
+            && matches!(self, Rumour::Health(about, _) if wait.peers.contains(about))
+    }
+}
+
+fn open_hops(chronicle: &Chronicle, view: &View, spread: &Spread) -> Vec<Hop> {
+    let is_open = |hop: &&Hop| {
+        let is_blocked =
+            || hop.is_lost && hop.end <= view.moment && !are_connected(view, hop.from, hop.to);
+        hop.stamp == spread.stamp
+            && (!hop.is_lost || spread.uninformed.contains(&hop.to))
+            && (hop.is_in_flight(view.moment) || is_blocked())
+    };
+    chronicle.hops().iter().filter(is_open).copied().collect()
 }
 
 fn health(trace: &Trace, view: &View, past: &[Suspicion], about: NodeId) -> Rumour {

@@ -38,7 +38,18 @@ impl Label {
 
 pub(super) fn paint(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item>) {
     let is_shown = |wait: &&Wait| scene.focus == Some(&wait.key) && scene.sees_into(wait.node);
-    let Some(wait) = scene.wait.filter(is_shown) else { return };
+    if let Some(wait) = scene.wait.filter(is_shown) {
+        paint_dials(scene, wait, room, items);
+    }
+}
+
+/// Draws a dial for each node that is waited for.
+pub(super) fn paint_dials(
+    scene: &Scene<'_>,
+    wait: &Wait,
+    room: &mut Room<'_>,
+    items: &mut Vec<Item>,
+) {
     let timers = scene.view.nodes.get(&wait.node).map(|node| &node.timers);
     let Some(span) = timers.and_then(|timers| timers.get(&wait.timer)) else { return };
     let labels = labels(scene, wait);

@@ -5,13 +5,14 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::{Change, Fact, Key, Message, MessageName, NodeId, Operation, TaskKind};
+use dynamo_sim::reach::{are_connected, is_running};
 use dynamo_sim::{TraceEvent, View};
 
 use super::narrator::{Narrator, named};
 use super::subject::{Kind, Subject};
 use super::timeline::{At, Timeline};
 use crate::gossip::{self, Spread};
-use crate::overview::{Rebalance, Telling, share, share_range};
+use crate::overview::{Hop, Rebalance, Telling, share, share_range};
 use crate::phrases::members::change_named;
 use crate::phrases::overview::{counted, news, unit};
 use crate::phrases::{key_words, length};
@@ -213,24 +214,30 @@ pub(super) fn moves(view: &View, it: &Rebalance) -> String {
 }
 
 /// In Gossip: who knows of a change.
-pub(super) fn spread(view: &View, spread: &Spread, tellings: &[Telling]) -> String {
-    let (Some(first), Some(last)) = (tellings.first(), tellings.last()) else {
-        return news(view, &spread.change);
-    };
-    let is_running = |node: &NodeId| view.nodes[node].is_up() && !view.nodes[node].machine.paused;
-    let name = view.name(last.node);
+pub(super) fn spread(view: &View, spread: &Spread, tellings: &[Telling], hops: &[Hop]) -> String {
+    let Some(last) = tellings.last() else { return news(view, &spread.change) };
+    let Spread { informed, uninformed, .. } = spread;
+    let flying: Vec<Hop> =
+        hops.iter().copied().filter(|hop| hop.is_in_flight(view.moment) && !hop.is_lost).collect();
+    let runs = |node: &NodeId| is_running(view, *node);
+    let can_hear = |node: &NodeId| informed.iter().any(|from| are_connected(view, *from, *node));
+    let (name, others) = (view.name(last.node), named(view, uninformed.iter().copied()));
     match last.from {
-        None => format!("An administrator tells {name}, and no other node."),
-        _ if spread.uninformed.is_empty() => format!(
-            "Gossip between random pairs reached every node in {}.",
-            length(last.at.since(first.at))
-        ),
-        _ if !spread.uninformed.iter().any(is_running) => {
-            format!(
-                "Every running node knows, but not {}.",
-                named(view, spread.uninformed.iter().copied())
-            )
+        Some(_) if uninformed.is_empty() => {
+            format!("Gossip between random pairs reached every node in {}.", length(last.after))
         }
+        _ if !flying.is_empty() => Hop::caption(view, &flying),
+        Some(_) if !uninformed.iter().any(runs) => {
+            format!("Every running node knows, but not {others}.")
+        }
+        _ if !informed.iter().any(runs) => "The news stops: no running node knows it.".into(),
+        _ if !view.links.cuts.is_empty()
+            && uninformed.iter().any(runs)
+            && !uninformed.iter().any(can_hear) =>
+        {
+            format!("The news stops at the partition: it cannot reach {others}.")
+        }
+        None => format!("An administrator tells {name}, and no other node."),
         Some(from) => format!("{} gossips with {name}, which now knows too.", view.name(from)),
     }
 }

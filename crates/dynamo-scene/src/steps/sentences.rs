@@ -34,7 +34,9 @@ pub fn state(view: &View, overview: Overview<'_>) -> Option<String> {
         Overview::Gossip(Rumour::Nothing) => {
             "Add a node to see the news spread, or crash one to see who notices.".into()
         }
-        Overview::Gossip(Rumour::Change(it, tellings)) => membership::spread(view, it, tellings),
+        Overview::Gossip(Rumour::Change(it, tellings, hops)) => {
+            membership::spread(view, it, tellings, hops)
+        }
         Overview::Gossip(Rumour::Health(node, beliefs)) => faults::suspicions(view, *node, beliefs),
     })
 }

@@ -1,12 +1,13 @@
 //! The player: the current simulation time, and how it advances.
 
 mod captions;
-mod deadline;
+mod gaps;
 mod lag;
 mod pace;
 mod schedule;
 mod scheduled;
 mod speed;
+mod watched;
 
 use std::collections::VecDeque;
 use std::mem::take;
@@ -21,6 +22,7 @@ use captions::Reading;
 use schedule::{Click, Topic};
 use scheduled::Progress;
 pub use speed::{Rate, STILL_FRAME, Speed};
+pub(crate) use watched::Watched;
 
 /// The only part of the state that changes with every frame.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -33,8 +35,6 @@ pub struct Player {
     progress: Option<Progress>,
     /// The action of free play that is playing.
     click: Option<Click>,
-    /// Where no schedule applies, the real time that is left for that action, in milliseconds.
-    deadline: Option<f64>,
 }
 
 /// Where the player is, and where it is going. A snapshot keeps no more of it.
@@ -182,7 +182,7 @@ impl Player {
     /// Forgets the stop and the stages behind it.
     pub(crate) fn clear_stop(&mut self) {
         self.set_course(None, self.is_playing());
-        (self.click, self.deadline) = (None, None);
+        self.click = None;
     }
 
     /// Plays to a stop, and then continues any compound action.

@@ -267,6 +267,10 @@ impl Session {
         if let Some(line) = self.document.line_of(at, &command) {
             self.player.move_to(stops::instant(&self.document.run, line, at));
         }
+        // Gossip would show the beliefs about the selected node in place of the news.
+        if matches!(command, Command::Membership { .. }) && self.mode() == Mode::Gossip {
+            self.selection_mut().pick = None;
+        }
         if let Command::Operation(operation) = command {
             self.selection_mut().focus = Some(operation.key);
         }

@@ -6,7 +6,7 @@ use dynamo_sim::until::Condition;
 use dynamo_sim::{EventId, Moment, Time};
 
 use super::Session;
-use crate::document::player::Speed;
+use crate::document::player::{Speed, Watched};
 use crate::trace::order::{self, Way, nearest_event};
 use crate::trace::search::{Progress, Search};
 use crate::trace::shared::SharedRun;
@@ -171,14 +171,23 @@ impl Session {
         if !self.player.is_playing() {
             return;
         }
-        let (mode, habits) = (self.mode(), &mut self.user.habits);
+        let (watched, habits) = (&self.watched(), &mut self.user.habits);
         let run = match millis {
-            Some(millis) => self.player.tick(&self.document, habits, mode, millis),
-            None => self.player.still(&self.document, habits, mode),
+            Some(millis) => self.player.tick(&self.document, habits, watched, millis),
+            None => self.player.still(&self.document, habits, watched),
         };
         self.extend(run);
         self.settle();
         self.player.release_caption();
+    }
+
+    fn watched(&self) -> Watched {
+        Watched::of(&self.selection, self.document.is_lesson() || !self.is_own())
+    }
+
+    /// Keeps the schedule true of the run and of the mode.
+    pub(super) fn follow_schedule(&mut self) {
+        self.player.prepare(&self.document, &self.user.habits, &self.watched());
     }
 
     fn show(&mut self, id: EventId, pick: Option<Pick>) {

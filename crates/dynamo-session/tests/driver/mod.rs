@@ -131,7 +131,7 @@ pub fn waited(session: &Session, millis: usize) -> Session {
 
 /// The caption on screen.
 pub fn caption(session: &Session) -> String {
-    if let Some(text) = session.player.lagging_caption() {
+    if let Some(text) = session.player.fixed_caption() {
         return text.into();
     }
     Sight::of(session, session.playhead()).caption(session.caption()).unwrap_or_default()

@@ -47,7 +47,10 @@ impl Recording {
 
     /// The captions. The last is the one that stays.
     pub fn lines(&self) -> Vec<Line> {
-        let beats = self.frames.chunk_by(|one, next| one.caption() == next.caption());
+        let beats = self.frames.chunk_by(|one, next| {
+            one.caption() == next.caption()
+                && one.player.fixed_caption() == next.player.fixed_caption()
+        });
         let mut lines: Vec<Line> =
             beats.map(|beat| Line { text: caption(&beat[0]), millis: beat.len() * TICK }).collect();
         lines.push(Line { text: caption(&self.rest), millis: 0 });

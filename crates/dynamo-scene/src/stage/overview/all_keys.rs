@@ -92,7 +92,7 @@ pub(in crate::stage) fn arrows(scene: &Scene<'_>, placement: &Placement) -> Vec<
         let title = format!("{giver} sent {keys} to {taker}");
         let (class, texts) = (format!("move {}", node_class(to)), [keys, count.to_string()].into());
         let message = moves.and_then(|it| it.last_transfer(from, to));
-        Arrow { from, to, class, texts, title, is_lost: false, message }
+        Arrow { from, to, class, texts, title, lost_at: None, message }
     };
     moves.iter().flat_map(|it| it.flows.iter()).map(arrow).collect()
 }
@@ -109,8 +109,7 @@ pub(in crate::stage) fn paint_writes(
     for flight in writes.take(MOST_WRITES) {
         let (from, to) = (flight.name.from, flight.name.to);
         let (Some(write), Endpoint::Node(node)) = (flight.message.as_write(), to) else { continue };
-        let stored = view.nodes.get(&node).and_then(|it| it.disk.get(&write.slot));
-        let is_new = stored.is_none_or(|it| !it.includes(&write.versions));
+        let is_new = crate::overview::is_new_to(view, node, write);
         let Some(way) = is_new.then(|| plan.way(from, to)).flatten() else { continue };
         let end = if scene.is_fast { None } else { barrier(scene, from, to, &way) };
         let at = way.at(part(flight, view.moment.time) * end.unwrap_or(1.0));

@@ -16,9 +16,6 @@ use crate::stage::parts::room::{Room, beside};
 use crate::stage::parts::scene::Scene;
 use crate::stage::parts::text::{SMALLEST, centred, text_width};
 
-/// The part of its way at which a message that timed out ends.
-const LOST: f64 = 0.8;
-
 pub(in crate::stage) struct Arrow {
     pub from: NodeId,
     pub to: NodeId,
@@ -27,8 +24,8 @@ pub(in crate::stage) struct Arrow {
     /// Its label, from the longest wording.
     pub texts: Vec<String>,
     pub title: String,
-    /// Whether it ends in a cross before it arrives.
-    pub is_lost: bool,
+    /// The part of its way at which it ends in a cross, if it does not arrive.
+    pub lost_at: Option<f64>,
     /// The message that a click selects, which is the last one if it stands for several.
     pub message: Option<EventId>,
 }
@@ -44,12 +41,16 @@ impl Arrow {
             (scene.plan, self.message.map_or("", |it| scene.mark(&Pick::Message(it))));
         let Some(way) = plan.way(self.from.into(), self.to.into()) else { return };
         let (id, class) = (self.id(), format!("arrow {}{picked}", self.class));
-        let end = if self.is_lost { LOST } else { 1.0 };
+        let end = self.lost_at.unwrap_or(1.0);
         let size = if plan.detail.has_body() { 11.0 } else { 7.0 };
         // The line ends inside its head, which would otherwise be blunt.
         let line = Shape::Path { d: way.line(way.before(end, size / 2.0)) };
         items.push(Item::new(&id, &class, line).titled(&self.title));
-        let d = if self.is_lost { cross(way.at(end), 6.0) } else { way.arrow(end, size) + "Z" };
+        let d = if self.lost_at.is_some() {
+            cross(way.at(end), 6.0)
+        } else {
+            way.arrow(end, size) + "Z"
+        };
         items.push(Item::new(id + ".head", class + " head", Shape::Path { d }));
         if let Some(id) = self.message {
             let target =
@@ -61,7 +62,7 @@ impl Arrow {
     /// Draws the label on the line or beside it, if there is room.
     pub fn paint_label(&self, plan: &Plan, room: &mut Room<'_>, items: &mut Vec<Item>) {
         let Some(way) = plan.way(self.from.into(), self.to.into()) else { return };
-        let tip = Area::new(way.at(if self.is_lost { LOST } else { 1.0 }), (18.0, 18.0));
+        let tip = Area::new(way.at(self.lost_at.unwrap_or(1.0)), (18.0, 18.0));
         let size = |text: &str| (text_width(text, SMALLEST * 0.9) + 12.0, 20.0);
         let on_line = self.texts.iter().flat_map(|text| {
             [0.45, 0.3, 0.6, 0.15].map(|part| (text, Area::new(way.at(part), size(text))))

@@ -10,7 +10,7 @@ use dynamo_sim::view::NodeView;
 
 use super::arrows::Arrow;
 use crate::layout::area::Area;
-use crate::overview::{Belief, Reason, Rumour, Telling};
+use crate::overview::{Belief, Hop, Reason, Rumour, Telling};
 use crate::phrases::length;
 use crate::phrases::overview::news;
 use crate::shape::{Item, Shape};
@@ -24,6 +24,8 @@ use crate::stage::tiles::nodes;
 
 /// With more informed nodes than this, times would hide the arrows.
 const MOST_TIMED: usize = 8;
+/// The part of its way at which a lost message ends, unless a partition stops it.
+const LOST: f64 = 0.8;
 
 /// The tile of a node: what it knows or believes.
 pub(in crate::stage) fn content(
@@ -36,7 +38,7 @@ pub(in crate::stage) fn content(
     let note = |text: &str| Note::new("state", "remark", text);
     let (class, note) = match rumour {
         Rumour::Nothing => ("", note("running")),
-        Rumour::Change(spread, tellings) => match tellings.iter().find(|it| it.node == node) {
+        Rumour::Change(spread, tellings, _) => match tellings.iter().find(|it| it.node == node) {
             Some(Telling { from: None, .. }) => (" knows", note("started it").or("first")),
             Some(_) => (" knows", note("knows")),
             None if spread.uninformed.contains(&node) => (" unaware", note("not yet")),
@@ -70,20 +72,27 @@ pub(in crate::stage) fn arrows(scene: &Scene<'_>, rumour: &Rumour) -> Vec<Arrow>
         class: class.into(),
         texts,
         title,
-        is_lost: class == "timeout",
+        lost_at: None,
         message,
     };
     match rumour {
         Rumour::Nothing => Vec::new(),
-        Rumour::Change(_, tellings) => {
+        Rumour::Change(_, tellings, hops) => {
             let told = |it: &Telling| {
-                let (from, after) = (it.from?, length(it.at.since(tellings[0].at)));
+                let (from, after) = (it.from?, length(it.after));
                 let title = format!("{} told {} after {after}", name(from), name(it.node));
                 let texts =
                     (scene.plan.detail.has_body() && tellings.len() <= MOST_TIMED).then_some(after);
                 Some(arrow(from, it.node, "told", texts.into_iter().collect(), title, it.message))
             };
-            tellings.iter().filter_map(told).collect()
+            let blocked =
+                hops.iter().filter(|hop| !hop.is_in_flight(scene.view.moment)).map(|hop| {
+                    let title = Hop::caption(scene.view, &[*hop]);
+                    let arrow =
+                        arrow(hop.from, hop.to, "blocked", Vec::new(), title, Some(hop.message));
+                    Arrow { lost_at: Some(lost_at(scene, hop)), ..arrow }
+                });
+            tellings.iter().filter_map(told).chain(blocked).collect()
         }
         Rumour::Health(about, beliefs) => {
             let evidence = |&Belief { by, reason, message, .. }: &Belief| match reason {
@@ -96,12 +105,19 @@ pub(in crate::stage) fn arrows(scene: &Scene<'_>, rumour: &Rumour) -> Vec<Arrow>
                     let long = waited.map(|it| format!("no reply in {}", length(it)));
                     let texts: Vec<String> = long.into_iter().chain(["no reply".into()]).collect();
                     let title = format!("{} got {} from {}", name(by), texts[0], name(*about));
-                    Some(arrow(by, *about, "timeout", texts, title, message))
+                    let arrow = arrow(by, *about, "timeout", texts, title, message);
+                    Some(Arrow { lost_at: Some(LOST), ..arrow })
                 }
             };
             beliefs.iter().filter_map(evidence).collect()
         }
     }
+}
+
+/// The part of its way that a lost hop travels.
+fn lost_at(scene: &Scene<'_>, hop: &Hop) -> f64 {
+    let (from, to) = (hop.from.into(), hop.to.into());
+    scene.plan.way(from, to).and_then(|way| barrier(scene, from, to, &way)).unwrap_or(LOST)
 }
 
 /// Draws the change and how many know it, outside the ring if there is room.
@@ -112,7 +128,7 @@ pub(in crate::stage) fn paint_count(
     room: &mut Room<'_>,
     items: &mut Vec<Item>,
 ) {
-    let (Rumour::Change(spread, _), plan) = (rumour, scene.plan) else { return };
+    let (Rumour::Change(spread, ..), plan) = (rumour, scene.plan) else { return };
     let (known, all) = (spread.informed.len(), spread.informed.len() + spread.uninformed.len());
     let (news, count) =
         (format!("“{}”", news(scene.view, &spread.change)), format!("{known} of {all} know"));
@@ -151,22 +167,48 @@ pub(in crate::stage) fn paint_count(
 /// Draws the messages that bear on the subject: gossip, or those to and from the node.
 pub(in crate::stage) fn paint_messages(scene: &Scene<'_>, rumour: &Rumour, items: &mut Vec<Item>) {
     // Gossip goes on for ever, and says nothing once all nodes know.
-    if matches!(rumour, Rumour::Change(spread, _) if spread.uninformed.is_empty()) {
+    if matches!(rumour, Rumour::Change(spread, ..) if spread.uninformed.is_empty()) {
         return;
+    }
+    let (hops, radius) = match rumour {
+        // Gossip without news must not distract from a hop.
+        Rumour::Change(.., hops) => (&hops[..], 3.5),
+        _ => (&[][..], 7.0),
+    };
+    for hop in hops.iter().filter(|hop| hop.is_in_flight(scene.view.moment)) {
+        paint_hop(scene, hop, items);
     }
     let mut d = String::new();
     // What waits at a paused node is no longer on its way.
     let is_paused = |to| matches!(to, Endpoint::Node(it) if scene.view.nodes.get(&it).is_some_and(|it| it.machine.paused));
-    for flight in scene.view.flights.values().filter(|it| !is_paused(it.name.to)) {
+    for (sent, flight) in scene.view.flights.iter().filter(|(_, flight)| !is_paused(flight.name.to))
+    {
         let (from, to) = (flight.name.from, flight.name.to);
         let is_relevant = match rumour {
             Rumour::Health(about, _) => [from, to].contains(&(*about).into()),
+            _ if hops.iter().any(|hop| hop.message == *sent) => false,
             _ => matches!(*flight.message, Message::Gossip(_) | Message::History(_)),
         };
         let Some(way) = is_relevant.then(|| scene.plan.way(from, to)).flatten() else { continue };
         let end = barrier(scene, from, to, &way).unwrap_or(1.0);
-        d += &Shape::Circle { at: way.at(part(flight, scene.view.moment.time) * end), radius: 5.0 }
+        d += &Shape::Circle { at: way.at(part(flight, scene.view.moment.time) * end), radius }
             .path();
     }
     items.push(Item::new("gossip.messages", "bead flying current strong", Shape::Path { d }));
+}
+
+/// Draws the news on its way, and behind it the line that becomes its arrow.
+fn paint_hop(scene: &Scene<'_>, hop: &Hop, items: &mut Vec<Item>) {
+    let Some(way) = scene.plan.way(hop.from.into(), hop.to.into()) else { return };
+    let [elapsed, whole] = [scene.view.moment, hop.end]
+        .map(|until| until.time.since(hop.start.time).as_micros().max(1) as f64);
+    let reached = elapsed / whole * if hop.is_lost { lost_at(scene, hop) } else { 1.0 };
+    let id = format!("hop.{}", hop.message.0);
+    let radius = if scene.plan.detail.has_body() { 9.0 } else { 6.0 };
+    items.push(Item::new(&id, "arrow hop", Shape::Path { d: way.line(reached) }));
+    items.push(Item::new(
+        id + ".news",
+        "bead flying current strong",
+        Shape::Circle { at: way.at(reached), radius },
+    ));
 }

@@ -13,6 +13,8 @@ pub(super) struct Reading {
     record: Option<EventId>,
     /// The time left to read it, in milliseconds.
     left: f64,
+    /// The fixed caption with which a schedule has just ended.
+    pub last_text: Option<String>,
 }
 
 impl Reading {
@@ -22,7 +24,7 @@ impl Reading {
 
     /// Shows a caption whose time the schedule keeps.
     pub fn show(&mut self, record: Option<EventId>) {
-        *self = Reading { record, left: 0.0 };
+        *self = Reading { record, ..Reading::default() };
     }
 
     /// The caption that needs no more time. One that was shown during a pause has been read.
@@ -36,6 +38,12 @@ impl Player {
     /// The record whose caption is being read.
     pub fn caption(&self) -> Option<EventId> {
         self.reading.record
+    }
+
+    /// The caption that is being read, unless it is that of a record or of the state on screen.
+    pub fn fixed_caption(&self) -> Option<&str> {
+        self.lagging_caption()
+            .or_else(|| self.progress.as_ref().filter(|_| self.is_playing())?.fixed_caption())
     }
 
     /// Shows the newest caption at once.
@@ -64,6 +72,6 @@ impl Player {
     fn begin_reading(&mut self, run: &SharedRun, record: Option<EventId>) {
         let view = run.get().view_at(self.playhead());
         let left = run.caption(&view, record).map_or(0.0, |caption| reading_time(&caption.text));
-        self.reading = Reading { record, left };
+        self.reading = Reading { record, left, last_text: None };
     }
 }

@@ -5,7 +5,7 @@ use dynamo_core::RequestId;
 use dynamo_sim::Moment;
 
 use super::Player;
-use super::deadline::Gaps;
+use super::gaps::Gaps;
 use super::schedule::GLANCE;
 use crate::trace::shared::SharedRun;
 
@@ -31,7 +31,7 @@ impl Player {
     }
 
     /// The caption until it has.
-    pub fn lagging_caption(&self) -> Option<&str> {
+    pub(super) fn lagging_caption(&self) -> Option<&str> {
         self.lag.first().map(|remainder| remainder.caption.as_str())
     }
 

@@ -1,15 +1,13 @@
-//! Advances playback. One key follows its schedule. Workloads and the other modes play at a rate:
-//! slow near events, fast where nothing happens.
+//! Advances playback, which follows its schedule. Workloads play at a rate instead: slow near
+//! events, fast where nothing happens.
 
 use dynamo_core::Duration;
-use dynamo_sim::script::Workload;
 use dynamo_sim::{Moment, Time};
 use itertools::Itertools;
 
 use super::speed::{Rate, SLOWEST, STILL_FRAME, Speed};
-use super::{Habits, Player};
+use super::{Habits, Player, Watched};
 use crate::document::Document;
-use crate::selection::Mode;
 use crate::trace::shared::SharedRun;
 use crate::trace::stops;
 
@@ -31,16 +29,6 @@ const MOST_IN_A_FRAME: usize = 3;
 /// The longest step of one frame, so that time does not jump after the tab was suspended; in
 /// milliseconds.
 const LONGEST_FRAME: f64 = 100.0;
-
-/// How many times faster than One key the other modes play, and how they play a single request or
-/// the spread of a change.
-const OVERVIEW_PACE: f64 = 10.0;
-const FOLLOWED_PACE: f64 = 2.0;
-/// About how long all transfers of a change take to play, in milliseconds, and their lowest pace.
-const TRAVEL: f64 = 3_000.0;
-const SLOWEST_TRAVEL: f64 = 0.5;
-/// Transfers and gossip within this time belong to one change.
-const NEARBY: Duration = Duration::seconds(2);
 
 /// The automatic rate at this distance from the nearest event, in milliseconds. A hop takes long
 /// enough to be followed, and any idle time less than a second. A workload's hops are not followed.
@@ -89,12 +77,22 @@ fn instants(run: &SharedRun, from: Time, until: Time) -> usize {
 }
 
 impl Player {
+    /// Schedules what is about to play, so that its first picture has its caption. One key takes
+    /// that from a record, and responds sooner if it plans with the next frame.
+    pub(crate) fn prepare(&mut self, document: &Document, habits: &Habits, watched: &Watched) {
+        self.drop_outdated_schedule(&document.run, watched);
+        let is_due = self.is_playing() && !self.is_lagging() && habits.speed == Speed::Automatic;
+        if is_due && self.progress.is_none() && !watched.shows_every_step() {
+            self.progress = self.plan(&runs(document, &document.run), habits, watched);
+        }
+    }
+
     /// Plays on for so many milliseconds of real time, and returns the run as far as it is simulated.
     pub(crate) fn tick(
         &mut self,
         document: &Document,
         habits: &mut Habits,
-        mode: Mode,
+        watched: &Watched,
         millis: f64,
     ) -> SharedRun {
         let millis = millis.clamp(0.0, LONGEST_FRAME);
@@ -103,14 +101,13 @@ impl Player {
         let run = document.run.clone().known_to(soon);
         run.work_ahead(soon);
         let runs = runs(document, &run);
-        if mode == Mode::Key
-            && habits.speed == Speed::Automatic
-            && let Some(moment) = self.follow_schedule(&runs, habits, Some(millis))
+        if habits.speed == Speed::Automatic
+            && let Some(moment) = self.follow_schedule(&runs, habits, watched, Some(millis))
         {
             self.advance(moment, moment.time >= run.limit());
             return run;
         }
-        let run = self.play_at_rate(document, &runs, habits.speed, mode, millis);
+        let run = self.play_at_rate(document, &runs, habits.speed, millis);
         self.read_on(&run, now, millis);
         run
     }
@@ -121,7 +118,6 @@ impl Player {
         document: &Document,
         runs: &[SharedRun],
         speed: Speed,
-        mode: Mode,
         millis: f64,
     ) -> SharedRun {
         let (run, now) = (runs[0].clone(), self.playhead());
@@ -138,12 +134,8 @@ impl Player {
             Speed::Fixed(run, real) => f64::from(run) / f64::from(real),
             _ => automatic_rate(far(before).min(far(next)), run.index().loads.at(now).is_some()),
         };
-        let pace = if is_automatic { self.pace(&document.run, mode) } else { 1.0 };
-        let hurry = match mode {
-            _ if !is_automatic => 1.0,
-            Mode::Keys | Mode::Gossip if run.index().loads.at(now).is_none() => pace,
-            _ => hurry(&run, now).max(pace),
-        };
+        let pace = self.stop().filter(|_| is_automatic).map_or(1.0, |stop| stop.pace);
+        let hurry = if is_automatic { hurry(&run, now).max(pace) } else { 1.0 };
         // A workload speeds up to real time at most.
         let fastest = pace * MOST_REQUESTS / run.index().loads.rate(now).max(MOST_REQUESTS);
         rate = (rate * hurry.min(1.0)).max((rate * hurry).min(fastest));
@@ -164,9 +156,6 @@ impl Player {
         {
             time = time.min(next.time);
         }
-        if is_automatic {
-            time = time.max(self.due_after(&run, millis).unwrap_or(time));
-        }
         // At the highest speeds, a frame reaches beyond what has been played.
         let run = run.known_to(time);
         let end = self.end_of_run(document, &run, time);
@@ -179,53 +168,25 @@ impl Player {
         run
     }
 
-    /// How many times faster than usual the run plays. All keys and Gossip do not draw most events, so
-    /// they hurry, except while their subject is in flight.
-    fn pace(&self, run: &SharedRun, mode: Mode) -> f64 {
-        let awaited = self.stop().map_or(1.0, |stop| stop.pace);
-        let (index, now, time) = (run.index(), self.playhead(), self.playhead().time);
-        let travel =
-            |from, until| index.chronicle.transfer_time(from, until).as_micros() as f64 / 1_000.0;
-        // A short workload of writes only fills the cluster, and is not there to be watched.
-        let is_batch = |it: Workload| {
-            it.reads == dynamo_sim::rate::Rate::NEVER && it.length < Duration::seconds(1)
-        };
-        match mode {
-            Mode::Key => awaited,
-            _ if index.loads.at(now).is_some_and(|it| !is_batch(it)) => awaited,
-            Mode::Keys if travel(time, time + Duration::millis(2)) > 0.0 => {
-                let all = travel(Time(time.0.saturating_sub(NEARBY.as_micros())), time + NEARBY);
-                (all * SLOWEST / TRAVEL).max(SLOWEST_TRAVEL)
-            }
-            Mode::Gossip if index.chronicle.is_spreading(time, time + NEARBY) => FOLLOWED_PACE,
-            _ if index.chronicle.requested(run.events_at(now)).is_some() => {
-                awaited.max(FOLLOWED_PACE)
-            }
-            _ => awaited.max(OVERVIEW_PACE),
-        }
-    }
-
     /// Jumps to the next caption, without motion in between.
     pub(crate) fn still(
         &mut self,
         document: &Document,
         habits: &mut Habits,
-        mode: Mode,
+        watched: &Watched,
     ) -> SharedRun {
         let now = self.playhead();
         let run = document.run.clone().known_to(now.time + Duration::millis(500));
-        if mode == Mode::Key
-            && let Some(moment) = self.follow_schedule(&runs(document, &run), habits, None)
-        {
+        if let Some(moment) = self.follow_schedule(&runs(document, &run), habits, watched, None) {
             self.advance(moment, moment.time >= run.limit());
             return run;
         }
-        let run = self.unscheduled_still(document, run, mode);
+        let run = self.unscheduled_still(document, run);
         self.read_on(&run, now, STILL_FRAME.into());
         run
     }
 
-    fn unscheduled_still(&mut self, document: &Document, run: SharedRun, mode: Mode) -> SharedRun {
+    fn unscheduled_still(&mut self, document: &Document, run: SharedRun) -> SharedRun {
         if self.is_live(&document.run) {
             let time = self.playhead().time + Duration::millis(STILL_FRAME.into());
             let run = run.known_to(time);
@@ -233,20 +194,13 @@ impl Player {
             self.advance(Moment::at(end.unwrap_or(time)), end.is_some());
             return run;
         }
-        // The other modes describe states and not events, so their stills are further apart.
-        let skipped = Duration::millis(if mode == Mode::Key { 0 } else { 250 });
         let behind = |run: &SharedRun| {
             let mut moments = run.index().steps.cues().iter().map(|it| it.moment);
             let now = self.playhead();
-            moments.find(|moment| *moment > now && moment.time >= now.time + skipped)
+            moments.find(|moment| *moment > now)
         };
         let next = runs(document, &run).iter().filter_map(behind).min();
         let next = next.unwrap_or(Moment::at(run.known_until()));
-        let next = if self.is_overdue(STILL_FRAME.into()) {
-            self.stop().map_or(next, |it| it.end)
-        } else {
-            next
-        };
         let end = self.end_of_run(document, &run, next.time);
         self.advance(end.filter(|end| *end != next.time).map_or(next, Moment::at), end.is_some());
         run

@@ -1,10 +1,13 @@
-//! The schedule of automatic playback in One key: which moment and caption are shown after how much
+//! The schedule of automatic playback: which moment and caption are shown after how much
 //! real time. It is a pure function of the run and of what the viewer has seen.
 //!
 //! A schedule is a sequence of *beats*. A beat is one caption with the motion that it describes,
-//! and that motion is slowed until the caption can be read.
+//! and that motion is slowed until the caption can be read. One key has a beat for each cue of a
+//! step. The other modes draw less, and have one for each of their *highlights*.
 
 mod beats;
+mod entries;
+mod highlights;
 mod motions;
 
 use std::mem::Discriminant;
@@ -13,6 +16,7 @@ use dynamo_core::{Fact, MessageKind};
 use dynamo_scene::steps::{Kind, Plot};
 use dynamo_sim::{EventId, Moment, TraceEvent};
 
+use super::Watched;
 use crate::trace::shared::SharedRun;
 use beats::Rank;
 pub(super) use beats::{Beat, GLANCE, reading_time};
@@ -46,6 +50,7 @@ pub(super) enum Topic {
     Cue { step: Option<Kind>, event: Discriminant<TraceEvent>, fact: Option<Discriminant<Fact>> },
     Message { step: Option<Kind>, kind: MessageKind },
     Passage(Discriminant<Plot>),
+    Highlight(Feature),
     Motion(Feature),
 }
 
@@ -53,12 +58,15 @@ pub(super) enum Topic {
 pub(super) struct Showing<'a> {
     /// The run that has the captions, and any that is drawn beside it.
     pub runs: &'a [SharedRun],
+    pub watched: &'a Watched,
     pub start: Moment,
     pub end: Moment,
     /// Whether playback rests at the end, where the last caption can be read at leisure.
     pub rests: bool,
     /// The caption that has been read at the start.
     pub read: Option<EventId>,
+    /// Its text, if that was not its record's.
+    pub last_text: Option<&'a str>,
     pub seen: &'a [Topic],
     /// How many times faster than usual messages move.
     pub pace: f64,
@@ -106,7 +114,9 @@ impl Showing<'_> {
 
     fn limits(&self, motions: &Motions) -> Option<Times> {
         let Some(click) = self.click else { return self.is_action.then_some(LONGEST) };
-        if !self.is_action || self.later_stages > 0 || click.spent > 0.0 {
+        // The number of hops and levels grows with the cluster and its keys.
+        let has_rounds = motions.highlights.iter().any(|highlight| highlight.feature.is_round());
+        if has_rounds || !self.is_action || self.later_stages > 0 || click.spent > 0.0 {
             return Some(LONGEST);
         }
         let base = if self.is_request && motions.is_healthy { HEALTHY } else { EVENTFUL };

@@ -1,4 +1,5 @@
-//! Follows the schedule, and makes a new one whenever the run, the stop or the playhead has changed.
+//! Follows the schedule, and makes a new one whenever the run, the stop, the playhead or the mode
+//! has changed.
 
 use std::rc::Rc;
 
@@ -7,7 +8,8 @@ use dynamo_sim::{EventId, Moment};
 
 use super::schedule::{Click, Schedule, Showing};
 use super::speed::{Rate, STILL_FRAME};
-use super::{Habits, Player};
+use super::{Habits, Player, Watched};
+use crate::selection::Mode;
 use crate::trace::shared::SharedRun;
 
 /// A script is scheduled in parts of about so many cues and records, so that no frame stalls.
@@ -28,6 +30,7 @@ pub(super) struct Progress {
     run: SharedRun,
     stop: Option<Moment>,
     playhead: Moment,
+    watched: Watched,
 }
 
 impl Player {
@@ -35,7 +38,6 @@ impl Player {
     pub(crate) fn begin_click(&mut self, habits: &Habits) {
         self.click = self.stop().map(|_| Click { spent: 0.0, known: habits.seen.len() });
         self.progress = None;
-        self.set_deadline();
     }
 
     /// The moment after so much more real time, or else of the next still. There is none under a
@@ -44,15 +46,11 @@ impl Player {
         &mut self,
         runs: &[SharedRun],
         habits: &mut Habits,
+        watched: &Watched,
         millis: Option<f64>,
     ) -> Option<Moment> {
-        let stop = self.stop().map(|stop| stop.end);
-        let valid = self.progress.take().filter(|progress| {
-            progress.run.is_same_run(&runs[0])
-                && progress.stop == stop
-                && progress.playhead == self.playhead()
-        });
-        let mut progress = valid.or_else(|| self.plan(runs, habits))?;
+        self.drop_outdated_schedule(&runs[0], watched);
+        let mut progress = self.progress.take().or_else(|| self.plan(runs, habits, watched))?;
         let first = progress.beat;
         let moment = match millis {
             Some(millis) => progress.play(millis, &mut self.rate),
@@ -69,34 +67,60 @@ impl Player {
             click.spent += progress.schedule.share;
         }
         self.reading.show(progress.caption());
+        if let (None, Some(last)) = (moment, progress.schedule.beats.last()) {
+            self.reading.last_text = last.fixed_caption().map(String::from);
+        }
         let playhead = moment.unwrap_or(progress.end).max(self.playhead());
         self.progress = moment.map(|_| Progress { playhead, ..progress });
         Some(playhead)
     }
 
-    fn plan(&self, runs: &[SharedRun], habits: &Habits) -> Option<Progress> {
+    pub(super) fn drop_outdated_schedule(&mut self, run: &SharedRun, watched: &Watched) {
+        self.progress = self.progress.take().filter(|progress| {
+            progress.run.is_same_run(run)
+                && progress.stop == self.stop().map(|stop| stop.end)
+                && progress.playhead == self.playhead()
+                && progress.watched == *watched
+        });
+    }
+
+    pub(super) fn plan(
+        &self,
+        runs: &[SharedRun],
+        habits: &Habits,
+        watched: &Watched,
+    ) -> Option<Progress> {
         let (run, start) = (&runs[0], self.playhead());
-        if run.index().loads.at(start).is_some() {
+        if run.index().loads.at(start).is_some_and(|workload| !watched.is_batch(workload))
+            || self.is_live(run)
+        {
             return None;
         }
         let stop = self.stop().map(|stop| stop.end);
         let is_action = self.stop().is_some_and(|stop| !stop.awaited.is_empty());
         let goal = stop.or_else(|| runs.iter().filter_map(|run| last_event(run, start)).max())?;
         let part = if is_action { None } else { end_of_part(run, start) };
-        let end =
-            [part, run.index().loads.next_start(start)].into_iter().flatten().fold(goal, Ord::min);
+        // A step of a script can choose a mode that draws what this one would skip.
+        let may_skip = !is_action && self.click.is_none() && !watched.shows_every_step();
+        let command = if may_skip { next_command(run, start) } else { None };
+        let end = [part, command, run.index().loads.next_start(start)]
+            .into_iter()
+            .flatten()
+            .fold(goal, Ord::min);
         if end <= start {
             return None;
         }
         let showing = Showing {
             runs,
+            watched,
             start,
             end,
             rests: Some(end) == stop && !self.has_stages(),
             read: self.reading.read(run, start),
+            last_text: self.reading.last_text.as_deref(),
             // The tour and lessons are watched once, so every caption is read.
             seen: self.click.and_then(|click| habits.seen.get(..click.known)).unwrap_or_default(),
-            pace: self.stop().map_or(1.0, |stop| stop.pace),
+            pace: self.stop().filter(|_| watched.mode == Mode::Key).map_or(1.0, |stop| stop.pace),
             is_action,
             is_request: self.stop().is_some_and(|stop| stop.awaited.is_only_requests()),
             later_stages: self.course().map_or(0, |course| course.queue.len()),
@@ -111,6 +135,7 @@ impl Player {
             run: run.clone(),
             stop,
             playhead: start,
+            watched: watched.clone(),
         })
     }
 }
@@ -120,6 +145,11 @@ fn last_event(run: &SharedRun, now: Moment) -> Option<Moment> {
     let (told, horizon) = (&run.index().told, run.horizon());
     let reached = told.partition_point(|moment| moment.time < horizon || horizon <= now.time);
     told[..reached].last().copied()
+}
+
+fn next_command(run: &SharedRun, now: Moment) -> Option<Moment> {
+    let commands = run.index().steps.all().iter().filter(|step| !step.commands.is_empty());
+    commands.map(|step| step.start).filter(|start| start.time > now.time).min()
 }
 
 fn end_of_part(run: &SharedRun, start: Moment) -> Option<Moment> {
@@ -133,6 +163,10 @@ fn end_of_part(run: &SharedRun, start: Moment) -> Option<Moment> {
 }
 
 impl Progress {
+    pub(super) fn fixed_caption(&self) -> Option<&str> {
+        self.schedule.beats.get(self.beat)?.fixed_caption()
+    }
+
     fn caption(&self) -> Option<EventId> {
         self.schedule.beats.get(self.beat).or(self.schedule.beats.last())?.record
     }

@@ -3,20 +3,20 @@
 use std::mem::discriminant;
 
 use dynamo_core::Duration;
-use dynamo_scene::steps::{Caption, Kind, Plot, Steps, noted};
-use dynamo_sim::{EventId, Moment};
+use dynamo_scene::overview::Hop;
+use dynamo_scene::steps::{Plot, noted};
+use dynamo_sim::{EventId, Moment, View};
 
-use super::motions::{Motion, Motions, Span};
+use super::entries::{self, Entry, Subject, ends_step};
+use super::motions::{Feature, Motion, Motions, Span};
 use super::{Showing, Topic};
+use crate::selection::Mode;
 
 /// The time to read a word, and to recognize a known caption; in milliseconds.
 const WORD: f64 = 250.0;
 pub const GLANCE: f64 = 400.0;
 /// The part of a caption's time in which nothing has to move.
 const STILL_SHARE: f64 = 0.1;
-/// A cue is skipped if this many follow it within `CROWDED`.
-const READABLE: usize = 10;
-const CROWDED: Duration = Duration::millis(50);
 
 /// The order in which captions are left out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -46,14 +46,10 @@ pub(in crate::document::player) struct Beat {
     /// Whether its caption is also that of the picture at which playback rests.
     pub is_result: bool,
     pub(super) text: String,
+    /// Whether that text is shown, and not what the record says of each frame.
+    is_fixed: bool,
     pub(super) rank: Rank,
     pub(super) spans: Vec<Span>,
-}
-
-/// Where a caption appears.
-struct Entry {
-    moment: Moment,
-    record: Option<EventId>,
 }
 
 /// The time to read a text, in milliseconds.
@@ -64,7 +60,7 @@ pub fn reading_time(text: &str) -> f64 {
 
 pub(super) fn of(showing: &Showing<'_>, motions: &Motions) -> Vec<Beat> {
     let run = &showing.runs[0];
-    let entries = entries(showing);
+    let entries = entries::of(showing, &motions.highlights);
     let mut cursor = run.get().cursor();
     let mut beats: Vec<Beat> = Vec::new();
     // Until then, the featured message of the last caption is in flight.
@@ -72,8 +68,7 @@ pub(super) fn of(showing: &Showing<'_>, motions: &Motions) -> Vec<Beat> {
     for (index, entry) in entries.iter().enumerate() {
         let end = entries.get(index + 1).map_or(showing.end, |next| next.moment);
         cursor.seek(&run.get(), entry.moment);
-        let caption = run.caption(cursor.view(), entry.record);
-        let mut beat = Beat::new(showing, motions, entry, end, caption);
+        let mut beat = Beat::new(showing, motions, entry, end, cursor.view());
         let is_instant = end.time == entry.moment.time && index + 1 < entries.len();
         if is_instant && beat.rank < Rank::Required {
             continue;
@@ -93,6 +88,11 @@ pub(super) fn of(showing: &Showing<'_>, motions: &Motions) -> Vec<Beat> {
             && beat.topics.first().is_some_and(|topic| showing.seen.contains(topic))
             && !entry.record.is_some_and(|record| ends_step(&run.index().steps, record));
         match beats.last_mut() {
+            // Nothing is drawn before the first highlight, so a caption there would only flash.
+            Some(last) if last.is_silent() && matches!(entry.subject, Subject::Highlight(_)) => {
+                beat.spans.splice(..0, last.spans.drain(..));
+                *last = beat;
+            }
             Some(last) if is_detail && last.rank != Rank::Waiting => last.absorb(beat),
             Some(last) if last.text == beat.text || interrupts => last.absorb(beat),
             _ => beats.push(beat),
@@ -100,45 +100,24 @@ pub(super) fn of(showing: &Showing<'_>, motions: &Motions) -> Vec<Beat> {
     }
     if showing.rests {
         cursor.seek(&run.get(), showing.end);
-        let result = run.caption(cursor.view(), run.index().steps.paused(showing.end));
+        let result = text(showing, cursor.view(), run.index().steps.paused(showing.end));
+        if let [only] = &mut beats[..]
+            && only.is_silent()
+            && !showing.watched.shows_every_step()
+        {
+            (only.text, only.is_fixed) = (result.clone().unwrap_or_default(), true);
+        }
         for beat in &mut beats {
-            beat.is_result = result.as_ref().is_some_and(|result| result.text == beat.text);
+            beat.is_result = result.as_ref() == Some(&beat.text);
         }
     }
     beats
 }
 
-/// The caption at the start, and then the passages and the cues outside them.
-fn entries(showing: &Showing<'_>) -> Vec<Entry> {
-    let run = &showing.runs[0];
-    let steps = &run.index().steps;
-    let is_shown = |moment: Moment| showing.start < moment && moment <= showing.end;
-    let mut entries =
-        vec![Entry { moment: showing.start, record: run.playing_caption(showing.start) }];
-    for (index, cue) in steps.cues().iter().enumerate().filter(|(_, cue)| is_shown(cue.moment)) {
-        let later = steps.cues().get(index + READABLE);
-        let is_crowded = later.is_some_and(|later| later.moment.time <= cue.moment.time + CROWDED);
-        let moment = match steps.passage(cue.moment) {
-            None => cue.moment,
-            // What happens during a hint's flight is told when that has arrived.
-            Some(passage)
-                if matches!(passage.plot, Plot::Fallback { .. })
-                    && passage.start.time < cue.moment.time =>
-            {
-                Moment::at(passage.end.time + Duration::micros(1))
-            }
-            Some(_) => continue,
-        };
-        let is_first = index == 0;
-        if (is_first || !is_crowded) && is_shown(moment) {
-            entries.push(Entry { moment, record: Some(cue.record) });
-        }
-    }
-    for passage in steps.passages().iter().filter(|passage| is_shown(passage.start)) {
-        let index = entries.partition_point(|entry| entry.moment <= passage.start);
-        entries.insert(index, Entry { moment: passage.start, record: Some(passage.record) });
-    }
-    entries
+/// The caption of a view in the mode that is watched.
+fn text(showing: &Showing<'_>, view: &View, record: Option<EventId>) -> Option<String> {
+    let watched = showing.watched;
+    showing.runs[0].caption_in(watched.mode, view, watched.pick.as_ref(), watched.client, record)
 }
 
 /// The featured messages that are sent at a moment.
@@ -147,20 +126,16 @@ fn featured(motions: &Motions, sent: Moment) -> impl Iterator<Item = &Motion> {
     messages.filter(move |motion| motion.feature.is_some() && motion.start == sent.time)
 }
 
-/// Whether a record is the last that a step has to tell.
-fn ends_step(steps: &Steps, record: EventId) -> bool {
-    steps.step_of(record).is_some_and(|step| step.record == record || step.kind == Kind::Command)
-}
-
 impl Beat {
     fn new(
         showing: &Showing<'_>,
         motions: &Motions,
-        entry: &Entry,
+        entry: &Entry<'_>,
         end: Moment,
-        caption: Option<Caption>,
+        view: &View,
     ) -> Beat {
-        let Entry { moment: start, record } = *entry;
+        let Entry { moment: start, record, subject } = *entry;
+        let caption = showing.runs[0].caption(view, record);
         let (steps, run) = (&showing.runs[0].index().steps, showing.runs[0].get());
         let passage = steps.passage(start).filter(|passage| Some(passage.record) == record);
         let topic =
@@ -200,16 +175,60 @@ impl Beat {
         let still =
             passage.map_or(start, |_| Moment::at(start.time + Duration::micros(2)).min(end));
         let spans = motions.spans(showing, start, end);
-        Beat {
+        let cue = Beat {
             record,
             still,
             topics: topics.collect(),
             reading,
             is_result: false,
             text,
+            is_fixed: false,
             rank,
             spans,
+        };
+        match subject {
+            _ if is_narrated => Beat { is_fixed: showing.watched.mode != Mode::Key, ..cue },
+            Subject::Cue if showing.watched.mode == Mode::Key => cue,
+            // The caption on screen stays until something is drawn.
+            Subject::Cue => {
+                let shown =
+                    showing.last_text.map(String::from).or_else(|| self::text(showing, view, None));
+                Beat { reading: 0.0, ..cue.reworded(shown.unwrap_or_default(), Rank::Plain, None) }
+            }
+            Subject::Result => {
+                let state = self::text(showing, view, None).unwrap_or_default();
+                cue.reworded(state, Rank::Required, None)
+            }
+            Subject::Highlight(highlight) => {
+                let topic = Topic::Highlight(highlight.feature);
+                let beat = cue.reworded(highlight.text.clone(), Rank::Featured, Some(topic));
+                let reading = if showing.seen.contains(&topic) { GLANCE } else { beat.reading };
+                Beat { reading, still: highlight.still().min(end), ..beat }
+            }
         }
+    }
+
+    /// The same motion under another caption than its record's, which the viewer then has not seen.
+    fn reworded(mut self, text: String, rank: Rank, topic: Option<Topic>) -> Beat {
+        self.topics.retain(|topic| matches!(topic, Topic::Motion(_)));
+        self.topics.extend(topic);
+        Beat { reading: reading_time(&text), text, is_fixed: true, rank, ..self }
+    }
+
+    /// Its caption, unless that is its record's.
+    pub fn fixed_caption(&self) -> Option<&str> {
+        self.is_fixed.then_some(&self.text)
+    }
+
+    /// Whether nothing moves in it, and playback need not stand still for it.
+    fn is_silent(&self) -> bool {
+        self.rank < Rank::Required && self.slowest_motion() == 0.0
+    }
+
+    fn names_hops(&self) -> bool {
+        self.topics
+            .iter()
+            .any(|topic| matches!(topic, Topic::Highlight(Feature::Hop | Feature::LostHop)))
     }
 
     /// The real time of its spans, in milliseconds.
@@ -228,6 +247,10 @@ impl Beat {
 
     /// Goes on through the next beat.
     pub(super) fn absorb(&mut self, next: Beat) {
+        if self.names_hops() && next.names_hops() {
+            self.text = Hop::MANY.into();
+            self.reading = self.reading.min(reading_time(Hop::MANY));
+        }
         self.spans.extend(next.spans);
         self.topics.extend(next.topics);
     }

@@ -6,8 +6,10 @@ use dynamo_scene::steps::{Kind, Plot, Steps};
 use dynamo_sim::trace::Access;
 use dynamo_sim::{EventId, Moment, Time, TraceEvent, View, hold};
 
+use super::highlights::{self, Highlight};
 use super::{Showing, Times, Topic};
 use crate::document::player::speed::SLOWEST;
+use crate::selection::Mode;
 use crate::trace::shared::SharedRun;
 
 /// The real time of a message's flight, in milliseconds. A quick one takes less.
@@ -17,6 +19,8 @@ const FEATURED: Times = Times { new: 850.0, known: 430.0 };
 const TIMER: Times = Times { new: 1_050.0, known: 430.0 };
 /// A motion that takes longer seems to stand still.
 const CRAWL: f64 = 4_000.0;
+/// The longest time of a highlight, however many messages follow each other in it.
+const HIGHLIGHT: Times = Times { new: 3_400.0, known: 2_000.0 };
 /// The longest time of a stretch without motion, within an action and in a script.
 const GAP: f64 = 80.0;
 const SCRIPT_GAP: f64 = 250.0;
@@ -31,9 +35,35 @@ pub enum Feature {
     Conflict,
     Timeout,
     HintTimer,
+    /// In All keys, the replicas of one put, and of many.
+    Write,
+    Batch,
+    /// In Gossip, news that arrives, and news that is lost.
+    Hop,
+    LostHop,
+    /// In Gossip, the messages that begin and end a suspicion.
+    Unanswered,
+    Reply,
+    /// A level of a Merkle tree.
+    Level,
+}
+
+impl Feature {
+    /// Whether it is one of a series, each of which adds to the picture.
+    pub fn is_round(self) -> bool {
+        matches!(self, Feature::Hop | Feature::LostHop | Feature::Level)
+    }
+}
+
+/// A message, from its sending until it arrives or is lost.
+pub struct Flight {
+    pub id: EventId,
+    pub start: Moment,
+    pub end: Time,
 }
 
 /// A message in flight, or a timer that is drawn.
+#[derive(Clone)]
 pub struct Motion {
     pub start: Time,
     pub end: Time,
@@ -53,6 +83,7 @@ pub struct Span {
 
 pub struct Motions {
     pub all: Vec<Motion>,
+    pub highlights: Vec<Highlight>,
     /// Whether they include no timer and no featured message.
     pub is_healthy: bool,
     /// The timers after the first, and one more if a request is forwarded.
@@ -66,19 +97,31 @@ impl Motion {
 
     fn least(&self, showing: &Showing<'_>) -> f64 {
         let times = if self.is_timer() { TIMER } else { FEATURED };
-        match self.feature {
-            None => 0.0,
-            Some(feature) if showing.seen.contains(&Topic::Motion(feature)) => times.known,
-            Some(_) => times.new,
-        }
+        self.feature.map_or(0.0, |feature| times.of(feature, showing))
+    }
+}
+
+impl Times {
+    fn of(self, feature: Feature, showing: &Showing<'_>) -> f64 {
+        if showing.seen.contains(&Topic::Motion(feature)) { self.known } else { self.new }
     }
 }
 
 impl Motions {
     pub fn of(showing: &Showing<'_>) -> Motions {
-        let mut motions = Motions { all: Vec::new(), is_healthy: true, detours: 0 };
-        for run in showing.runs {
-            motions.add_messages(run, showing);
+        let mut motions =
+            Motions { all: Vec::new(), highlights: Vec::new(), is_healthy: true, detours: 0 };
+        for (index, run) in showing.runs.iter().enumerate() {
+            let flights = motions.flights(run, showing);
+            let highlights = highlights::of(showing, run, &flights);
+            motions.all.extend(highlights.iter().flat_map(|highlight| highlight.motions.clone()));
+            if index == 0 {
+                motions.highlights = highlights;
+            }
+            if showing.watched.mode != Mode::Key {
+                continue;
+            }
+            motions.add_messages(run, showing, &flights);
             let waits = run.index().steps.waits(showing.start).iter();
             for wait in waits.take_while(|wait| wait.start < showing.end.time) {
                 let feature =
@@ -93,8 +136,9 @@ impl Motions {
         motions
     }
 
-    fn add_messages(&mut self, run: &SharedRun, showing: &Showing<'_>) {
-        let (steps, played) = (&run.index().steps, run.get());
+    /// The messages that move, in the order of their sending. Also notes a forwarded request.
+    fn flights(&mut self, run: &SharedRun, showing: &Showing<'_>) -> Vec<Flight> {
+        let played = run.get();
         let trace = played.trace();
         let mut flights: Vec<(EventId, Time)> = Vec::new();
         trace.show(run.events_at(showing.start), run.events_at(showing.end), |_, record| {
@@ -110,26 +154,48 @@ impl Motions {
         });
         let last = played.view_at(showing.end);
         flights.extend(last.flights.iter().map(|(sent, flight)| (*sent, flight.due)));
-        for (sent, end) in flights {
-            let Some((record, (_, message))) = trace.get(sent).zip(trace.message(sent)) else {
-                continue;
-            };
-            if hold::is_held(end) || !is_followed(steps, record.moment, message) {
+        let moving = sorted(flights).into_iter().filter(|(_, end)| !hold::is_held(*end));
+        moving
+            .filter_map(|(id, end)| Some(Flight { id, start: trace.get(id)?.moment, end }))
+            .collect()
+    }
+
+    /// Adds the messages that One key draws.
+    fn add_messages(&mut self, run: &SharedRun, showing: &Showing<'_>, flights: &[Flight]) {
+        let (steps, played) = (&run.index().steps, run.get());
+        let last = played.view_at(showing.end);
+        for &Flight { id, start, end } in flights {
+            let Some((_, message)) = played.trace().message(id) else { continue };
+            if highlights::is_left_to_trees(showing, message) || !is_followed(steps, start, message)
+            {
                 continue;
             }
             // With last write wins, the puts of a conflict are stages of their own.
-            let plot = steps.passage(record.moment).map(|passage| &passage.plot);
+            let plot = steps.passage(start).map(|passage| &passage.plot);
             let is_conflict = showing.later_stages > 0
                 || matches!(plot, Some(Plot::BothWrite { .. } | Plot::BothKept { .. }));
-            let feature = feature(&last, message, is_conflict).or_else(|| {
-                leads_to_repair(steps, record.moment, message).then_some(Feature::Repair)
-            });
-            self.all.push(Motion { start: record.moment.time, end, feature });
+            let feature = feature(&last, message, is_conflict)
+                .or_else(|| leads_to_repair(steps, start, message).then_some(Feature::Repair));
+            self.all.push(Motion { start: start.time, end, feature });
         }
     }
 
     /// The spans between two moments, of which there is at least one.
     pub fn spans(&self, showing: &Showing<'_>, start: Moment, end: Moment) -> Vec<Span> {
+        let mut spans = self.unlimited_spans(showing, start, end);
+        for highlight in self.highlights.iter().filter(|it| it.start < end && start.time < it.end) {
+            let whole = self.unlimited_spans(showing, highlight.start, Moment::at(highlight.end));
+            let millis: f64 = whole.iter().map(|span| span.millis).sum();
+            let factor = (HIGHLIGHT.of(highlight.feature, showing) / millis).min(1.0);
+            for span in spans.iter_mut().filter(|span| highlight.contains(span.start.time)) {
+                span.millis *= factor;
+                span.least *= factor;
+            }
+        }
+        spans
+    }
+
+    fn unlimited_spans(&self, showing: &Showing<'_>, start: Moment, end: Moment) -> Vec<Span> {
         let edges = self.all.iter().flat_map(|motion| [motion.start, motion.end]);
         let mut edges =
             sorted(edges.filter(|time| start.time < *time && *time < end.time).collect());
@@ -191,7 +257,8 @@ fn leads_to_repair(steps: &Steps, sent: Moment, message: &Message) -> bool {
     later.any(|step| step.kind == Kind::ReadRepair && step.requests.contains(&get))
 }
 
-fn feature(last: &View, message: &Message, is_conflict: bool) -> Option<Feature> {
+/// What makes a write worth watching in any mode that draws it.
+pub fn feature(last: &View, message: &Message, is_conflict: bool) -> Option<Feature> {
     let write = message.as_write()?;
     match &write.subject {
         Subject::Poll(_) => None,

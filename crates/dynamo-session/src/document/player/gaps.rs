@@ -1,17 +1,11 @@
-//! Keeps an action short in All keys and Gossip, which have no schedule because they draw states and
-//! not messages. Its motion is compressed to fit a deadline.
+//! Compresses a stretch of a run, through which the picture hurries after an early click.
 
 use dynamo_core::Duration;
 use dynamo_sim::Time;
 
-use super::Player;
 use super::speed::SLOWEST;
 use crate::trace::shared::SharedRun;
 
-/// The longest motion of an action, in milliseconds.
-const MOTION: f64 = 3_300.0;
-/// The part of it that each later stage of a compound action is left.
-const STAGE: f64 = 1_000.0;
 /// The longest gap between two events plays as long as this many milliseconds next to an event.
 const LONGEST_GAP: f64 = 8.0;
 
@@ -60,29 +54,5 @@ impl Gaps {
             (from, elapsed) = (to, elapsed - millis);
         }
         from
-    }
-}
-
-impl Player {
-    /// Limits the time in which the stop and the stages behind it are reached.
-    pub(super) fn set_deadline(&mut self) {
-        self.deadline = self.stop().map(|_| MOTION);
-    }
-
-    /// Spends the time of a still picture, and returns whether the stage has no time for another.
-    pub(super) fn is_overdue(&mut self, millis: f64) -> bool {
-        let reserved = STAGE * self.course().map_or(0, |it| it.queue.len()) as f64;
-        self.deadline = self.deadline.map(|it| it - millis);
-        self.deadline.is_some_and(|it| it - reserved < millis)
-    }
-
-    /// Spends real time. If the usual pace would miss the deadline, returns the time to reach.
-    pub(super) fn due_after(&mut self, run: &SharedRun, millis: f64) -> Option<Time> {
-        let (deadline, course) = (self.deadline?, self.course()?);
-        let (now, end) = (self.playhead().time, course.stop.end.time);
-        let left = (deadline - STAGE * course.queue.len() as f64).max(millis);
-        self.deadline = Some(deadline - millis);
-        let gaps = Gaps::of(run, now, end);
-        (gaps.millis() > left || left <= millis).then(|| gaps.time_after(millis / left))
     }
 }

@@ -1,0 +1,76 @@
+//! In the Merkle view: the levels of one search of each repair. Equal roots and the other searches
+//! are not drawn.
+
+use dynamo_core::{Message, MessageKind, Subject, TaskKind};
+use dynamo_scene::exchange::Exchange;
+use dynamo_scene::steps::Repair;
+use dynamo_scene::words::Names;
+
+use super::{Feature, Flight, Highlight, Showing};
+use crate::trace::shared::SharedRun;
+
+/// Whether a message belongs to anti-entropy, and the Merkle view decides how long that takes.
+pub fn is_left_to_trees(showing: &Showing<'_>, message: &Message) -> bool {
+    showing.watched.has_trees
+        && (matches!(message, Message::Compare(_) | Message::Hashes(_))
+            || matches!(message.subject(), Subject::Task(task) if matches!(task.kind, TaskKind::Repair { .. })))
+}
+
+/// One highlight for each message of the searches that are drawn.
+pub fn levels(showing: &Showing<'_>, run: &SharedRun, flights: &[Flight]) -> Vec<Highlight> {
+    let (index, played) = (run.index(), run.get());
+    let names = Names::of_setup(&played.script().setup);
+    let commands_before = |search: &Repair| index.acts.partition_point(|act| *act < search.id);
+    let repairs = index.steps.repairs().chunk_by(|one, next| {
+        one.nodes[0] == next.nodes[0] && commands_before(one) == commands_before(next)
+    });
+    let mut all = Vec::new();
+    for searches in repairs.take_while(|searches| searches[0].moment <= showing.end) {
+        let Some((search, exchange)) = drawn(showing, run, searches) else { continue };
+        let [asker, peer] = search.nodes.map(|node| names.node(node));
+        let mut has_key = false;
+        for sent in &exchange.sent {
+            has_key |= sent.kind == MessageKind::Mend;
+            let Ok(at) = flights.binary_search_by_key(&sent.event, |flight| flight.id) else {
+                continue;
+            };
+            let text = match sent.event {
+                _ if has_key => format!("{asker} and {peer} exchange the keys that differ."),
+                id if id < search.id => format!("{asker} sends {peer} its root hashes."),
+                id if id == search.id => format!("The roots differ. {peer} sends the next level."),
+                _ => format!("{asker} descends only where the hashes differ."),
+            };
+            all.push(Highlight::new(flights[at].start, flights[at].end, Feature::Level, text));
+        }
+    }
+    all
+}
+
+/// The search that repairs the watched key, or else the first.
+fn drawn(
+    showing: &Showing<'_>,
+    run: &SharedRun,
+    searches: &[Repair],
+) -> Option<(Repair, Exchange)> {
+    let played = run.get();
+    let mut all = searches.iter().filter_map(|search| Some((*search, exchange(run, search)?)));
+    let preferred = showing.watched.key.as_ref().and_then(|key| {
+        all.clone().find(|(_, exchange)| {
+            let mut messages =
+                exchange.sent.iter().filter_map(|sent| played.trace().message(sent.event));
+            messages.any(|(_, message)| message.key() == Some(key))
+        })
+    });
+    preferred.or_else(|| all.next())
+}
+
+fn exchange(run: &SharedRun, search: &Repair) -> Option<Exchange> {
+    let played = run.get();
+    // The peer may have begun an exchange of its own in the meantime.
+    let earlier = run.index().exchanges.iter().rev().skip_while(|begun| **begun > search.id);
+    earlier
+        .filter_map(|begun| {
+            Exchange::last(played.trace(), &[*begun], played.trace().len(), search.nodes)
+        })
+        .find(|exchange| exchange.by == search.nodes[0])
+}

@@ -1,0 +1,49 @@
+//! What the viewer is looking at. Only what is drawn there takes time.
+
+use dynamo_core::{ClientId, Duration, Key};
+use dynamo_scene::Pick;
+use dynamo_sim::rate::Rate;
+use dynamo_sim::script::Workload;
+
+use crate::selection::tab::Tab;
+use crate::selection::{Mode, Selection};
+
+/// The part of the selection on which a schedule depends.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Watched {
+    pub(super) mode: Mode,
+    /// Whether the Merkle view is open.
+    pub(super) has_trees: bool,
+    /// The key whose search that view prefers to the first one.
+    pub(super) key: Option<Key>,
+    /// The subject of Gossip.
+    pub(super) pick: Option<Pick>,
+    /// The client whose reach All keys shows.
+    pub(super) client: Option<ClientId>,
+}
+
+impl Watched {
+    /// In a prepared run, the Merkle view follows the focused key.
+    pub fn of(selection: &Selection, is_prepared: bool) -> Watched {
+        let (mode, has_trees) = (selection.mode, selection.view == Some(Tab::Merkle));
+        Watched {
+            mode,
+            has_trees,
+            key: selection.focus.clone().filter(|_| has_trees && is_prepared),
+            pick: selection.pick.clone().filter(|_| mode == Mode::Gossip),
+            client: selection.client.filter(|_| mode == Mode::Keys),
+        }
+    }
+
+    /// Whether it is One key, where every step has its messages and captions.
+    pub(super) fn shows_every_step(&self) -> bool {
+        self.mode == Mode::Key && !self.has_trees
+    }
+
+    /// Whether a workload plays as a batch of keys: a short one of writes only fills the cluster.
+    pub(super) fn is_batch(&self, workload: Workload) -> bool {
+        !self.shows_every_step()
+            && workload.reads == Rate::NEVER
+            && workload.length <= Duration::seconds(1)
+    }
+}
