@@ -19,7 +19,6 @@ pub mod meter;
 pub mod modes;
 pub mod operations;
 pub mod quorums;
-mod ring;
 pub mod risks;
 pub mod run_text;
 pub mod search;

@@ -8,8 +8,8 @@ use crate::integration::driver::{after, command, shown};
 
 fn groups(session: &Session, moment: Moment, part: Part) -> Groups {
     let shown = shown(session, moment);
-    let is_playing = moment < session.playhead();
-    Groups::of(&ClusterProps { shown, can_reset: true, part }, is_playing).expect("a key")
+    Groups::of(&ClusterProps { shown, can_reset: true, part, topic: session.selection.topic() })
+        .expect("a key")
 }
 
 /// Yew skips a component whose props are equal.

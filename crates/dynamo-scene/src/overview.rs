@@ -15,6 +15,7 @@ mod outage;
 mod reach;
 mod rebalance;
 mod rumour;
+pub mod shares;
 
 use dynamo_core::message::Write;
 use dynamo_core::{ClientId, Key, NodeId};

@@ -31,6 +31,10 @@ pub struct Search {
     pub bytes: usize,
     /// The levels below the root.
     pub levels: Vec<Level>,
+    /// Whether writes are in flight, and nothing else makes the trees differ.
+    pub is_being_written: bool,
+    /// The nodes whose tokens bound the tree's range.
+    bounds: [NodeId; 2],
     roots: [Hash; 2],
     /// The roots of the other range, on a ring of two that both nodes replicate.
     other_roots: Option<[Hash; 2]>,
@@ -178,7 +182,15 @@ impl Search {
             shared += it.keys[0].max(it.keys[1]);
             bytes += it.bytes[0].max(it.bytes[1]);
         }
+        let owners: Vec<_> = view.ring.partitions().collect();
+        let end = owners.iter().position(|(partition, _)| *partition == range).unwrap_or(0);
+        let bounds = [end + owners.len() - 1, end].map(|index| {
+            let (_, owner) = owners[index % owners.len()];
+            owner
+        });
         Search {
+            is_being_written: false,
+            bounds,
             nodes,
             exchange,
             stale,
@@ -199,23 +211,54 @@ impl Search {
         is_past(self.ended, events)
     }
 
+    /// Whether the roots differ.
+    pub fn differs(&self) -> bool {
+        self.roots[0] != self.roots[1]
+    }
+
+    fn keys(&self) -> usize {
+        self.levels[0].cells.iter().map(|(keys, _)| keys.len()).sum()
+    }
+
+    /// Which keys the tree covers, and how to read it.
+    pub fn legend(&self, view: &View) -> String {
+        if self.shared == 0 {
+            return "Each replica keeps a tree of hashes over its keys. Add keys to see one."
+                .into();
+        }
+        let [from, to] = self.bounds.map(|node| view.name(node));
+        let keys = count(self.keys(), "key", "keys");
+        format!(
+            "This tree covers {keys}: the ring’s range from {from} to {to}. Each hash summarises all keys below it."
+        )
+    }
+
     /// The result after this many records.
     pub fn headline(&self, view: &View, events: usize) -> String {
+        self.result(view, events, false)
+    }
+
+    fn result(&self, view: &View, events: usize, is_brief: bool) -> String {
         let [one, other] = self.nodes.map(|it| view.name(it));
         let shared = count(self.shared, "key", "keys");
         match &self.exchange {
+            None if self.is_being_written => "A write changes the hashes above its key".into(),
             None if self.shared == 0 => format!("{one} and {other} share no keys yet"),
             None if self.roots[0] == self.roots[1] => {
                 format!("{one} and {other} agree on the range of {}", key_words(&self.key))
             }
             None => format!("{one} and {other} differ, but where?"),
             Some(_) if !self.is_over(events) => format!("{one} and {other} search {shared}"),
-            Some(it @ Exchange { ended: Some((_, ExchangeEnd::Agreed)), .. }) => format!(
-                "{} in {}, found with {}",
-                count(self.stale.len(), "stale key", "stale keys"),
-                self.shared,
-                count(it.hashes(), "hash", "hashes")
-            ),
+            Some(exchange @ Exchange { ended: Some((_, ExchangeEnd::Agreed)), .. }) => {
+                let hashes = count(exchange.hashes(), "hash", "hashes");
+                let stale = count(self.stale.len(), "stale key", "stale keys");
+                match self.stale.len() {
+                    0 => format!("{shared} equal, checked with {hashes}"),
+                    all @ 2.. if all >= self.shared => format!("All {shared} had to be copied"),
+                    _ if is_brief => format!("{stale} in {}, {hashes}", self.shared),
+                    _ => format!("{stale} in {}, found with {hashes}", self.shared),
+                }
+            }
             Some(_) => format!("The exchange of {one} and {other} broke off"),
         }
     }

@@ -3,6 +3,7 @@
 pub mod batch;
 pub mod conflict;
 pub mod forms;
+pub mod merkle;
 pub mod message_faults;
 pub mod offers;
 pub mod plan;

@@ -5,6 +5,7 @@ pub mod opening;
 pub mod step_view;
 pub mod tab;
 pub mod tool;
+pub mod topic;
 pub mod why;
 
 use std::rc::Rc;

@@ -5,6 +5,7 @@ pub mod exercise;
 pub mod health;
 pub mod pair;
 pub mod sight;
+pub mod trees;
 
 use std::rc::Rc;
 

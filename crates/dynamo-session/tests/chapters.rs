@@ -119,13 +119,17 @@ fn chapters_end_after_a_detour() {
 }
 
 #[test]
-fn more_tokens_in_free_play_are_compared_with_the_even_ring() {
+fn more_tokens_in_free_play_are_compared_with_one_hashed_token() {
     let even = after(
         &Session::default().reduce(Select::Mode(Mode::Keys)),
         Action::InTurn(Input::AddKeys(48)),
     );
     let more = after(&even, Action::InTurn(Input::Tokens(8)));
-    assert!(caption(&more).ends_with("spaced by hand, at 20% each."), "{}", caption(&more));
+    assert!(
+        caption(&more).ends_with("against 3–30% with one hashed token each."),
+        "{}",
+        caption(&more)
+    );
     assert_eq!(view(&more).minted.len(), 48);
     assert_eq!(share_range(&view(&more.reduce(Action::Undo)).ring), [20, 20]);
     assert_eq!(share_range(&view(&after(&even, Action::InTurn(Input::Tokens(1)))).ring), [3, 30]);

@@ -16,6 +16,7 @@ mod insights;
 mod loading;
 mod mechanisms;
 mod merge;
+mod modes;
 mod motion;
 mod narration;
 mod outdated;

@@ -66,7 +66,7 @@ async function click({ seed, length }) {
     ["Traffic", [...some(4, ".cluster", ".write"), () => controls(".cluster").find((it) => name(it) === "Traffic" && it.ariaChecked === "true")]],
     ["Present", [...some(4, ".timebar", ".stage-room"), () => named(".timebar", "Exit")]],
   ]);
-  const parts = [".cluster", ".cluster", ".write", ".write", ".modes", ".stage-room", ".card-room", ".tool .nodes-list", ".tool .nodes-list", ".steps", ".merge", ".timebar"];
+  const parts = [".cluster", ".cluster", ".write", ".write", ".modes", ".mode", ".stage-room", ".card-room", ".tool .nodes-list", ".tool .nodes-list", ".steps", ".merge", ".timebar"];
   function nextSteps() {
     if (document.querySelector("dialog[open]")) return some(1);
     const label = any([...required.keys()]);

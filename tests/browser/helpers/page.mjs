@@ -139,9 +139,9 @@ export async function chooseClient(page, client) {
   else await control.selectOption(client);
 }
 
-// In an embed, opens the controls that are not in the row of actions.
+// Opens the controls that are not in an embed's row of actions, or the fields of a folded request.
 export async function more(page) {
-  const closed = page.locator("[aria-controls=more-panel][aria-expanded=false]");
+  const closed = page.locator("[aria-controls=more-panel][aria-expanded=false], .write.is-folded > .group-head > button");
   if (await closed.count() > 0) await closed.click();
 }
 

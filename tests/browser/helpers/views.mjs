@@ -13,12 +13,20 @@ export async function rendered(page) {
 
 // Selects a view and returns its panel.
 export async function view(page, name) {
+  if (name === "Merkle") {
+    await mode(page, name);
+    return page.getByRole("region", { name });
+  }
   await page.getByRole("tab", { name }).click();
   return page.getByRole("tabpanel", { name });
 }
 
-// Switches the stage to One key, All keys or Gossip.
-export const mode = (page, name) => page.getByRole("radio", { name }).check();
+// Chooses a mode of free play, with its switch or with the menu of a phone.
+export async function mode(page, name) {
+  const [menu, radio] = [page.locator("#mode-menu"), page.getByRole("radio", { name })];
+  await menu.or(radio).waitFor();
+  await (await menu.count() > 0 ? menu.selectOption(name) : radio.check());
+}
 
 // The rows of the table in the open view, each as one line of text.
 export async function rows(page) {

@@ -82,6 +82,9 @@ async function views(page, look) {
   await openAt(page, 'setup nodes=12 positions=even\nat 0s c1 put "🛒购物车" "牛奶和鸡蛋"\nat 2s heal\nuntil 1s', 500_000);
   await mode(page, "All keys");
   await look("all keys and a notice");
+  await go(page, "open=merkle-repair", ".trees");
+  await seek(page, END);
+  await look("a Merkle search");
   await go(page, "open=sloppy-against-strict", ".twin-rings");
   await seek(page, END);
   await look("a comparison");

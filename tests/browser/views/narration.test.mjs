@@ -40,7 +40,7 @@ journey("a wiped node stays empty until anti-entropy is turned on, and Merkle sh
 
   const panel = await view(page, "Merkle");
   await panel.getByText("The roots differ").waitFor();
-  await button(panel, "Turn on anti-entropy").click();
+  await page.getByRole("switch", { name: "Periodic" }).click();
   for (const words of [/lead to basket/, /synchronized basket/]) {
     await button(page, "Next step").click();
     await rested(await rendered(page));

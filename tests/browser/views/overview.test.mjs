@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { FAST } from "../helpers/frame-clock.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { answer, ask, button, clean, fits, notice, onRing, rested, seek, text } from "../helpers/page.mjs";
+import { answer, ask, button, clean, fits, more, notice, onRing, rested, seek, text } from "../helpers/page.mjs";
 import { opened } from "../helpers/support.mjs";
 import { FREE, mode, openAt, rendered, rows } from "../helpers/views.mjs";
 
@@ -59,9 +59,9 @@ journey("scaling is direct: keys, tokens, a weight and a removal", { hash: "#fre
   await button(page, "Add keys").click();
   await later(page, 1);
   await page.getByRole("tabpanel").getByText("Replicas that would move if n6 joined").waitFor();
-  await page.getByLabel("Tokens per node").selectOption("32");
+  await page.getByLabel("Tokens per node").getByRole("button", { name: "32" }).click();
   await later(page, 8);
-  await caption(page, /^With the new tokens, nodes own \d\d% to \d\d% of the ring\. .* at 20% each/);
+  await caption(page, "Virtual nodes even out the shares: 12–26%, against 3–30%");
   await onRing(page, "n2").click();
   await page.locator(".stage .bead.strong.h1").waitFor();
   await page.getByLabel("Weight of n2").selectOption("2");
@@ -78,6 +78,7 @@ journey("an outage counts the keys at risk for the selected client, and leads to
   await button(page, "Add keys").click();
   await later(page, 1);
   await button(page, "Partition").click();
+  await more(page);
   await page.getByRole("radio", { name: "c2" }).check();
   await page.getByText("Keys by copies that c2 can reach").waitFor();
   await page.getByRole("radio", { name: "c1" }).check();
@@ -95,6 +96,7 @@ journey("the ring follows the Key field while one types, in both modes", FREE, a
   await stage(page).getByText("MD5(bob)").waitFor();
   assert.match(await onRing(page, "Position of the key").getAttribute("aria-label"), /bob.*n4, n5 and n1/);
   await mode(page, "All keys");
+  await more(page);
   await page.getByLabel("Key", { exact: true }).fill("alice");
   await stage(page).getByText("MD5(alice) = 6384…").waitFor();
   assert.doesNotMatch(await text(page), / put /);
@@ -123,12 +125,12 @@ journey("every mode, view and chapter can be chosen by a link, and exports show 
   for (const [fragment, name, tab] of [
     ["free&mode=Keys", "All keys", "Load"],
     ["free&view=gossip", "Gossip", "Gossip"],
-    ["free&mode=keys&view=merkle", "All keys", "Merkle"],
+    ["free&mode=keys&view=merkle", "Merkle"],
     ["open=merkle-repair&view=traffic", "One key", "Latency"],
   ]) {
     await visit(`#${fragment}`);
     await isIn(page, name);
-    await page.getByRole("tab", { name: tab, selected: true }).waitFor();
+    if (tab) await page.getByRole("tab", { name: tab, selected: true }).waitFor();
   }
   await mode(page, "Gossip");
   await page.reload();

@@ -134,7 +134,7 @@ journey("Merkle follows the comparison down to the differing key, and counts as 
   const panel = await view(page, "Merkle");
   await seek(page, 2_000_000);
   const { hashes, bytes } = (await facts(page, "ExchangeEnded")).findLast((it) => it.keys > 0);
-  for (const words of ["1 branch differs", "fig ≠", `with ${hashes} hashes`, `${bytes} bytes sent`]) await panel.getByText(words).waitFor();
+  for (const words of ["1 branch differs", "fig ≠", `with ${hashes} hashes`, `${bytes} bytes`]) await panel.getByText(words).waitFor();
 });
 
 journey("a link, an embed, a lesson step and the keyboard select a view", { hash: "#free&view=Versions" }, async ({ page, url }) => {
@@ -144,12 +144,14 @@ journey("a link, an embed, a lesson step and the keyboard select a view", { hash
   };
   assert.equal(await selected(page), "Versions");
   await page.getByRole("tab", { name: "Versions" }).press("ArrowLeft");
+  assert.equal(await selected(page), "Replicas");
+  await mode(page, "Merkle");
   await button(page, "Share").click();
   const link = await page.locator("#share-link").inputValue();
   const embed = (await page.locator("#share-embed").inputValue()).match(/src="(.*?)"/)[1].replaceAll("&amp;", "&");
   for (const address of [link, "#lesson=one-difference-among-many-keys&step=3", embed]) {
     await visit(address);
-    assert.equal(await selected(page), "Merkle", address);
+    await page.getByRole("group", { name: "Merkle trees" }).waitFor();
   }
   await page.evaluate(() => postMessage({ subject: "dynamo.set", view: "versions" }, "*"));
   await page.getByRole("tabpanel", { name: "Versions" }).waitFor();

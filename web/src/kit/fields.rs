@@ -166,12 +166,6 @@ pub struct NumberChoiceProps {
     pub most: u8,
     /// Called with the chosen number.
     pub on_choose: Callback<u8>,
-    /// The numbers to offer, if not all up to the highest.
-    #[prop_or_default]
-    pub only: &'static [u8],
-    /// What the list shows in place of the current number.
-    #[prop_or_default]
-    pub other: Option<&'static str>,
     /// Whether a choice with the keyboard waits for Enter, because it starts a long action. In a
     /// closed list, every arrow key is a choice.
     #[prop_or_default]
@@ -184,9 +178,9 @@ pub struct NumberChoiceProps {
 /// A list of the numbers from 1.
 #[component]
 pub fn NumberChoice(props: &NumberChoiceProps) -> Html {
-    let NumberChoiceProps { label, about, now, most, only, other, is_costly, obstacle, .. } = props;
+    let NumberChoiceProps { label, about, now, most, is_costly, obstacle, .. } = props;
     let (pending, is_key_down) = (use_state_eq(|| None::<String>), use_mut_ref(|| false));
-    let now_text = other.map_or_else(|| now.to_string(), String::from);
+    let now_text = now.to_string();
     let shown = (*pending).clone().unwrap_or_else(|| now_text.clone());
     let apply = {
         let (pending, on_choose) = (pending.setter(), props.on_choose.clone());
@@ -223,13 +217,12 @@ pub fn NumberChoice(props: &NumberChoiceProps) -> Html {
             move |_: FocusEvent| pending.clone()
         })
     });
-    let is_listed = |it: &u8| only.is_empty() || only.contains(it) || it == now && other.is_none();
-    let numbers = (1..=*most.max(now)).filter(is_listed).map(|it| it.to_string());
+    let numbers = (1..=*most.max(now)).map(|it| it.to_string());
     html! {
         <label class="labelled" title={obstacle.clone().unwrap_or_else(|| about.to_string())}>
             { label }
             <select ref={node} class="input" aria-label={about} aria-disabled={obstacle.as_ref().map(|_| "true")} {onchange} {onkeydown} {onblur}>
-                { for other.map(String::from).into_iter().chain(numbers).map(|it| html! { <option selected={it == shown}>{ it }</option> }) }
+                { for numbers.map(|it| html! { <option selected={it == shown}>{ it }</option> }) }
             </select>
             if pending.is_some() { <span class="pending" role="status">{ "Press Enter to apply" }</span> }
         </label>

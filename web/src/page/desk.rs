@@ -1,6 +1,6 @@
 //! The page's text or controls: the tour, a lesson or free play.
 
-use dynamo_session::selection::Mode;
+use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Navigate, Session};
 use dynamo_session::shown::Shown;
 
@@ -11,9 +11,9 @@ use crate::lesson::score::Credit;
 use crate::lesson::slide::presented;
 use crate::lesson::step::LessonStep;
 use crate::page::story::Story;
-use crate::panels::cluster::{ClusterControls, Part, is_scaling};
+use crate::panels::cluster::{ClusterControls, Part};
 use crate::panels::exercise;
-use crate::panels::modes::Modes;
+use crate::panels::modes::{ModeControls, Modes};
 use crate::panels::totals::Totals;
 use crate::panels::tour::Tour;
 use crate::panels::write::Write;
@@ -33,8 +33,8 @@ pub fn desk(
     let (is_playing, is_lesson) = (session.player.is_playing(), session.document.is_lesson());
     let is_free = !is_lesson && session.chapter().is_none();
     let mut totals = totals(shown).filter(|_| !is_wide);
-    // The totals lead, unless the user is working with a key.
-    let leading = totals.take_if(|_| is_free && shown.mode != Mode::Key);
+    // In the other modes, their own controls matter more.
+    let leading = totals.take_if(|_| is_free && session.selection.topic() == Topic::AllKeys);
     let after = html! { <div class="desk-after" data-say="off">{ views }{ totals.unwrap_or_default() }</div> };
     html! {
         <>
@@ -69,18 +69,20 @@ fn controls(
     // Two rings are there to be watched, so their story comes before the form on a phone, too.
     let leading =
         story.take_if(|_| is_wide || shown.comparison.as_ref().is_some_and(|it| it.is_variant));
-    let cluster = |part| html! { <ClusterControls shown={shown.clone()} can_reset=true {part} /> };
+    let topic = session.selection.topic();
+    let cluster =
+        |part| html! { <ClusterControls shown={shown.clone()} can_reset=true {part} {topic} /> };
     // Under traffic the faults are the main action, so they precede the totals.
     let mut faults = (!is_wide).then(|| cluster(Part::Faults));
     let totals = totals.map(|it| html! { <>{ faults.take() }{ it }</> });
     let body = html! {
         <>
-            <Modes mode={shown.mode} />
-            if !is_wide && is_scaling(shown) { { cluster(Part::Members) } }
+            if is_wide { <Modes {topic} /> }
             // Each keeps its slot, or Yew would mount the form again and lose what was typed.
             { leading.unwrap_or_default() }
             { totals.unwrap_or_default() }
-            <Write shown={shown.clone()} {faults} />
+            if topic != Topic::OneKey { <ModeControls shown={shown.in_turn()} {topic} /> }
+            <Write shown={shown.clone()} {faults} can_fold={topic != Topic::OneKey} />
             { story.unwrap_or_default() }
             { cluster(if is_wide { Part::All } else { Part::Rest }) }
             if !is_wide { { after } }

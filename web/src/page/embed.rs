@@ -42,7 +42,7 @@ use crate::lesson::slide::presented;
 use crate::lesson::step::LessonStep;
 use crate::panels::cluster::{ClusterControls, Part};
 use crate::panels::exercise;
-use crate::panels::modes::Modes;
+use crate::panels::modes::{ModeControls, Modes};
 use crate::panels::totals::Totals;
 use crate::panels::tour::Tour;
 use crate::panels::write::{Row, Write};
@@ -144,7 +144,10 @@ pub fn Embed(props: &EmbedProps) -> Html {
         let switched = switched.setter();
         move |_| switched.set(None)
     });
-    let is_pinned = !is_all && (asked_view.is_some() || !is_timed);
+    let topic = session.selection.topic();
+    let has_modes = has_row && room != Room::Presenting && session.chapter().is_none();
+    let is_pinned =
+        !is_all && (asked_view.is_some() || !is_timed) || has_modes && view == Some(Tab::Merkle);
     let fit = Fit::of(session, shown, view, size, *switched, is_pinned);
     let is_staged = fit.is_staged();
 
@@ -239,16 +242,17 @@ pub fn Embed(props: &EmbedProps) -> Html {
                 if !is_text_only {
                     <div class="embed-ring"><RingArea session={pictured.clone()} {corner} shown={shown.clone()} is_drawn_on={false} is_editable={is_all} notes={below_ring} /></div>
                 }
-                if let Some(view) = view.filter(|_| fit != Fit::Ring) { <Views shown={shown.clone()} {view} {is_staged} totals={totals_in_view} /> }
+                if let Some(view) = view.filter(|_| fit != Fit::Ring) { <Views shown={shown.clone()} {view} {is_staged} {has_modes} totals={totals_in_view} /> }
             </div>
         },
         merge: merge_table(shown),
         notice: notes.unwrap_or_default(),
         actions: html! {
             if has_row {
-                <Write shown={shown.clone()} row={Row { has_fields, is_open, place }} faults={html! { <ClusterControls shown={shown.clone()} can_reset=false part={Part::Faults} /> }}>
-                    <Modes mode={shown.mode} />
-                    <ClusterControls shown={shown.clone()} can_reset=false part={Part::Rest} />
+                <Write shown={shown.clone()} row={Row { has_fields, is_open, place }} faults={html! { <ClusterControls shown={shown.clone()} can_reset=false part={Part::Faults} {topic} /> }}>
+                    <Modes {topic} />
+                    <ModeControls shown={shown.in_turn()} {topic} />
+                    <ClusterControls shown={shown.clone()} can_reset=false part={Part::Rest} {topic} />
                     { quiet(say::controls::RESET, reset(&dispatch)) }
                 </Write>
             } else if is_exercise(session) {
@@ -291,7 +295,7 @@ fn reset(dispatch: &Dispatch) -> Callback<MouseEvent> {
 #[hook]
 fn use_more(session: &Session, shown: &Shown) -> (bool, UseStateHandle<bool>) {
     let (has_fields, is_open) = (use_media(ROOMY), use_state_eq(|| false));
-    let covered = (!has_fields).then_some((Rc::as_ptr(&shown.tree), shown.mode));
+    let covered = (!has_fields).then_some((Rc::as_ptr(&shown.tree), session.selection.topic()));
     let panels = (shown.pick.clone(), shown.why.is_some(), session.selection.tool);
     let (close, close_to_play) = (is_open.setter(), is_open.setter());
     use_effect_with((covered, panels), move |_| close.set(false));

@@ -70,17 +70,22 @@ pub fn Page(props: &PageProps) -> Html {
     let (Wanted { view, tool, is_staged, .. }, is_wide) = (wanted, room != Room::Compact);
     let regions = Regions::of(wanted, shown, room);
     // On a phone the user has scrolled down to the views, which then leave the panel.
-    use_effect_with(is_staged, |is_staged| {
-        find(".desk .pane-body").filter(|_| *is_staged).inspect(|it| it.set_scroll_top(0));
+    // A new mode begins with its own controls.
+    use_effect_with((is_staged, session.selection.topic()), move |_| {
+        if is_staged || wanted.desk == Some(Desk::Controls) {
+            find(".desk .pane-body").inspect(|it| it.set_scroll_top(0));
+        }
     });
+    let is_free = wanted.desk == Some(Desk::Controls);
+    let has_modes = is_free && room != Room::Presenting;
+    let menu = (has_modes && !is_wide && regions.is_timed()).then(|| session.selection.topic());
     let readable = use_readable_state(session, shown);
     let mut views = view.zip(readable).map(|(view, shown)| {
-        html! { <Views totals={totals(&shown).filter(|_| is_wide)} {shown} {view} {is_staged} /> }
+        html! { <Views totals={totals(&shown).filter(|_| is_wide)} {shown} {view} {is_staged} {has_modes} /> }
     });
     let views_in_desk = views.take_if(|_| !is_wide && !is_staged).unwrap_or_default();
     let totals = totals(shown).filter(|_| wanted.has_totals && view.is_none());
 
-    let is_free = wanted.desk == Some(Desk::Controls);
     let is_presented_run = is_free && room == Room::Presenting;
     let title = session.document.title().filter(|_| is_presented_run);
     let has_feedback = session.document.is_lesson() && regions.is_timed();
@@ -94,7 +99,7 @@ pub fn Page(props: &PageProps) -> Html {
         header: html! {
             <>
                 <Header skips={skips(&regions, wanted)} can_undo={session.can_undo()} can_redo={session.can_redo()} {is_free}
-                    is_tour={session.chapter().is_some()} is_own={session.is_own()} {editing} {tool} on_open={on_open.clone()} />
+                    is_tour={session.chapter().is_some()} is_own={session.is_own()} {editing} {tool} {menu} on_open={on_open.clone()} />
                 { interruption::bar(session, &dispatch) }
                 if let Some(title) = title { <h1 class="present-title">{ title }</h1> }
             </>
@@ -129,7 +134,9 @@ pub fn Page(props: &PageProps) -> Html {
 fn wanted(session: &Session, shown: &Shown, room: Room) -> Wanted {
     let (selection, desk) = (&session.selection, Desk::of(session));
     let (tool, is_chosen) = (selection.tool, selection.view.is_some());
-    let is_enlarged = selection.enlarged.unwrap_or(shown.step_view.takes_stage);
+    let is_merkle =
+        desk == Desk::Controls && room != Room::Presenting && selection.view == Some(Tab::Merkle);
+    let is_enlarged = is_merkle || selection.enlarged.unwrap_or(shown.step_view.takes_stage);
     // These keep to the essentials, unless they select a view.
     let is_minimal = desk != Desk::Controls || room == Room::Presenting && !is_enlarged;
     // A tool takes the place of the views, but the list of steps shows a step's own view.

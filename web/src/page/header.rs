@@ -1,6 +1,7 @@
 //! The header: the logo, undo and redo, and the navigation.
 
 use dynamo_session::selection::tool::Tool;
+use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Action, Navigate, Select, Touring};
 use dynamo_words as say;
 use yew::prelude::*;
@@ -8,6 +9,7 @@ use yew::prelude::*;
 use super::dialogs::Open;
 use crate::kit::icons::Icon;
 use crate::kit::tag;
+use crate::panels::modes::Modes;
 use crate::platform::{progress, skip};
 use crate::state::store::use_dispatch;
 
@@ -30,6 +32,8 @@ pub struct HeaderProps {
     pub editing: Option<String>,
     /// The open tool.
     pub tool: Option<Tool>,
+    /// The mode of free play, if its menu takes the place of the title.
+    pub menu: Option<Topic>,
     /// Where the skip links lead.
     pub skips: Vec<skip::Target>,
     /// Opens a dialog.
@@ -85,8 +89,9 @@ pub fn Header(props: &HeaderProps) -> Html {
                     <circle class="v1" cx="17.5" cy="15" r="3.5" />
                     <circle class="v2" cx="4.5" cy="15" r="3.5" />
                 </svg>
-                <span>{ name }<span class="is-wide">{ " " }{ rest }</span></span>
+                <span class={props.menu.map(|_| "hidden")}>{ name }<span class="is-wide">{ " " }{ rest }</span></span>
             </h1>
+            if let Some(topic) = props.menu { <Modes {topic} is_menu=true /> }
             if let Some(name) = props.editing.clone().filter(|_| !tool.is_some_and(Tool::is_full_width)) {
                 <p class="editing" title={name.clone()}><span>{ "Editing" }</span>{ " " }<b>{ name }</b></p>
             }

@@ -1,14 +1,14 @@
-//! The groups of free play that follow the request: the quorum or the ring, and what to break.
+//! The groups of free play that follow the request: the quorum, and what to break.
 
 mod ailing;
 mod breaking;
-mod offer;
-mod settings;
+pub(super) mod offer;
+pub(super) mod settings;
 mod versioning;
 
 use breaking::Breaking;
 use dynamo_core::Key;
-use dynamo_session::selection::Mode;
+use dynamo_session::selection::topic::Topic;
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::index::FIRST_WORKLOAD_KEY;
 use dynamo_words as say;
@@ -24,8 +24,6 @@ pub enum Part {
     All,
     /// Crash, and Partition or Heal. Free play adds Restart and Conflict.
     Faults,
-    /// Adding and removing keys and nodes, in the modes that are about that.
-    Members,
     /// The others.
     Rest,
 }
@@ -40,18 +38,14 @@ pub struct ClusterProps {
     pub can_reset: bool,
     /// Which controls are shown.
     pub part: Part,
+    /// The mode of free play.
+    pub topic: Topic,
 }
 
 /// The controls. They are rendered again only when what they show changes.
 #[component]
 pub fn ClusterControls(props: &ClusterProps) -> Html {
-    let is_playing = use_dispatch().session().player.is_playing();
-    Groups::of(props, is_playing).map(|it| html! { <Controls ..it /> }).unwrap_or_default()
-}
-
-/// Whether a phone has [`Part::Members`] directly below the stage. Under traffic, faults matter more.
-pub fn is_scaling(shown: &Shown) -> bool {
-    shown.mode != Mode::Key && shown.report.is_none()
+    Groups::of(props).map(|it| html! { <Controls ..it /> }).unwrap_or_default()
 }
 
 /// All that the controls show. A request changes none of it.
@@ -63,10 +57,10 @@ pub(crate) struct Groups {
 }
 
 impl Groups {
-    pub(crate) fn of(props: &ClusterProps, is_playing: bool) -> Option<Groups> {
+    pub(crate) fn of(props: &ClusterProps) -> Option<Groups> {
         let key = props.shown.focus.clone().or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok())?;
         let turn = &ClusterProps { shown: props.shown.in_turn(), ..*props };
-        let settings = props.is_grouped().then(|| Settings::of(turn, &key, is_playing));
+        let settings = turn.has_quorum().then(|| Settings::of(turn, &key));
         Some(Groups {
             settings,
             breaking: Breaking::of(turn, &key, &props.shown.view),
@@ -78,37 +72,38 @@ impl Groups {
 impl ClusterProps {
     /// Whether the controls are groups with headings, and not a single row.
     fn is_grouped(&self) -> bool {
-        matches!(self.part, Part::All | Part::Rest)
+        self.part != Part::Faults
     }
 
-    /// Whether the buttons for keys and nodes are in this part.
-    fn has_members(&self) -> bool {
-        match self.part {
-            Part::All | Part::Members => true,
-            Part::Faults => false,
-            Part::Rest => !(self.can_reset && is_scaling(&self.shown)),
-        }
+    /// Under traffic, the quorum decides what clients experience, also outside One key.
+    fn has_quorum(&self) -> bool {
+        let has_traffic = self.shown.run.index().loads.at(self.shown.view.moment).is_some();
+        self.is_grouped()
+            && match self.topic {
+                Topic::OneKey => true,
+                Topic::AllKeys | Topic::Gossip => has_traffic,
+                Topic::Merkle => false,
+            }
     }
 }
 
 #[component]
 fn Controls(Groups { settings, breaking, part }: &Groups) -> Html {
     let dispatch = use_dispatch();
-    match settings {
-        Some(settings) => html! {
+    match part {
+        Part::All | Part::Rest => html! {
             <section class="cluster" aria-label={say::controls::NAME}>
-                { settings.html(&dispatch) }{ breaking.html(&dispatch) }
+                if let Some(settings) = settings { { settings.html(&dispatch) } }
+                { breaking.html(&dispatch) }
             </section>
         },
-        None => {
-            let name =
-                if *part == Part::Faults { say::toolbox::FAULTS } else { say::controls::CLUSTER };
-            html! { <div class="quick-faults" role="group" aria-label={name}>{ breaking.buttons(&dispatch) }</div> }
+        Part::Faults => {
+            html! { <div class="quick-faults" role="group" aria-label={say::toolbox::FAULTS}>{ breaking.buttons(&dispatch) }</div> }
         }
     }
 }
 
 /// A group with its heading, and a link beside that.
-fn group(name: &'static str, link: Html, body: Html) -> Html {
+pub(super) fn group(name: &str, link: Html, body: Html) -> Html {
     html! { <div class="group"><div class="group-head"><h2>{ name }</h2>{ link }</div>{ body }</div> }
 }

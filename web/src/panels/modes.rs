@@ -1,29 +1,97 @@
-//! The switch between the modes of the stage.
+//! The modes of free play: their switch, and the few controls that each has of its own.
 
-use dynamo_session::selection::Mode;
+mod members;
+mod merkle;
+mod ring;
+
+use dynamo_core::Key;
+use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::Select;
-use yew::prelude::*;
+use dynamo_session::shown::Shown;
+use dynamo_session::trace::index::FIRST_WORKLOAD_KEY;
 
+use crate::kit::fields::Choice;
+use crate::kit::prelude::*;
 use crate::state::store::use_dispatch;
 
 /// The props of [`Modes`].
 #[derive(PartialEq, Properties)]
 pub struct ModesProps {
     /// The current mode.
-    pub mode: Mode,
+    pub topic: Topic,
+    /// Whether it is a list, for a header without room.
+    #[prop_or_default]
+    pub is_menu: bool,
 }
 
-/// One key, All keys and Gossip.
+/// The switch between One key, All keys, Merkle and Gossip.
 #[component]
-pub fn Modes(ModesProps { mode }: &ModesProps) -> Html {
+pub fn Modes(ModesProps { topic, is_menu }: &ModesProps) -> Html {
     let dispatch = use_dispatch();
-    let segment = |it: Mode| {
+    if *is_menu {
+        let of = Topic::ALL.map(|topic| (topic.label(), topic.label())).to_vec();
+        let on_choose = move |label: String| {
+            if let Some(topic) = Topic::ALL.into_iter().find(|topic| topic.label() == label) {
+                dispatch.dispatch(Select::Topic(topic));
+            }
+        };
+        return html! { <Choice id="mode-menu" label="Mode" {of} now={topic.label()} {on_choose} /> };
+    }
+    let segment = |other: Topic| {
         html! {
             <label>
-                <input type="radio" name="mode" value={it.name()} checked={it == *mode} onchange={dispatch.callback::<Event>(Select::Mode(it))} />
-                { it.label() }
+                <input type="radio" name="mode" checked={other == *topic} onchange={dispatch.callback::<Event>(Select::Topic(other))} />
+                { other.label() }
             </label>
         }
     };
-    html! { <div class="segments modes" role="radiogroup" aria-label="Stage">{ for Mode::ALL.map(segment) }</div> }
+    html! { <div class="segments modes" role="radiogroup" aria-label="Mode">{ for Topic::ALL.map(segment) }</div> }
+}
+
+/// The props of [`ModeControls`].
+#[derive(PartialEq, Properties)]
+pub struct ModeProps {
+    /// The run where a button applies.
+    pub shown: Shown,
+    /// The current mode.
+    pub topic: Topic,
+}
+
+/// The question that a mode answers, and its controls. Those of One key are the request form.
+#[component]
+pub fn ModeControls(ModeProps { shown, topic }: &ModeProps) -> Html {
+    let dispatch = use_dispatch();
+    let Some(key) = shown.focus.clone().or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok()) else {
+        return Html::default();
+    };
+    let (class, question, groups) = match topic {
+        Topic::OneKey => return Html::default(),
+        Topic::AllKeys => {
+            // Under traffic, the quorum takes the place of the ring's settings.
+            let has_traffic = shown.run.index().loads.at(shown.view.moment).is_some();
+            let groups = html! {
+                <>
+                    { members::nodes_and_keys(shown, &key, &dispatch) }
+                    if !has_traffic { <ring::RingSettings shown={shown.clone()} focus={key} /> }
+                </>
+            };
+            ("mode", "Where does each key live?", groups)
+        }
+        Topic::Merkle => (
+            "mode is-merkle",
+            "How do replicas find what they missed?",
+            merkle::steps(shown, &key, &dispatch),
+        ),
+        Topic::Gossip => (
+            "mode",
+            "Who knows what, with nobody in charge?",
+            members::nodes(shown, &key, &dispatch),
+        ),
+    };
+    html! { <section {class} aria-label={question}><h2>{ question }</h2>{ groups }</section> }
+}
+
+/// A row of controls with equal widths.
+fn row(controls: impl IntoIterator<Item = Html>) -> Html {
+    html! { <div class="mode-row">{ for controls }</div> }
 }

@@ -9,8 +9,8 @@ use std::rc::Rc;
 
 use dynamo_lab::risks::{Answers, Demonstration, Risk, demonstrate};
 use dynamo_session::commands::plan::Plan;
-use dynamo_session::selection::Mode;
 use dynamo_session::selection::tool::Tool;
+use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Action, Input, Select};
 use dynamo_session::shown::Shown;
 use dynamo_session::tour::insight::unbroken;
@@ -101,7 +101,7 @@ fn show(dispatch: &Dispatch, shown: &Shown, risk: Risk, last: &RefCell<Last>) {
     let Some(plan) = plan(dispatch, shown, risk) else {
         return dispatch.dispatch(Action::Fail(NOT_SHOWN.into()));
     };
-    let mut next = dispatch.session().reduce(Select::Mode(Mode::Key));
+    let mut next = dispatch.session().reduce(Select::Topic(Topic::OneKey));
     next = next.reduce(Action::InTurn(Input::Plan(Rc::new(plan))));
     let run = &next.document.run;
     last.replace((!run.is_same_run(&shown.run)).then(|| (risk, run.clone())));

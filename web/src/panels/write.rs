@@ -52,6 +52,9 @@ pub struct WriteProps {
     /// In an embed the form is one row, and the rest is under More.
     #[prop_or_default]
     pub row: Option<Row>,
+    /// Whether it has only Put and Get until the user asks for its fields.
+    #[prop_or_default]
+    pub can_fold: bool,
 }
 
 /// A field or a button of the form.
@@ -100,6 +103,8 @@ pub fn Write(props: &WriteProps) -> Html {
     let client = use_state_eq(|| ClientId(1));
     let form = use_state_eq(|| first_form(shown));
     let errors = use_state_eq(OperationErrors::default);
+    let is_unfolded = use_state_eq(|| false);
+    let is_folded = props.can_fold && !*is_unfolded;
     // All keys shows what the form's client can reach.
     use_effect_with(
         Some(*client).filter(|it| shown.mode == Mode::Keys && shown.client != Some(*it)),
@@ -147,7 +152,7 @@ pub fn Write(props: &WriteProps) -> Html {
         (*client, OperationForm { value: value.text.clone(), ..(*form).clone() }, n),
         {
             let (errors, unread, dispatch) = (errors.setter(), unread.setter(), dispatch.clone());
-            let more = props.row.as_ref().map(|it| it.is_open.setter());
+            let more = props.row.as_ref().map_or(&is_unfolded, |row| &row.is_open).setter();
             let on_request = value.on_request.clone();
             move |verb: Verb, (client, form, n)| {
                 let request = RequestId { client: *client, operation: 0 };
@@ -165,8 +170,8 @@ pub fn Write(props: &WriteProps) -> Html {
                         }
                     }
                     Err(wrong) => {
-                        // The field that is wrong may be under More.
-                        more.iter().for_each(|more| more.set(true));
+                        // The field that is wrong may be folded, or under More.
+                        more.set(true);
                         errors.set(wrong);
                     }
                 }
@@ -177,8 +182,8 @@ pub fn Write(props: &WriteProps) -> Html {
     let was_wrong = use_mut_ref(|| false);
     *was_wrong.borrow_mut() |= errors.needed.is_some();
     // In the other modes, the stage shows the result of a batch or a membership change.
-    let has_result =
-        shown.mode == Mode::Key || shown.run.index().chronicle.requested(shown.events).is_some();
+    let has_result = shown.mode == Mode::Key && !props.can_fold
+        || shown.run.index().chronicle.requested(shown.events).is_some();
     let select_client = use_callback(client.setter(), |id, client| client.set(id));
     let on_edit = use_callback(
         (select_client.clone(), value.on_input.clone()),
@@ -200,7 +205,12 @@ pub fn Write(props: &WriteProps) -> Html {
     let known = use_memo(shown.run.clone(), Known::of);
     let (id, pieces) = (*client, Piece::ALL);
     let merge = merge::offer(shown, &dispatch, id, select_client).filter(|_| !is_unread);
-    let is_main = merge.is_none();
+    let can_merge = merge.is_some();
+    let is_main = !can_merge && !props.can_fold;
+    let heading = match props.can_fold {
+        true => fold_heading(&form.key, is_unfolded),
+        false => html! { <h2>{ "Request" }</h2> },
+    };
     let all = RequestProps { pieces, known, client, form, value, replaced, is_main, errors, ask };
     let request = |pieces| html! { <Request {pieces} ..all.clone() /> };
     let faults = props.faults.clone().unwrap_or_default();
@@ -212,7 +222,8 @@ pub fn Write(props: &WriteProps) -> Html {
     let body = match &props.row {
         None => {
             let result = pane("write-result", result, merge.unwrap_or_default());
-            html! { <><h2>{ "Request" }</h2><form class="form" onsubmit={submit}>{ request(pieces) }{ options }</form>{ faults }{ result }</> }
+            let pieces = if is_folded { &[Piece::Put, Piece::Get] } else { pieces };
+            html! { <>{ heading }<form class="form" onsubmit={submit}>{ request(pieces) }if !is_folded { { options } }</form>{ faults }{ result }</> }
         }
         Some(row) => {
             let ([first, rest], more, is_open) = (row.pieces(), row.is_open.clone(), *row.is_open);
@@ -246,9 +257,24 @@ pub fn Write(props: &WriteProps) -> Html {
         "write",
         props.row.as_ref().map(|_| "is-row"),
         all.is_long().then_some("has-long-fields"),
-        (!is_main).then_some("can-merge")
+        can_merge.then_some("can-merge"),
+        props.can_fold.then_some("can-fold"),
+        is_folded.then_some("is-folded")
     );
     html! { <section {class} aria-label={say::play::WRITE_AND_READ}>{ body }</section> }
+}
+
+/// Names the key of a folded form, and opens its fields.
+fn fold_heading(key: &str, is_unfolded: UseStateHandle<bool>) -> Html {
+    let is_open = *is_unfolded;
+    html! {
+        <div class="group-head">
+            <h2>{ "Request for " }<bdi>{ key }</bdi></h2>
+            <button type="button" class="link" aria-expanded={is_open.to_string()} onclick={move |_| is_unfolded.set(!is_open)}>
+                { if is_open { "Fold" } else { "Change" } }
+            </button>
+        </div>
+    }
 }
 
 /// The siblings that a client's next put would replace, in a few characters.

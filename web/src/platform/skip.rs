@@ -6,8 +6,10 @@ use yew::prelude::*;
 pub type Target = (&'static str, &'static str);
 
 /// The text, the form or the gallery.
-pub const CONTENT: Target =
-    ("the content", "main [data-focus], .modes :checked, .card-room button");
+pub const CONTENT: Target = (
+    "the content",
+    "main [data-focus], .modes :checked, .controls :is(select, button), .card-room button",
+);
 /// The button that crashes a replica.
 pub const FAULTS: Target =
     ("Crash and Partition", ".write .quick-faults button, .cluster-actions button");
@@ -16,7 +18,7 @@ pub const REQUEST: Target = ("the controls", ".exercise :is(select, textarea, bu
 /// The summary of the ring, which precedes its nodes, or the merge table that covers it.
 pub const RING: Target = ("the ring", ".ring-summary, .merge");
 /// The selected tab of the views.
-pub const VIEWS: Target = ("the views", ".views [aria-selected=true]");
+pub const VIEWS: Target = ("the views", ".views [aria-selected=true], .trees");
 /// The Play button.
 pub const TIME: Target = ("the time bar", ".timebar button");
 

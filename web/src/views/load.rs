@@ -5,22 +5,31 @@ use dynamo_core::NodeId;
 use dynamo_scene::node_class;
 use dynamo_scene::overview::{Forecast, Placement, share};
 use dynamo_scene::words::overview::{counted, unit};
+use dynamo_session::shown::Shown;
 use dynamo_sim::View;
 use dynamo_words::number;
 
 use super::bar::bar;
 use super::outage::outage;
+use super::shares::Shares;
 use super::summary::summary;
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::parts::node;
-use crate::state::shown::PanelProps;
 use crate::state::store::{Dispatch, use_dispatch};
 
 /// The most transfers that are listed.
 const MOST_FLOWS: usize = 12;
 
+#[derive(PartialEq, Properties)]
+pub struct LoadProps {
+    pub shown: Shown,
+    /// Whether this is free play, which compares numbers of tokens.
+    pub is_free: bool,
+}
+
 #[component]
-pub fn Load(PanelProps { shown }: &PanelProps) -> Html {
+pub fn Load(LoadProps { shown, is_free }: &LoadProps) -> Html {
     let (dispatch, view) = (use_dispatch(), &*shown.view);
     let placement = shown.run.placement(view, shown.client);
     let resized = placement.rebalance.as_ref().filter(|it| it.is_agreed && it.replicas > 0);
@@ -56,11 +65,14 @@ pub fn Load(PanelProps { shown }: &PanelProps) -> Html {
         ),
         _ => Html::default(),
     };
+    let has_shares = *is_free && placement.outage.is_none();
     html! {
         <>
             { summary(sentences(view, &placement)) }
             { outage(view, &placement, &dispatch) }
-            { loads(view, &placement, &dispatch) }
+            if has_shares { <Shares ring={view.ring.clone()} can_rehash={dispatch.session().document.can_rehash(&view.ring)} /> }
+            if !has_shares || keys > 0 { { loads(view, &placement, &dispatch) } }
+            if has_shares && keys > 0 { { tag::hint(format!("A sample of {} follows the shares only roughly.", number::keys(keys))) } }
             { moves }
             <p class="hint no-print">{ "Select a key to follow its versions, or a node to see its keys." }</p>
         </>

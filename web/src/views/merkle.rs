@@ -2,103 +2,91 @@
 
 use std::rc::Rc;
 
-use dynamo_core::{Config, Key, Knob, NodeId};
-use dynamo_scene::exchange::Exchange;
+use dynamo_core::Key;
 use dynamo_scene::search::Search;
 use dynamo_scene::steps::Repair;
 use dynamo_scene::svg::Picture;
 use dynamo_scene::words::instant;
-use dynamo_session::session::{Action, Navigate};
+use dynamo_session::commands::merkle::too_many_tokens;
+use dynamo_session::commands::presets::Preset;
+use dynamo_session::session::Action;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::sight::Sight;
-use dynamo_session::tour::famous::MERKLE_REPAIR;
-use dynamo_sim::script::Setting;
-use dynamo_sim::{Command, EventId, View};
+use dynamo_session::shown::trees::{Scope, past_repairs};
 use dynamo_words as say;
 
+use super::bar::bar;
 use super::figure::{button, figure, sight, use_figure};
 use super::summary::nothing;
 use crate::kit::prelude::*;
-use crate::state::shown::PanelProps;
-use crate::state::store::use_dispatch;
+use crate::kit::tag;
+use crate::state::store::{Dispatch, use_dispatch};
 use crate::words::inspect::against_copy;
-
-/// Two replicas of a key, and whether they differ in it.
-fn replicas(view: &View, key: &Key) -> Option<([NodeId; 2], bool)> {
-    let all = view.primaries(key);
-    let [first, second] = *all.first_chunk()?;
-    let stored = |node: &NodeId| Some(view.nodes.get(node)?.replica(key)?.fingerprint());
-    let other = all.iter().find(|it| stored(it) != stored(&first));
-    Some(([first, *other.unwrap_or(&second)], other.is_some()))
-}
-
-/// The search that led to a repair, or else the trees of the focused key as they are.
-fn search(sight: &Sight, repair: Option<&Repair>, key: Option<&Key>) -> Option<Search> {
-    let (run, view) = (sight.run.get(), &sight.view);
-    let Some(it) = repair else {
-        let key = sight.focus.as_ref()?;
-        return Some(Search::of(&run, view, replicas(view, key)?.0, None, key));
-    };
-    // The peer may have begun an exchange of its own in the meantime.
-    let begun = sight.run.index().exchanges.chunks(1).rev().skip_while(|begun| begun[0] > it.id);
-    let mut all =
-        begun.filter_map(|begun| Exchange::last(run.trace(), begun, run.trace().len(), it.nodes));
-    Some(Search::of(&run, view, it.nodes, all.find(|found| found.by == it.nodes[0]), key?))
-}
 
 /// The latest search, for an animated export or a poster.
 pub fn draw(sight: &Sight, size: (f64, f64)) -> Option<Picture> {
-    let repair =
-        sight.run.index().steps.repairs().iter().rfind(|it| (it.id.0 as usize) < sight.events);
-    let search = search(sight, repair, sight.focus.as_ref())?;
+    draw_in(Scope::BeforeRepair, sight, size)
+}
+
+fn draw_in(scope: Scope, sight: &Sight, size: (f64, f64)) -> Option<Picture> {
+    let search = scope.search(sight, scope.exchange(sight), sight.focus.as_ref()?)?;
     Some(search.picture(sight.run.get().trace(), &sight.view, sight.events, size))
 }
 
-/// The trees of the focused key. A new `key` resets what was chosen in them.
-pub fn merkle(shown: &Shown, key: String) -> Html {
-    match shown.focus.as_ref().and_then(|key| replicas(&shown.view, key)) {
-        Some(_) => html! { <Trees {key} shown={shown.clone()} /> },
-        None => nothing(say::views::ONE_REPLICA),
+/// The trees of two replicas. A new `key` resets what was chosen in them.
+pub fn merkle(shown: &Shown, key: String, is_free: bool) -> Html {
+    let scope = match (is_free, shown.step_view.before_repair) {
+        (true, _) => Scope::Cluster,
+        (false, true) => Scope::BeforeRepair,
+        (false, false) => Scope::Key,
+    };
+    match shown.focus.as_ref().is_some_and(|key| shown.view.primaries(key).len() > 1) {
+        true => html! { <Trees {key} shown={shown.clone()} {scope} /> },
+        false => nothing(say::views::ONE_REPLICA),
     }
 }
 
+#[derive(PartialEq, Properties)]
+struct TreesProps {
+    shown: Shown,
+    scope: Scope,
+}
+
 #[component]
-fn Trees(PanelProps { shown }: &PanelProps) -> Html {
-    let (node, dispatch, view, events) =
-        (use_node_ref(), use_dispatch(), &shown.view, shown.events);
+fn Trees(TreesProps { shown, scope }: &TreesProps) -> Html {
+    let (node, dispatch, scope, events) = (use_node_ref(), use_dispatch(), *scope, shown.events);
     let (size, _) = use_figure(&node);
     // The exchange that the user has turned to holds until the time changes.
-    let turned = use_state_eq(|| None::<(usize, usize)>);
+    let turned = use_state_eq(|| None::<(usize, Option<Repair>)>);
     let followed = use_state_eq(|| None::<Key>);
-    let (run, index) = (shown.run.get(), shown.run.index());
-    let is_past = |id: &EventId| (id.0 as usize) < events;
-    let repairs = index.steps.repairs();
-    let repairs = &repairs[..repairs.partition_point(|it| is_past(&it.id))];
-    let pair = shown.focus.as_ref().and_then(|key| replicas(view, key));
-    let differs = pair.is_some_and(|it| it.1);
-    // The last search stays until a later command has made the replicas differ again.
-    let is_outdated = differs
-        && !shown.step_view.before_repair
-        && index.acts.iter().rfind(|it| is_past(it)) > repairs.last().map(|it| &it.id);
-    let last = repairs.len().saturating_sub(usize::from(!is_outdated));
-    let at = turned.filter(|it| it.0 == events).map_or(last, |it| it.1);
-    let (repair, key) = (repairs.get(at), (*followed).clone().or(shown.focus.clone()));
-    let state = repair.map_or(Err(events), |it| Ok(it.id));
-    let search = use_memo((shown.run.clone(), state, key), |(.., key)| {
-        search(&sight(shown), repair, key.as_ref())
+    let sight = sight(shown);
+    let usual = scope.exchange(&sight);
+    let exchange = match *turned {
+        Some((then, exchange)) if then == events => exchange,
+        _ => usual,
+    };
+    let key = (*followed).clone().or(shown.focus.clone());
+    let search = use_memo((shown.run.clone(), exchange.ok_or(events), key), |(.., key)| {
+        scope.search(&sight, exchange, key.as_ref()?)
     });
     let Some(search) = &*search else { return html! {} };
-    let picture = search.picture(run.trace(), view, events, size);
+    let picture = search.picture(shown.run.get().trace(), &shown.view, events, size);
     let texts = picture.items.iter().filter(|it| it.class != "plate equal");
     let label = texts.filter_map(|it| it.shape.text()).collect::<Vec<_>>().join(". ");
 
+    let mut pages: Vec<_> = past_repairs(&sight).iter().copied().map(Some).collect();
+    if !pages.contains(&usual) {
+        pages.push(usual);
+    }
+    let at = pages.iter().position(|page| *page == exchange).unwrap_or(0);
     let mut buttons = Vec::new();
     for (label, to) in [("Earlier", at.wrapping_sub(1)), ("Later", at + 1)] {
         let turned = turned.setter();
-        let turn = (to <= last).then(|| Callback::from(move |_| turned.set(Some((events, to)))));
-        buttons.extend((last > 0).then(|| button(label, turn)));
+        let turn =
+            pages.get(to).map(|&page| Callback::from(move |_| turned.set(Some((events, page)))));
+        buttons.extend((pages.len() > 1).then(|| button(label, turn)));
     }
-    let stale = &search.stale[..search.stale.partition_point(|it| is_past(&it.0))];
+    let stale = &search.stale[..search.stale.partition_point(|(id, _)| (id.0 as usize) < events)];
     if let Some(at) = stale.iter().position(|it| it.1 == search.key).filter(|_| stale.len() > 1) {
         let next = stale[(at + 1) % stale.len()].1.clone();
         buttons.push(button(
@@ -106,35 +94,59 @@ fn Trees(PanelProps { shown }: &PanelProps) -> Html {
             Some(Callback::from(move |_| followed.set(Some(next.clone())))),
         ));
     }
-    let is_periodic = view.settings.config.exchange_every.is_some();
-    let note = match &search.exchange {
-        Some(it) if search.is_over(events) => {
-            format!(
-                "{} bytes sent at {}: {}.",
-                it.bytes(),
-                instant(it.at),
-                against_copy(it.bytes(), search.bytes)
-            )
-        }
-        None if !is_periodic => say::views::ANTI_ENTROPY_OFF.into(),
-        None if differs => say::narration::PLAY_TO_REPAIR.into(),
-        _ => String::new(),
-    };
-    let offer = |label, action| button(label, Some(dispatch.callback(action)));
-    let on = Setting::Knob(Knob::ExchangeEvery(Config::default().exchange_every));
+    let draw = Rc::new(move |sight: &Sight, size| draw_in(scope, sight, size));
     html! {
         <>
-            <div ref={node} class="figure trees" tabindex="0" role="group" aria-label="Merkle trees">{ figure(picture, label, Rc::new(draw), false) }</div>
-            <div class="figure-bar">
-                { for buttons }
-                <span class="hint">{ note }</span>
-                if dispatch.session().is_own() {
-                    <div class="actions">
-                        if !is_periodic { { offer("Turn on anti-entropy", Action::in_turn(Command::Set(on))) } }
-                        { offer("See it with many keys", Action::Navigate(Navigate::PlayExample(MERKLE_REPAIR))) }
-                    </div>
-                }
-            </div>
+            <div ref={node} class="figure trees" tabindex="0" role="group" aria-label="Merkle trees">{ figure(picture, label, draw, false) }</div>
+            if scope == Scope::Cluster {
+                <div class="figure-bar tree-notes">{ cost(search, events) }{ legend(search, shown, &dispatch) }{ for buttons }</div>
+            } else {
+                <div class="figure-bar">{ for buttons }<span class="hint">{ note(search, shown) }</span></div>
+            }
         </>
+    }
+}
+
+/// The bytes of a finished exchange, beside those of all keys that its two nodes share.
+fn cost(search: &Search, events: usize) -> Option<Html> {
+    let sent = search.exchange.as_ref().filter(|_| search.is_over(events))?.bytes() as u32;
+    let copy = search.bytes as u32;
+    let row = |name: &str, class, bytes: u32| {
+        html! { <tr><th scope="row">{ name }</th>{ bar(class, bytes, bytes, sent.max(copy)) }<td>{ format!("{bytes} bytes") }</td></tr> }
+    };
+    Some(
+        html! { <table class="load"><tbody>{ row("Sent", "by-tree", sent) }{ row("A full copy", "by-copy", copy) }</tbody></table> },
+    )
+}
+
+/// How to read the tree, or else why it has not paid off.
+fn legend(search: &Search, shown: &Shown, dispatch: &Dispatch) -> Html {
+    if let Some(tokens) = too_many_tokens(&shown.view) {
+        let trees = shown.view.ring.partitions().len();
+        let onclick = dispatch.callback::<MouseEvent>(Action::in_turn(Preset::Tokens(1)));
+        let text = format!(
+            "{tokens} tokens each make {trees} tiny trees, one per range, so there is little to skip (§6.2). "
+        );
+        return html! { <p>{ text }{ tag::button("link is-remedy", "Use 1 token", onclick) }</p> };
+    }
+    let exchange = search.exchange.as_ref().filter(|_| search.is_over(shown.events));
+    match exchange.is_some_and(|exchange| exchange.bytes() >= search.bytes) {
+        true => html! { <p>{ "A tree saves bytes only if many keys are equal." }</p> },
+        false => html! { <p class="tree-legend">{ search.legend(&shown.view) }</p> },
+    }
+}
+
+/// The one line below the trees of a lesson or a figure.
+fn note(search: &Search, shown: &Shown) -> String {
+    match &search.exchange {
+        Some(exchange) if search.is_over(shown.events) => {
+            let (bytes, at) = (exchange.bytes(), instant(exchange.at));
+            format!("{bytes} bytes sent at {at}: {}.", against_copy(bytes, search.bytes))
+        }
+        None if shown.view.settings.config.exchange_every.is_none() => {
+            say::views::ANTI_ENTROPY_OFF.into()
+        }
+        None if search.differs() => say::narration::PLAY_TO_REPAIR.into(),
+        _ => String::new(),
     }
 }

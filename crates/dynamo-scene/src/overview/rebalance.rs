@@ -24,6 +24,8 @@ pub struct Rebalance {
     pub is_done: bool,
     /// Whether it is in progress, or no command has followed it.
     pub is_latest: bool,
+    /// Whether a node has left and joins again, to change its weight.
+    pub(super) is_rejoin: bool,
     /// How many replicas each sender has given each receiver.
     pub flows: Map<(NodeId, NodeId), u32>,
     /// The number of the record that sent the last of them.
@@ -120,6 +122,7 @@ impl Rebalance {
             change: entry.change.clone(),
             is_agreed: agreed.is_some(),
             is_done,
+            is_rejoin,
             is_latest: pending.is_some() || last >= chronicle.last_command(events),
             flows,
             transfers,
@@ -144,16 +147,6 @@ impl Rebalance {
     /// Whether a node has received a key.
     pub fn has_moved(&self, node: NodeId, key: &Key) -> bool {
         self.moved.binary_search_by(|it| (it.0, &it.1).cmp(&(node, key))).is_ok()
-    }
-
-    /// The fewest and the most keys on a member, before the change and now.
-    pub fn load_ranges(&self, inventory: &Inventory) -> [[i64; 2]; 2] {
-        [1, 0].map(|undone| {
-            let load =
-                |it: &Member| i64::from(inventory.load(it.node).keys) - undone * self.gain(it.node);
-            let loads = self.rings[1].members().iter().map(load);
-            loads.fold([i64::MAX, 0], |[least, most], it| [least.min(it), most.max(it)])
-        })
     }
 
     /// How many replicas a node has received, less those that it has deleted.

@@ -42,7 +42,7 @@ impl Search {
         let mut it = Painter { search: self, view, events, canvas: Canvas::default(), width, left };
         let (mut headline, room) = (self.headline(view, events), width - 2.0 * MARGIN);
         if text_width(&headline, large * 0.92) > room {
-            headline = headline.replace(" found with", "");
+            headline = self.result(view, events, true);
         }
         let headline = fitted(&headline, large * 0.86, room);
         it.canvas.text("heading", Point::new(MARGIN, large), &headline, large, Anchor::Start);
@@ -50,7 +50,7 @@ impl Search {
         let mut y = if left > MARGIN { 66.0 } else { 58.0 };
         let step = f64::from((((height - y - 76.0) / rows) as u32).clamp(68, 128));
 
-        let differs = self.roots[0] != self.roots[1];
+        let differs = self.differs();
         let pairs = [Some(self.roots), self.other_roots];
         let share = (width - MARGIN - left) / pairs.iter().flatten().count() as f64;
         let mut from = Point::new(left + share / 2.0, y);
@@ -71,17 +71,22 @@ impl Search {
             let area = Area::new(Point::new(x, y), (label_width(&text) + 24.0, CELL));
             it.canvas.plate(class, area, 7.0, &text);
         }
-        let keys: usize = self.levels[0].cells.iter().map(|it| it.0.len()).sum();
-        let range = if self.other_roots.is_some() {
+        let (keys, is_repaired) = (self.keys(), is_past(self.repaired, events));
+        let range = if is_repaired {
+            "before the repair".into()
+        } else if self.other_roots.is_some() {
             "one per range".into()
         } else if keys < self.shared {
             format!("a range of {}", count(keys, "key", "keys"))
         } else {
             String::new()
         };
-        let heading = match self.other_roots.map(|[one, other]| one != other) {
-            Some(other_differs) if other_differs != differs => "One root differs",
-            _ if differs => "The roots differ",
+        let is_only = self.other_roots.is_some_and(|[one, other]| (one != other) != differs);
+        let heading = match is_repaired {
+            true if is_only => "One root differed",
+            false if is_only => "One root differs",
+            true if differs => "The roots differed",
+            false if differs => "The roots differ",
             _ => "The roots are equal",
         };
         it.heading(y, None, heading, &range);
@@ -184,6 +189,7 @@ impl Painter<'_> {
         }
         self.canvas.add("skipped-keys", Shape::Dots { d: dots, size: 3.2 });
         let skipped = cells.iter().filter(|it| !it.1 || !is_known).map(|it| it.0.len()).sum();
+        let has_skipped = skipped > 0;
         let skipped = count(skipped, "key", "keys");
         let differing = cells.iter().filter(|it| it.1).count();
         let (text, more) = match (is_known, level.is_leaf) {
@@ -191,7 +197,7 @@ impl Painter<'_> {
             (_, true) => (count(differing, "key differs", "keys differ"), skipped + " equal"),
             _ => (count(differing, "branch differs", "branches differ"), skipped + " skipped"),
         };
-        self.heading(y, Some(from.x), &text, if more.starts_with('0') { "" } else { &more });
+        self.heading(y, Some(from.x), &text, if has_skipped { &more } else { "" });
         next
     }
 

@@ -12,7 +12,8 @@ use super::narrator::{Narrator, named};
 use super::subject::{Kind, Subject};
 use super::timeline::{At, Timeline};
 use crate::gossip::{self, Spread};
-use crate::overview::{Hop, Rebalance, Telling, share, share_range};
+use crate::overview::shares::Shares;
+use crate::overview::{Hop, Rebalance, Telling};
 use crate::phrases::members::change_named;
 use crate::phrases::overview::{counted, news, unit};
 use crate::phrases::{key_words, length};
@@ -160,17 +161,10 @@ pub(super) fn moves(view: &View, it: &Rebalance) -> String {
             format!("{}. Keys can now move.", news(view, &it.change))
         }
         _ if !it.is_done => format!("{}. Keys travel to their new owners.", news(view, &it.change)),
-        Change::Strategy(_) => {
-            let [now, before] = [new, old].map(|ring| match share_range(ring) {
-                [least, most] if least == most => format!("{most}%"),
-                [least, most] => format!("{least}% to {most}%"),
-            });
-            if old.layout().even && share_range(old)[0] == share_range(old)[1] {
-                return format!(
-                    "With the new tokens, nodes own {now} of the ring. The old ones were spaced by hand, at {before} each."
-                );
-            }
-            format!("With the new tokens, nodes own {now} of the ring; before, {before}.")
+        _ if it.orphans == 0
+            && let Some(shares) = Shares::after(it) =>
+        {
+            shares.caption(view, it)
         }
         Change::Replicas(n) if it.moved() == 0 => format!("N is now {n}. Nothing was copied."),
         Change::Replicas(n) => format!("N is now {n}, so {moved} were copied to the next nodes."),
@@ -188,21 +182,6 @@ pub(super) fn moves(view: &View, it: &Rebalance) -> String {
             format!("{}. Nothing was copied.", news(view, &it.change))
         }
         _ if it.moved() == 0 => "The ring has changed, and no stored key had to move.".into(),
-        Change::Join(ref member) if member.weight > 1 => format!(
-            "With weight {}, {} owns {}% of the ring, and took {}.",
-            member.weight,
-            view.name(member.node),
-            share(new, member.node),
-            // A transfer also refills other replicas that lack a key.
-            counted(
-                it.flows
-                    .iter()
-                    .filter(|((_, to), _)| *to == member.node)
-                    .map(|(_, count)| *count)
-                    .sum(),
-                unit(view)
-            )
-        ),
         Change::Join(dynamo_core::Member { node, .. }) | Change::Replace { new: node, .. }
             if is_only(node) =>
         {

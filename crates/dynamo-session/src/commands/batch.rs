@@ -28,25 +28,28 @@ impl Batch {
         Duration::micros(PAUSE.as_micros() * u64::from(count))
     }
 
-    /// A batch that begins at a moment of a run.
+    /// A batch that begins at a moment of a run, with the user's `own` key if that is new.
     ///
     /// # Errors
     ///
     /// The run has too many keys.
-    pub fn of(run: &SharedRun, now: Moment, count: u16) -> Result<Batch, String> {
+    pub fn of(run: &SharedRun, now: Moment, count: u16, own: Option<Key>) -> Result<Batch, String> {
         let (view, known, client) = (run.get().view_at(now), &run.index().keys, ClientId(1));
         if known.len() >= MOST_KEYS {
             return Err(format!("This run has {} keys. Add further ones with Put.", known.len()));
         }
         let first = run.get().script().next_operation(client);
         let keys = (1..).filter_map(|it| Key::new(format!("k{it}")).ok());
-        let keys = keys.filter(|it| known.binary_search(it).is_err()).take(count.into());
+        let keys = keys.filter(|it| known.binary_search(it).is_err() && own.as_ref() != Some(it));
+        let unwritten = own.clone().filter(|key| !view.minted.contains_key(key));
+        let keys = unwritten.into_iter().chain(keys).take(count.into());
         let mut batch = Batch { commands: Vec::new(), awaited: Awaited::default(), end: now };
         for (operation, key) in (first..).zip(keys) {
+            let value = if own.as_ref() == Some(&key) { "milk" } else { "v1" };
             let command = Command::Operation(OperationCommand {
                 request: RequestId { client, operation },
                 kind: OperationKind::Put {
-                    value: Value::new("v1").ok(),
+                    value: Value::new(value).ok(),
                     context: ContextChoice::Held,
                 },
                 key,

@@ -3,7 +3,7 @@
 use std::mem::swap;
 use std::rc::Rc;
 
-use dynamo_core::{Duration, Strategy};
+use dynamo_core::{Duration, Ring, Strategy};
 use dynamo_lab::health::variant::Variant;
 use dynamo_scene::steps::notes::Note;
 use dynamo_sim::script::{Line, Trigger};
@@ -132,12 +132,11 @@ impl Document {
         self.tree.places().iter().position(|(other, _)| *other == place)
     }
 
-    /// Whether choosing so many tokens replays the run. No membership change turns an evenly spaced
+    /// Whether the run can be replayed with hashed tokens. No membership change turns an evenly spaced
     /// token into a hashed one.
-    pub fn must_rehash(&self, tokens: u16, now: Moment) -> bool {
-        self.tree.trunk().setup.layout.even
-            && tokens == 1
-            && self.run.get().view_at(now).ring.strategy() == (Strategy::RandomRanges { tokens })
+    pub fn can_rehash(&self, ring: &Ring) -> bool {
+        ring.layout().even
+            && ring.strategy() == (Strategy::RandomRanges { tokens: 1 })
             && self.tree.branches().is_empty()
             && self.study().is_none()
             && self.comparison.is_none()

@@ -1,6 +1,7 @@
 //! Applies the user's commands at the playhead, and plays them to their result.
 
 use dynamo_core::{Change, ClientId, Duration};
+use dynamo_scene::overview::shares;
 use dynamo_sim::script::OperationCommand;
 use dynamo_sim::{Command, Moment};
 
@@ -11,6 +12,7 @@ use crate::document::player::Stages;
 use crate::document::{Document, Edit};
 use crate::selection::Mode;
 use crate::selection::look::Look;
+use crate::selection::topic::Topic;
 use crate::trace::stops::{self, Awaited, Stop};
 use crate::trace::{cluster, hold, order, problems};
 
@@ -82,16 +84,17 @@ impl Session {
 
     /// Gives every node so many tokens.
     pub(super) fn set_tokens(&mut self, tokens: u16) -> Result<(), String> {
-        if !self.document.must_rehash(tokens, self.playhead()) {
+        if tokens > 1 || !self.document.can_rehash(&self.view().ring) {
             return self.submit_preset(Preset::Tokens(tokens));
         }
         self.skip_to_result();
         self.checkpoint();
         self.change(self.document.rehashing());
-        self.say(
-            "The run now starts from hashed tokens, as in Dynamo. They were evenly spaced.".into(),
-            false,
+        let shares = shares::spread(&self.view().ring);
+        let text = format!(
+            "The run now starts from hashed tokens, as in Dynamo. Nodes own {shares} of the ring."
         );
+        self.say(text, false);
         Ok(())
     }
 
@@ -208,7 +211,13 @@ impl Session {
         let old = self.document.clone();
         let later = if is_step { self.make_room(Duration::ZERO)? } else { Vec::new() };
         let (is_inserted, has_commands) = (!later.is_empty(), !commands.is_empty());
+        let mut last_kind = None;
         for mut command in commands {
+            // Another kind of command begins another step, and each step has its own look.
+            let kind = std::mem::discriminant(&command);
+            if last_kind.replace(kind).is_some_and(|last| last != kind) {
+                self.remember_look();
+            }
             if let Command::Operation(it) = &mut command {
                 let run = self.document.run.get();
                 it.request.operation = run.script().next_operation(it.request.client);
@@ -218,7 +227,8 @@ impl Session {
             cluster::check_quorum(&view, &command)?;
             plays |= awaited.add(&view, &command);
             if let Command::Workload(workload) = &command {
-                if !workload.is_off() && !self.document.is_lesson() {
+                let stays = matches!(self.selection.topic(), Topic::Merkle | Topic::Gossip);
+                if !workload.is_off() && !self.document.is_lesson() && !stays {
                     let enlarged = self.selection.enlarged;
                     self.selection_mut().show(Look { enlarged, ..Look::of(Mode::Keys) });
                 }

@@ -7,6 +7,7 @@ use dynamo_sim::script::OperationCommand;
 use dynamo_sim::{Command, EventId};
 
 use super::{Action, Session};
+use crate::commands::merkle::MerkleStep;
 use crate::commands::plan::Plan;
 use crate::commands::presets::Preset;
 
@@ -27,6 +28,8 @@ pub enum Input {
     AddKeys(u16),
     /// Gives every node this many tokens.
     Tokens(u16),
+    /// A button of the Merkle mode.
+    Merkle(MerkleStep),
     /// A command exactly as it is written. No time passes.
     Verbatim(Command),
     /// Steps for the end of the run.
@@ -57,7 +60,7 @@ impl Input {
         match self {
             Verbatim(_) | Plan(_) | WhatIf(..) | Hold(_) => true,
             Command(_) | Request(_) | Stages(_) | Preset(_) | Conflict(_) | AddKeys(_)
-            | Tokens(_) => false,
+            | Tokens(_) | Merkle(_) => false,
         }
     }
 }
@@ -86,7 +89,8 @@ impl Session {
             Input::Stages(stages) => self.submit_all(stages),
             Input::Preset(preset) => self.submit_preset(preset),
             Input::Conflict(values) => self.create_conflict(values),
-            Input::AddKeys(count) => self.add_keys(count),
+            Input::AddKeys(count) => self.add_keys(count, None),
+            Input::Merkle(step) => self.take_merkle_step(step),
             Input::Tokens(count) => self.set_tokens(count),
             Input::Verbatim(command) => self.act(command),
             Input::Plan(plan) => self.perform(&plan),

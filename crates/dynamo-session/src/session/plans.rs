@@ -1,11 +1,12 @@
 //! Adds commands that come with their own times: demonstrations, batches and faults of one message.
 
-use dynamo_core::Duration;
+use dynamo_core::{Duration, Key};
 use dynamo_sim::script::MessageFault;
 use dynamo_sim::{EventId, Moment, hold};
 
 use super::Session;
 use crate::commands::batch::Batch;
+use crate::commands::merkle::{Experiment, MerkleStep};
 use crate::commands::message_faults::{commands, is_changeable};
 use crate::commands::plan::Plan;
 use crate::course::study::Study;
@@ -56,14 +57,31 @@ impl Session {
         Ok(())
     }
 
-    /// Puts new keys `k1`, `k2` and so on, one after the other.
-    pub(super) fn add_keys(&mut self, count: u16) -> Result<(), String> {
+    pub(super) fn take_merkle_step(&mut self, step: MerkleStep) -> Result<(), String> {
+        if !self.has_shortcuts() {
+            return Err("Finish the lesson’s exercise first.".into());
+        }
+        self.finish_step();
+        let Some(key) = self.preset_key() else { return Ok(()) };
+        let (run, view) = (self.document.run.clone(), self.view());
+        let experiment = Experiment::of(&run, &view, &key);
+        let commands = match step {
+            MerkleStep::AddKeys => return self.add_keys(experiment.missing_keys()?, Some(key)),
+            MerkleStep::MissWrite => experiment.missed_write()?,
+            MerkleStep::Wipe => experiment.wipe()?,
+            MerkleStep::Compare => experiment.comparison()?,
+        };
+        self.submit_all(vec![commands])
+    }
+
+    /// Puts new keys one after the other: `first` if it is new, then `k1`, `k2` and so on.
+    pub(super) fn add_keys(&mut self, count: u16, first: Option<Key>) -> Result<(), String> {
         self.finish_step();
         self.checkpoint();
         let old = self.document.clone();
         let later = self.make_room(Batch::span(count))?;
         let now = self.playhead();
-        let Batch { commands, awaited, end } = Batch::of(&self.document.run, now, count)?;
+        let Batch { commands, awaited, end } = Batch::of(&self.document.run, now, count, first)?;
         self.add(commands)?;
         self.remember_look();
         self.delay_later_steps(later, &old)?;

@@ -7,6 +7,7 @@ use super::Session;
 use crate::selection::Mode;
 use crate::selection::tab::Tab;
 use crate::selection::tool::Tool;
+use crate::selection::topic::Topic;
 
 /// A change of the selection.
 #[derive(Clone, Debug)]
@@ -25,6 +26,8 @@ pub enum Select {
     Client(ClientId),
     /// Changes the mode of the stage.
     Mode(Mode),
+    /// Changes the mode of free play.
+    Topic(Topic),
     /// Shows the view of a node, or the actual state.
     Eyes(Option<NodeId>),
     /// Shows a live view in place of the open tool.
@@ -50,6 +53,7 @@ impl Session {
             Select::Type(key) => selection.type_key(key),
             Select::Client(client) => selection.client = Some(client),
             Select::Mode(mode) => selection.show_mode(mode),
+            Select::Topic(topic) => selection.show_topic(topic),
             Select::Eyes(node) => selection.view_from(node),
             Select::View(view) => selection.show_view(view),
             Select::Enlarge(is_large) => selection.enlarged = Some(is_large),

@@ -2,10 +2,10 @@
 
 use dynamo_core::Key;
 use dynamo_scene::Pick;
-use dynamo_session::commands::offers::{self, obstacle};
+use dynamo_session::commands::offers;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::selection::Mode;
 use dynamo_session::selection::tool::Tool;
+use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Action, Navigate, Select};
 use dynamo_sim::script::Workload;
 use dynamo_sim::{Command, View};
@@ -30,14 +30,12 @@ pub struct Breaking {
 
 impl Breaking {
     pub fn of(props: &ClusterProps, key: &Key, on_screen: &View) -> Breaking {
-        let ClusterProps { shown, can_reset, part } = props;
+        let ClusterProps { shown, can_reset, part, topic } = props;
         let (view, loads) = (&shown.view, &shown.run.index().loads);
-        let preset = |name: &str, preset| {
-            let obstacle = obstacle(&shown.run, view, key, preset);
-            Offer::new(name, obstacle.map_or(Press::Preset(preset), Press::Blocked))
-        };
+        let preset = |name: &str, preset| Offer::preset(name, shown, key, preset);
         let selected = if let Some(Pick::Node(node)) = shown.pick { Some(node) } else { None };
-        let removable = offers::removable(view, selected).filter(|_| shown.mode != Mode::Key);
+        let removable = offers::removable(view, selected)
+            .filter(|_| matches!(topic, Topic::AllKeys | Topic::Gossip));
         let has_faults = matches!(part, Part::All | Part::Faults);
         let mut all = Vec::new();
         if has_faults {
@@ -63,18 +61,12 @@ impl Breaking {
                 false => Offer::new(say::controls::HEAL, Press::Do(Command::Heal)),
             });
         }
-        if *part == Part::Members && shown.mode == Mode::Keys {
-            all.push(Offer::add_keys());
-        }
         // An embed's row of faults has no room for it.
-        let has_conflict = if *can_reset { has_faults } else { props.has_members() };
-        if has_conflict && removable.is_none() {
+        let has_conflict = if *can_reset { has_faults } else { props.is_grouped() };
+        if has_conflict && *topic == Topic::OneKey {
             all.push(preset(say::controls::CONFLICT, Preset::Conflict).shortened("Conflict"));
         }
-        if props.has_members() {
-            if let Some(id) = removable {
-                all.push(preset(&format!("Remove {}", view.name(id)), Preset::RemoveNode(id)));
-            }
+        if props.is_grouped() && *topic == Topic::OneKey {
             all.push(preset(say::controls::ADD_NODE, Preset::AddNode));
         }
         Breaking {

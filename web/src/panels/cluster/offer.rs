@@ -1,7 +1,11 @@
 //! A button of the cluster's controls, as data that can be compared between renders.
 
+use dynamo_core::Key;
+use dynamo_session::commands::merkle::MerkleStep;
+use dynamo_session::commands::offers::obstacle;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::session::{Action, Input};
+use dynamo_session::shown::Shown;
 use dynamo_sim::Command;
 
 use crate::kit::prelude::*;
@@ -17,6 +21,7 @@ pub enum Press {
     Do(Command),
     Preset(Preset),
     AddKeys,
+    Merkle(MerkleStep),
     /// It cannot work for this reason.
     Blocked(String),
 }
@@ -28,15 +33,22 @@ pub struct Offer {
     /// Its accessible name, which contains the text.
     pub name: String,
     press: Press,
+    is_main: bool,
 }
 
 impl Offer {
     pub fn new(name: &str, press: Press) -> Offer {
-        Offer { text: name.into(), name: name.into(), press }
+        Offer { text: name.into(), name: name.into(), press, is_main: false }
     }
 
-    pub fn add_keys() -> Offer {
-        Offer::new("Add keys", Press::AddKeys)
+    pub fn preset(name: &str, shown: &Shown, key: &Key, preset: Preset) -> Offer {
+        let obstacle = obstacle(&shown.run, &shown.view, key, preset);
+        Offer::new(name, obstacle.map_or(Press::Preset(preset), Press::Blocked))
+    }
+
+    /// Marks it as the suggested next click.
+    pub fn main_if(self, is_main: bool) -> Offer {
+        Offer { is_main, ..self }
     }
 
     pub fn shortened(self, text: &str) -> Offer {
@@ -49,11 +61,13 @@ impl Offer {
             Press::Do(command) => (Action::in_turn(command), None),
             Press::Preset(preset) => (Action::in_turn(preset), None),
             Press::AddKeys => (Action::InTurn(Input::AddKeys(BATCH)), None),
+            Press::Merkle(step) => (Action::InTurn(Input::Merkle(step)), None),
             Press::Blocked(why) => (Action::Say(why.clone()), Some(why)),
         };
         let label = (self.name != self.text).then(|| self.name.clone());
+        let class = if self.is_main && obstacle.is_none() { "button is-main" } else { "button" };
         html! {
-            <button type="button" class="button" aria-label={label.clone()} aria-disabled={obstacle.as_ref().map(|_| "true")}
+            <button type="button" {class} aria-label={label.clone()} aria-disabled={obstacle.as_ref().map(|_| "true")}
                 title={obstacle.or(label)} onclick={dispatch.callback::<MouseEvent>(action)}>{ &self.text }</button>
         }
     }

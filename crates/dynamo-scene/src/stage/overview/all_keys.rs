@@ -17,6 +17,7 @@ use super::outage;
 use super::spokes::Spokes;
 use crate::layout::area::Area;
 use crate::node_class;
+use crate::overview::shares::{Shares, spread};
 use crate::overview::{Placement, Rebalance, Risk, State, share};
 use crate::phrases::members;
 use crate::phrases::overview::{counted, unit};
@@ -36,7 +37,8 @@ const MOST_WRITES: usize = 300;
 /// The height of a line of the legend.
 const LINE: f64 = 16.0;
 
-/// The tile of a node: how many keys it stores, and how many it has gained or lost.
+/// The tile of a node: how many keys it stores, and how many it has gained or lost. After a change
+/// of tokens or weights it has its share of the ring instead, of which the keys are only a sample.
 pub(in crate::stage) fn content(
     scene: &Scene<'_>,
     placement: &Placement,
@@ -45,7 +47,12 @@ pub(in crate::stage) fn content(
 ) -> Content {
     let mut tile = nodes::card(scene, node, state);
     let load = placement.inventory.load(node);
-    let gain = placement.shown_rebalance().map_or(0, |it| it.gain(node));
+    let change = placement.shown_rebalance();
+    let owned = change
+        .filter(|change| Shares::after(change).is_some() && placement.outage.is_none())
+        .filter(|change| change.rings[1].member(node).is_some())
+        .map(|change| format!("{}%", share(&change.rings[1], node)));
+    let gain = if owned.is_some() { 0 } else { change.map_or(0, |change| change.gain(node)) };
     let weight = scene.view.ring.member(node).map_or(1, |it| it.weight);
     let role = |text| Note::new("role", "role", text);
     tile.roles.extend((gain != 0).then(|| role(format!("{gain:+}").replace('-', "−"))));
@@ -60,6 +67,7 @@ pub(in crate::stage) fn content(
         tile.notes.push(Note::new("reach", "remark", "out of reach").or("cut off"));
     }
     tile.notes.push(match standing.filter(|_| load.keys == 0) {
+        _ if let Some(owned) = &owned => Note::new("share", "load", owned.clone()),
         Some(standing) => Note::new("standing", "remark", standing).or("–"),
         None if load.hints > 0 => Note::new("hints", "load", format!("{} + {hints}", load.keys))
             .or(hints.clone())
@@ -76,6 +84,7 @@ pub(in crate::stage) fn content(
     let mut parts = Vec::new();
     parts.extend(outage.filter(|_| is_apart).map(|it| format!("out of reach for {}", it.client)));
     parts.extend((standing.is_none() || load.keys > 0).then_some(keys));
+    parts.extend(owned.map(|owned| format!("owns {owned} of the ring")));
     parts.extend((load.behind > 0).then(|| format!("behind on {}", number::keys(load.behind))));
     parts.extend((load.hints > 0).then_some(hints));
     tile.summary = parts.join("; ");
@@ -152,31 +161,26 @@ pub(in crate::stage) fn paint_hints(
     }
 }
 
-/// The point of a membership change: the spread of the load after new tokens, the share of a larger
-/// node, and otherwise how little has moved.
-fn headline(
-    scene: &Scene<'_>,
-    placement: &Placement,
-    it: &Rebalance,
-    moved: Look,
-) -> Vec<Line<'static>> {
+/// The point of a membership change: the shares after new tokens or a new weight, and otherwise how
+/// little has moved.
+fn headline(scene: &Scene<'_>, it: &Rebalance, moved: Look) -> Vec<Line<'static>> {
     let (view, is_roomy) = (scene.view, scene.plan.size.width > 500.0);
     let percent = |count: u32| (200 * count + it.replicas) / (2 * it.replicas);
     let all = if is_roomy { counted(it.replicas, unit(view)) } else { it.replicas.to_string() };
     let mut count = format!("{} of {all}", it.moved());
     let (mut lines, mut modulo) = (Vec::new(), None);
     let title = match &it.change {
-        Change::Strategy(_) => {
-            let [before, now] = it.load_ranges(&placement.inventory).map(|[least, most]| {
-                if least == most { most.to_string() } else { format!("{least}–{most}") }
-            });
-            lines.push(Line::new("moved.before", "note", format!("before: {before}")));
+        _ if let Some(shares) = Shares::after(it) => {
+            let (title, of) = match shares {
+                Shares::All => (spread(&it.rings[1]), "of the ring each"),
+                Shares::Of(member) => {
+                    let owned = share(&it.rings[1], member.node);
+                    (format!("{} owns {owned}%", view.name(member.node)), "of the ring")
+                }
+            };
+            lines.push(Line::new("moved.shares", "note", of.into()));
             count += " moved";
-            format!("{now} keys{}", if is_roomy { " per node" } else { "" })
-        }
-        Change::Join(member) if member.weight > 1 && it.is_done => {
-            count += " moved";
-            format!("{} owns {}%", view.name(member.node), share(&it.rings[1], member.node))
+            title
         }
         Change::Replicas(n) => {
             count += " new";
@@ -189,7 +193,9 @@ fn headline(
     };
     let font = legend::headline_font(scene.plan);
     lines.insert(0, Line { font, ..Line::new("moved", "headline", title) });
-    lines.push(Line::new("moved.count", "note", count).marked(moved));
+    if it.replicas > 0 {
+        lines.push(Line::new("moved.count", "note", count).marked(moved));
+    }
     let hash = if is_roomy { "hash " } else { "" };
     lines.extend(
         modulo.map(|it| Line::new("moved.modulo", "note plain", format!("{hash}mod nodes: {it}%"))),
@@ -214,10 +220,10 @@ pub(in crate::stage) fn paint_notes(
     };
     let change = placement
         .shown_rebalance()
-        .filter(|it| it.is_agreed && it.replicas > 0 && outage.is_none());
+        .filter(|it| it.is_agreed && outage.is_none())
+        .filter(|it| it.replicas > 0 || Shares::after(it).is_some());
     if let Some(it) = change {
-        let lines =
-            headline(scene, placement, it, Look { is_strong: true, ..look(State::Current) });
+        let lines = headline(scene, it, Look { is_strong: true, ..look(State::Current) });
         legend::paint(plan, &lines, [0.0, 0.0], room, items);
     }
 

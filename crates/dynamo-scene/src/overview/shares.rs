@@ -1,0 +1,126 @@
+//! What tokens and weights do to the nodes' shares of the ring (4.2).
+
+use alloc::format;
+use alloc::string::String;
+
+use dynamo_core::{Change, Member, Ring, Strategy};
+use dynamo_sim::View;
+
+use super::{Rebalance, share, share_range};
+
+/// With this many tokens, shares follow the weights closely.
+pub const MANY_TOKENS: u16 = 128;
+
+/// The smallest and the largest share, such as "17–24%".
+pub fn spread(ring: &Ring) -> String {
+    match share_range(ring) {
+        [least, most] if least == most => format!("{most}%"),
+        [least, most] => format!("{least}–{most}%"),
+    }
+}
+
+/// The member with the highest weight, unless all are equal. Shares are then not meant to be even.
+pub fn heaviest(ring: &Ring) -> Option<&Member> {
+    let heaviest = ring.members().iter().max_by_key(|member| member.weight)?;
+    ring.members().iter().any(|member| member.weight < heaviest.weight).then_some(heaviest)
+}
+
+/// The same members without virtual nodes. Dynamo never had evenly spaced tokens, so this is what
+/// virtual nodes improve on.
+pub fn with_one_hashed_token(ring: &Ring) -> Option<Ring> {
+    Ring::new(ring.members(), Strategy::RandomRanges { tokens: 1 }).ok()
+}
+
+/// What a node's further tokens have added to its share, in millionths, if that is less than a
+/// quarter of what its weight calls for and more tokens would help.
+pub fn poor_gain(ring: &Ring, member: &Member) -> Option<u32> {
+    let (Strategy::RandomRanges { tokens: ..MANY_TOKENS }, 2..) = (ring.strategy(), member.weight)
+    else {
+        return None;
+    };
+    let plain = ring.with_member(Member { weight: 1, ..member.clone() }).ok()?;
+    let gain = ring.share(member.node).saturating_sub(plain.share(member.node));
+    (4 * gain < fair_share(ring, member.weight) - fair_share(&plain, 1)).then_some(gain)
+}
+
+/// The share that a weight calls for, in millionths.
+fn fair_share(ring: &Ring, weight: u8) -> u32 {
+    let total: u32 = ring.members().iter().map(|member| u32::from(member.weight)).sum();
+    1_000_000 * u32::from(weight) / total
+}
+
+/// Whose share a change of tokens or of a weight is about.
+#[derive(Clone, Copy)]
+pub(crate) enum Shares<'a> {
+    /// All nodes, whose weights are equal.
+    All,
+    /// A node with another weight.
+    Of(&'a Member),
+}
+
+impl<'a> Shares<'a> {
+    /// Nothing for other changes, and until all nodes know of it.
+    pub(crate) fn after(rebalance: &'a Rebalance) -> Option<Self> {
+        match &rebalance.change {
+            _ if !rebalance.is_agreed => None,
+            Change::Join(member) if member.weight > 1 || rebalance.is_rejoin => {
+                Some(Shares::Of(member))
+            }
+            Change::Strategy(_) => {
+                Some(heaviest(&rebalance.rings[1]).map_or(Shares::All, Shares::Of))
+            }
+            _ => None,
+        }
+    }
+
+    /// The caption of the completed change.
+    pub(crate) fn caption(self, view: &View, rebalance: &Rebalance) -> String {
+        let [old, new] = &rebalance.rings;
+        match self {
+            Shares::All => tokens_caption(old, new),
+            Shares::Of(member) => weight_caption(view, new, member),
+        }
+    }
+}
+
+fn tokens_caption(old: &Ring, new: &Ring) -> String {
+    let width = |ring| {
+        let [least, most] = share_range(ring);
+        most - least
+    };
+    let now = spread(new);
+    match (new.strategy(), &with_one_hashed_token(new)) {
+        (Strategy::RandomRanges { tokens: 1 }, Some(hashed)) if new.layout().even => {
+            format!(
+                "These tokens are spaced by hand. Hashed ones, as in Dynamo, would own {}.",
+                spread(hashed)
+            )
+        }
+        (Strategy::RandomRanges { tokens: 2.. }, Some(hashed)) => {
+            let verdict = match width(new) < width(hashed) {
+                true => "Virtual nodes even out the shares",
+                false => "By chance, these shares are no more even",
+            };
+            format!("{verdict}: {now}, against {} with one hashed token each.", spread(hashed))
+        }
+        _ => format!("With the new tokens, nodes own {now} of the ring; before, {}.", spread(old)),
+    }
+}
+
+fn weight_caption(view: &View, ring: &Ring, member: &Member) -> String {
+    let (name, weight, owned) = (view.name(member.node), member.weight, share(ring, member.node));
+    let fair = (fair_share(ring, weight) + 5_000) / 10_000;
+    let tokens =
+        if ring.marks_of(member.node).count() == 2 { "second token" } else { "new tokens" };
+    match poor_gain(ring, member) {
+        Some(0) => format!(
+            "{name} gained nothing: its {tokens} fell into its own range. Weights need many tokens."
+        ),
+        Some(_) => format!(
+            "{name} gained little: its {tokens} cut off only a short range. Weights need many tokens."
+        ),
+        None => format!(
+            "With weight {weight}, {name} owns {owned}% of the ring. Its fair share is {fair}%."
+        ),
+    }
+}

@@ -1,0 +1,57 @@
+//! The four modes of free play. Links and scripts store Merkle as a view, so it is no [`Mode`].
+
+use super::tab::Tab;
+use super::{Mode, Selection};
+
+/// What free play is about. The page calls it a mode.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Topic {
+    /// Quorums, hints and vector clocks.
+    #[default]
+    OneKey,
+    /// Consistent hashing and virtual nodes.
+    AllKeys,
+    /// Anti-entropy.
+    Merkle,
+    /// Membership and failure detection.
+    Gossip,
+}
+
+impl Topic {
+    /// All topics, in the order of their switch.
+    pub const ALL: [Topic; 4] = [Topic::OneKey, Topic::AllKeys, Topic::Merkle, Topic::Gossip];
+
+    /// Its name on the page.
+    pub fn label(self) -> &'static str {
+        self.mode().map_or(Tab::Merkle.label(), Mode::label)
+    }
+
+    fn mode(self) -> Option<Mode> {
+        match self {
+            Topic::OneKey => Some(Mode::Key),
+            Topic::AllKeys => Some(Mode::Keys),
+            Topic::Merkle => None,
+            Topic::Gossip => Some(Mode::Gossip),
+        }
+    }
+}
+
+impl Selection {
+    /// The topic that the mode and the view stand for.
+    pub fn topic(&self) -> Topic {
+        match self.mode {
+            _ if self.view == Some(Tab::Merkle) => Topic::Merkle,
+            Mode::Key => Topic::OneKey,
+            Mode::Keys => Topic::AllKeys,
+            Mode::Gossip => Topic::Gossip,
+        }
+    }
+
+    pub(crate) fn show_topic(&mut self, topic: Topic) {
+        let Some(mode) = topic.mode() else { return self.show_view(Tab::Merkle) };
+        if self.topic() == Topic::Merkle {
+            (self.view, self.enlarged) = (None, None);
+        }
+        self.show_mode(mode);
+    }
+}

@@ -1,0 +1,96 @@
+//! The first clicks of each mode teach its technique, also on a cluster that has been played with.
+
+mod merkle;
+mod shares;
+
+use dynamo_scene::layout::Size;
+use dynamo_session::commands::presets::Preset;
+use dynamo_session::selection::Mode;
+use dynamo_session::selection::topic::Topic;
+use dynamo_session::session::{Action, Input, Select, Session};
+use itertools::Itertools;
+
+use super::driver::shapes::Picture;
+use super::driver::{Case, command, script, view};
+
+/// Free play before a mode is chosen.
+const PLAYED: [&[&str]; 7] = [
+    &[],
+    &["c2 put user ada"],
+    &["c1 put basket milk", "join n6"],
+    &["c1 put basket milk", "replicas 2"],
+    &["c1 put basket milk", "strategy 1 tokens=32"],
+    &["c1 put basket milk", "crash n3"],
+    &["c1 put basket milk", "crash n1"],
+];
+
+fn press(session: &Session, input: impl Into<Input>) -> Session {
+    session.reduce(Action::in_turn(input)).at_result()
+}
+
+fn played(lines: &[&str], topic: Topic) -> Session {
+    let click = |session: Session, line: &&str| session.reduce(command(line)).at_result();
+    lines.iter().fold(Session::default(), click).reduce(Select::Topic(topic))
+}
+
+fn error(session: &Session) -> &str {
+    session.notice.as_ref().filter(|notice| notice.is_error).map_or("", |notice| &notice.text)
+}
+
+/// The texts on the stage whose IDs contain this.
+fn on_stage(session: &Session, id: &str) -> Vec<String> {
+    let items = Picture::of(session, Size::new(700.0, 480.0)).items;
+    let texts = items.iter().filter(|item| item.id.contains(id));
+    texts.filter_map(|item| item.shape.text()).map(String::from).collect()
+}
+
+#[test]
+fn choosing_a_mode_changes_nothing_in_the_run() {
+    for (from, to) in Topic::ALL.into_iter().cartesian_product(Topic::ALL) {
+        let before = played(&["c1 put basket milk"], from);
+        let after = before.reduce(Select::Topic(to));
+        assert_eq!(after.selection.topic(), to);
+        assert_eq!((script(&after), after.playhead()), (script(&before), before.playhead()));
+        if to == Topic::Merkle {
+            assert_eq!(after.mode(), if from == Topic::AllKeys { Mode::Keys } else { Mode::Key });
+        }
+    }
+}
+
+#[test]
+fn traffic_leaves_merkle_and_gossip_on_the_stage() {
+    let start = |topic| played(&[], topic).reduce(command("workload rate=5")).selection.topic();
+    assert_eq!(
+        Topic::ALL.map(start),
+        [Topic::AllKeys, Topic::AllKeys, Topic::Merkle, Topic::Gossip]
+    );
+}
+
+#[test]
+#[ignore = "slow"]
+fn each_mode_works_with_what_the_others_have_left() {
+    for order in [Topic::AllKeys, Topic::Merkle, Topic::Gossip].into_iter().permutations(3) {
+        let _case = Case(format!("{order:?}"));
+        let mut session = played(
+            &["c1 put basket milk", "crash n3", "c1 put basket tea", "restart n3"],
+            Topic::OneKey,
+        );
+        for topic in order {
+            session = session.reduce(Select::Topic(topic));
+            session = match topic {
+                Topic::AllKeys => shares::first_clicks(&session),
+                Topic::Merkle => merkle::first_clicks(&session),
+                _ => {
+                    let joined = press(&session, Preset::AddNode);
+                    let nodes = view(&joined).nodes.len();
+                    assert!(on_stage(&joined, "").contains(&format!("{nodes} of {nodes} know")));
+                    joined
+                }
+            };
+        }
+        let last = session.reduce(Select::Topic(Topic::OneKey));
+        let last =
+            press(&last, Preset::CrashReplica).reduce(command("c1 put basket jam")).at_result();
+        assert_eq!(view(&last).nodes.values().flat_map(|node| node.hints()).count(), 1);
+    }
+}

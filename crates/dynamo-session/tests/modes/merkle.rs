@@ -1,0 +1,134 @@
+//! Merkle: Add keys, Miss a write, Wipe its disk and Compare trees.
+
+use dynamo_core::{Key, NodeId};
+use dynamo_scene::search::Search;
+use dynamo_session::address;
+use dynamo_session::commands::merkle::MerkleStep::{self, AddKeys, Compare, MissWrite, Wipe};
+use dynamo_session::commands::merkle::too_many_tokens;
+use dynamo_session::session::Navigate;
+use dynamo_session::shown::sight::Sight;
+use dynamo_session::shown::trees::Scope;
+
+use super::*;
+use crate::integration::driver::{after, waited};
+
+fn steps(session: &Session, steps: &[MerkleStep]) -> Session {
+    steps.iter().fold(session.clone(), |session, step| {
+        let next = after(&session, Action::InTurn(Input::Merkle(*step)));
+        assert_eq!(next.selection.topic(), Topic::Merkle);
+        assert_eq!(error(&next), "", "{step:?}");
+        next
+    })
+}
+
+fn shown(session: &Session, scope: Scope) -> (Search, String) {
+    let sight = Sight::of(session, session.playhead());
+    let search =
+        scope.search(&sight, scope.exchange(&sight), sight.focus.as_ref().unwrap()).unwrap();
+    let headline = search.headline(&sight.view, sight.events);
+    (search, headline)
+}
+
+fn are_equal(session: &Session, nodes: [NodeId; 2]) -> bool {
+    view(session)
+        .compare_trees(nodes)
+        .iter()
+        .all(|range| range.root.hashes[0] == range.root.hashes[1])
+}
+
+/// Clicks the three steps, and "Use 1 token" if that is offered.
+pub fn first_clicks(session: &Session) -> Session {
+    let mut session = steps(session, &[AddKeys]);
+    if too_many_tokens(&view(&session)).is_some() {
+        session = steps(&session, &[MissWrite, Compare]);
+        assert_eq!(shown(&session, Scope::Cluster).0.stale.len(), 1);
+        session = press(&session, Preset::Tokens(1));
+    }
+    let missed = steps(&session, &[MissWrite]);
+    let (before, headline) = shown(&missed, Scope::Cluster);
+    assert!(
+        headline.ends_with("differ, but where?") && !are_equal(&missed, before.nodes),
+        "{headline}"
+    );
+    let compared = steps(&missed, &[Compare]);
+    let (search, headline) = shown(&compared, Scope::Cluster);
+    assert!(headline.starts_with("1 stale key in "), "{headline}");
+    assert!(search.levels.len() >= 2 && search.key == before.key);
+    assert!(2 * search.exchange.unwrap().bytes() < search.bytes);
+    assert!(are_equal(&compared, before.nodes));
+    compared
+}
+
+#[test]
+fn three_clicks_search_through_an_inner_level_and_fit_a_link() {
+    for lines in PLAYED {
+        let _case = Case(format!("{lines:?}"));
+        let end = first_clicks(&played(lines, Topic::Merkle));
+        assert_eq!(view(&end).minted.len(), 300);
+        address::fragment(&end).unwrap();
+    }
+}
+
+#[test]
+fn a_wipe_is_found_from_any_key_and_everything_is_copied() {
+    let wiped = steps(&played(&[], Topic::Merkle), &[AddKeys, Wipe]);
+    let cluster = view(&wiped);
+    let elsewhere: &Key =
+        cluster.minted.keys().find(|key| !cluster.primaries(key).contains(&NodeId(3))).unwrap();
+    let wiped = wiped.reduce(Select::Type(elsewhere.clone()));
+    assert!(shown(&wiped, Scope::Cluster).0.differs());
+    assert!(!shown(&wiped, Scope::Key).0.differs(), "a lesson keeps to its key");
+    let repaired = steps(&wiped, &[Compare]);
+    let (search, headline) = shown(&repaired, Scope::Cluster);
+    assert_eq!(headline, format!("All {} keys had to be copied", search.stale.len()));
+    assert!(search.exchange.unwrap().bytes() > search.bytes);
+    let (_, again) = shown(&steps(&repaired, &[Compare]), Scope::Cluster);
+    assert!(again.contains("keys equal, checked with"), "{again}");
+}
+
+#[test]
+fn a_missed_write_keeps_the_users_faults_and_backups() {
+    let lines = [
+        "c1 put basket milk",
+        "snapshot n3",
+        "c1 put basket tea",
+        "partition n5 from n1",
+        "hold n2 from n4",
+    ];
+    let before = played(&lines, Topic::Merkle);
+    let missed = steps(&before, &[MissWrite, MissWrite]);
+    assert!(!are_equal(&missed, [NodeId(1), NodeId(3)]));
+    assert_eq!(view(&missed).links, view(&before).links);
+    let backup = |session: &Session| {
+        view(&session.reduce(command("restore n3"))).nodes[&NodeId(3)].disk.clone()
+    };
+    assert_eq!(backup(&missed), backup(&before));
+}
+
+#[test]
+fn a_button_that_cannot_work_says_what_it_needs() {
+    let cases: [(&[&str], _, _); 4] = [
+        (&[], Compare, "Add keys first"),
+        (&["set r=1", "set w=1", "replicas 1"], MissWrite, "Raise N"),
+        (&["crash n2", "crash n3"], MissWrite, "Restart"),
+        (&["crash n3", "c1 put basket milk"], Compare, "cannot reach each other"),
+    ];
+    for (lines, step, needed) in cases {
+        let refused = press(&played(lines, Topic::Merkle), Input::Merkle(step));
+        assert!(error(&refused).contains(needed), "{lines:?}: {}", error(&refused));
+    }
+}
+
+#[test]
+fn each_button_takes_its_turn_is_one_undo_and_survives_a_reload() {
+    let mut patient = played(&[], Topic::Merkle);
+    let mut hasty = patient.clone();
+    for step in [AddKeys, MissWrite, Compare, Wipe] {
+        let before = script(&patient);
+        patient = steps(&patient, &[step]);
+        hasty = waited(&hasty.reduce(Action::InTurn(Input::Merkle(step))), 100);
+        assert_eq!(script(&patient.reduce(Action::Undo)), before);
+        let reloaded = Session::default().reduce(Navigate::Open(Box::new(hasty.autosave())));
+        assert_eq!(script(&reloaded), script(&patient));
+    }
+}

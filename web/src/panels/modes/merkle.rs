@@ -1,0 +1,49 @@
+//! The three steps of the Merkle mode.
+
+use dynamo_core::{Config, Key, Knob};
+use dynamo_session::commands::merkle::{Experiment, MerkleStep};
+use dynamo_session::session::Action;
+use dynamo_session::shown::Shown;
+use dynamo_sim::Command;
+use dynamo_sim::script::Setting;
+
+use super::row;
+use crate::kit::fields::switch;
+use crate::kit::prelude::*;
+use crate::kit::tag;
+use crate::panels::cluster::group;
+use crate::panels::cluster::offer::{Offer, Press};
+use crate::state::store::Dispatch;
+
+pub fn steps(shown: &Shown, key: &Key, dispatch: &Dispatch) -> Html {
+    if !dispatch.session().has_shortcuts() {
+        return tag::hint("Finish the lesson’s exercise to try this.");
+    }
+    let experiment = Experiment::of(&shown.run, &shown.view, key);
+    let button = |name, step| {
+        let press = experiment.obstacle(step).map_or(Press::Merkle(step), Press::Blocked);
+        Offer::new(name, press).main_if(experiment.next() == step).html(dispatch)
+    };
+    let node = experiment.target.as_ref().map_or("one".into(), |pair| shown.view.name(pair.behind));
+    let is_periodic = shown.view.settings.config.exchange_every.is_some();
+    let period = if is_periodic { None } else { Config::default().exchange_every };
+    let toggle = Action::in_turn(Command::Set(Setting::Knob(Knob::ExchangeEvery(period))));
+    let step = |name: &str, controls: Vec<Html>| group(name, Html::default(), row(controls));
+    Html::from_iter([
+        step("1 Store data", vec![button("Add keys", MerkleStep::AddKeys)]),
+        step(
+            &format!("2 Let {node} fall behind"),
+            vec![
+                button("Miss a write", MerkleStep::MissWrite),
+                button("Wipe its disk", MerkleStep::Wipe),
+            ],
+        ),
+        step(
+            "3 Anti-entropy",
+            vec![
+                button("Compare trees", MerkleStep::Compare),
+                switch("Periodic", is_periodic, dispatch.callback(toggle)),
+            ],
+        ),
+    ])
+}

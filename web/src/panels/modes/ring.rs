@@ -1,0 +1,105 @@
+//! The settings of All keys: tokens per node, the weight of a node, and N.
+
+use dynamo_core::{Key, NodeId, Strategy};
+use dynamo_scene::overview::shares::{MANY_TOKENS, poor_gain};
+use dynamo_session::commands::offers::{obstacle, requested_strategy};
+use dynamo_session::commands::presets::Preset;
+use dynamo_session::session::Action;
+use dynamo_session::shown::Shown;
+use dynamo_session::trace::cluster::is_changing;
+
+use super::members::chosen;
+use crate::kit::fields::NumberChoice;
+use crate::kit::prelude::*;
+use crate::kit::tag;
+use crate::panels::cluster::group;
+use crate::panels::cluster::settings::Replicas;
+use crate::state::store::{Dispatch, use_dispatch};
+
+const TOKENS: [u16; 4] = [1, 8, 32, MANY_TOKENS];
+const MOST_WEIGHT: u8 = 4;
+
+#[derive(PartialEq, Properties)]
+pub struct RingProps {
+    pub shown: Shown,
+    pub focus: Key,
+}
+
+#[component]
+pub fn RingSettings(RingProps { shown, focus }: &RingProps) -> Html {
+    let (dispatch, view) = (use_dispatch(), &shown.view);
+    // A node leaves the ring to change its weight. Meanwhile the list stays its own.
+    let changing = use_state_eq(|| None::<(NodeId, u8)>);
+    if changing.is_some() && !dispatch.session().player.is_playing() && !is_changing(view) {
+        changing.set(None);
+    }
+    let needs_tokens = use_memo(view.ring.clone(), |ring| {
+        ring.members().iter().any(|member| poor_gain(ring, member).is_some())
+    });
+    let Some(member) = chosen(shown).and_then(|node| view.ring.member(node)) else {
+        return Html::default();
+    };
+    let (node, weight) = changing.unwrap_or((member.node, member.weight));
+    let about = format!("Weight of {}", view.name(node));
+    let fixed = match *changing {
+        Some(_) => None,
+        None => obstacle(&shown.run, view, focus, Preset::Weight(node, 0)),
+    };
+    let reweigh = {
+        let dispatch = dispatch.clone();
+        move |weight| {
+            changing.set(Some((node, weight)));
+            dispatch.dispatch(Action::in_turn(Preset::Weight(node, weight)));
+        }
+    };
+    // The remedy follows the result on screen.
+    let remedy = (*needs_tokens && shown.rest.is_none()).then(|| {
+        let onclick = dispatch.callback::<MouseEvent>(Action::in_turn(Preset::Tokens(MANY_TOKENS)));
+        tag::button("link is-remedy", format!("Use {MANY_TOKENS} tokens"), onclick)
+    });
+    let numbers = html! {
+        <div class="quorum-numbers">
+            <NumberChoice label={about.clone()} {about} now={weight} most={MOST_WEIGHT} is_costly=true obstacle={fixed} on_choose={reweigh} />
+            { Replicas::of(shown, focus).html(&dispatch) }
+        </div>
+    };
+    Html::from_iter([
+        tokens(shown, focus, &dispatch),
+        group("Capacity, copies", remedy.unwrap_or_default(), numbers),
+    ])
+}
+
+/// These are buttons, because among radio buttons each arrow key would start a membership change.
+fn tokens(shown: &Shown, key: &Key, dispatch: &Dispatch) -> Html {
+    let (view, strategy) = (&shown.view, requested_strategy(&shown.view));
+    // Any change meets the same obstacle, and a small ring is the quickest to try.
+    let in_use = [strategy, view.ring.strategy()];
+    let other = (1..=3).find(|&tokens| !in_use.contains(&Strategy::RandomRanges { tokens }));
+    let fixed = other.and_then(|tokens| obstacle(&shown.run, view, key, Preset::Tokens(tokens)));
+    let segment = |tokens: u16| {
+        let is_pressed = strategy == Strategy::RandomRanges { tokens };
+        let action = fixed.clone().map_or(Action::in_turn(Preset::Tokens(tokens)), Action::Say);
+        let onclick = (!is_pressed).then(|| dispatch.callback::<MouseEvent>(action));
+        html! {
+            <button type="button" class="button is-quiet" aria-pressed={is_pressed.to_string()} {onclick}
+                aria-disabled={fixed.as_ref().map(|_| "true")} title={fixed.clone()}>
+                { if tokens == 1 && view.ring.layout().even { "1, even".into() } else { tokens.to_string() } }
+            </button>
+        }
+    };
+    let hint = match strategy {
+        Strategy::RandomRanges { tokens } if TOKENS.contains(&tokens) => {
+            "A token is a position on the ring.".into()
+        }
+        Strategy::RandomRanges { tokens } => format!("Each node has {tokens} now."),
+        Strategy::RandomOwners { .. } => "The ring uses strategy 2 now.".into(),
+        Strategy::EqualShares { .. } => "The ring uses strategy 3 now.".into(),
+    };
+    let body = html! {
+        <>
+            <div class="mode-row tokens" role="group" aria-label="Tokens per node">{ for TOKENS.map(segment) }</div>
+            { tag::hint(hint) }
+        </>
+    };
+    group("Virtual nodes: tokens each", Html::default(), body)
+}
