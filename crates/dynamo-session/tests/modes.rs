@@ -11,7 +11,7 @@ use dynamo_session::session::{Action, Input, Select, Session};
 use itertools::Itertools;
 
 use super::driver::shapes::Picture;
-use super::driver::{Case, command, script, view};
+use super::driver::{Case, command, key, script, view};
 
 /// Free play before a mode is chosen.
 const PLAYED: [&[&str]; 7] = [
@@ -88,7 +88,7 @@ fn each_mode_works_with_what_the_others_have_left() {
                 }
             };
         }
-        let last = session.reduce(Select::Topic(Topic::OneKey));
+        let last = session.reduce(Select::Topic(Topic::OneKey)).reduce(Select::Focus(key()));
         let last =
             press(&last, Preset::CrashReplica).reduce(command("c1 put basket jam")).at_result();
         assert_eq!(view(&last).nodes.values().flat_map(|node| node.hints()).count(), 1);

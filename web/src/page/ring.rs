@@ -7,7 +7,7 @@ use dynamo_scene::Pick;
 use dynamo_session::document::activity::Activity;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Select, Session};
-use dynamo_session::shown::Shown;
+use dynamo_session::shown::{Shown, trees};
 use dynamo_words as say;
 
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
@@ -86,7 +86,7 @@ pub fn RingArea(props: &RingProps) -> Html {
                 { offer }
             } else {
                 <Captions shown={shown.clone()} held={session.caption()} playing={session.player.is_playing()} {is_paced}
-                    fixed={player.fixed_caption().map(String::from)} advice={session.advice()} />
+                    fixed={player.fixed_caption().map(String::from).or_else(|| trees::caption(session, shown))} advice={session.advice()} />
             }
             { props.corner.clone() }
             <div class="stage-notes"><Notes shown={shown.clone()} />{ props.notes.clone() }</div>

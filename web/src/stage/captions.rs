@@ -3,7 +3,7 @@
 use dynamo_scene::steps::Kind;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::Session;
-use dynamo_session::shown::Shown;
+use dynamo_session::shown::{Shown, trees};
 use dynamo_sim::EventId;
 use yew::prelude::*;
 
@@ -91,6 +91,7 @@ pub fn narration(session: &Session, shown: &Shown, is_busy: bool) -> Html {
     let told = match session.player.is_playing() {
         _ if is_busy || session.is_text_only() => None,
         true => last.and_then(|it| run.caption(view, Some(it.record))).map(|it| it.text),
+        false if let Some(text) = trees::caption(session, shown) => Some(text),
         false if rests || shown.mode != Mode::Key || shown.why.is_some() => sentence(shown, held),
         false => {
             let event = run.row_at(view.moment).filter(|_| !session.document.is_lesson());

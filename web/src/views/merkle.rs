@@ -125,7 +125,7 @@ fn legend(search: &Search, shown: &Shown, dispatch: &Dispatch) -> Html {
         let trees = shown.view.ring.partitions().len();
         let onclick = dispatch.callback::<MouseEvent>(Action::in_turn(Preset::Tokens(1)));
         let text = format!(
-            "{tokens} tokens each make {trees} tiny trees, one per range, so there is little to skip (§6.2). "
+            "{tokens} tokens each make {trees} tiny trees, one per range, with many roots to compare (§6.2). "
         );
         return html! { <p>{ text }{ tag::button("link is-remedy", "Use 1 token", onclick) }</p> };
     }

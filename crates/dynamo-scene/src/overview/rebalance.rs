@@ -84,6 +84,8 @@ impl Rebalance {
                 Step::Learned { .. } => {}
             }
         }
+        // The second change of such a pair counts, even if it copies nothing.
+        last = last.max(chronicle.steps(stamp, events).next().map(|(id, _)| id));
         // A key that is written during its transfer is copied twice, but moves once.
         let mut copies = sorted(copies);
         copies.dedup_by_key(|it| (it.0, it.1));

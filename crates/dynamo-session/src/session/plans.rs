@@ -71,7 +71,16 @@ impl Session {
             MerkleStep::Wipe => experiment.wipe()?,
             MerkleStep::Compare => experiment.comparison()?,
         };
-        self.submit_all(vec![commands])
+        self.submit_all(vec![commands])?;
+        // Until its pings are answered, the coordinator suspects every fallback, and would leave
+        // no hint for the user's next put either.
+        if let (MerkleStep::MissWrite, Some(stop)) = (step, self.player.stop().cloned()) {
+            let timeout = Moment::end_of(stop.end.time + view.settings.config.answer_within);
+            let end = self.look_ahead(|run| Stop::unfinished(run, timeout)).end;
+            self.player.play_to(Stop { end, ..stop });
+            self.player.restart_caption(&self.document.run);
+        }
+        Ok(())
     }
 
     /// Puts new keys one after the other: `first` if it is new, then `k1`, `k2` and so on.

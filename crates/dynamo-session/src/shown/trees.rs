@@ -1,13 +1,15 @@
 //! Which Merkle trees are shown: those of an anti-entropy exchange, or two replicas' as they are.
 
 use dynamo_core::{Fact, Key, NodeId};
-use dynamo_scene::exchange::Exchange;
 use dynamo_scene::search::Search;
 use dynamo_scene::steps::Repair;
-use dynamo_sim::script::OperationKind;
+use dynamo_sim::script::{MessageFault, OperationKind};
 use dynamo_sim::{Command, EventId, TraceEvent, View};
 
 use crate::commands::merkle::Experiment;
+use crate::selection::topic::Topic;
+use crate::session::Session;
+use crate::shown::Shown;
 use crate::shown::sight::Sight;
 use crate::trace::cluster::are_connected;
 
@@ -46,19 +48,8 @@ impl Scope {
     /// The search of an exchange on its way to a key, or else the trees as they are.
     pub fn search(self, sight: &Sight, exchange: Option<Repair>, key: &Key) -> Option<Search> {
         let (run, view) = (sight.run.get(), &*sight.view);
-        if let Some(Repair { id, nodes, .. }) = exchange {
-            // The peer may have begun an exchange of its own in the meantime.
-            let begun =
-                sight.run.index().exchanges.chunks(1).rev().skip_while(|begun| begun[0] > id);
-            let mut all = begun
-                .filter_map(|begun| Exchange::last(run.trace(), begun, run.trace().len(), nodes));
-            return Some(Search::of(
-                &run,
-                view,
-                nodes,
-                all.find(|found| found.by == nodes[0]),
-                key,
-            ));
+        if let Some(repair) = exchange {
+            return Some(Search::of(&run, view, repair.nodes, sight.run.exchange(&repair), key));
         }
         let focus = sight.focus.as_ref()?;
         if self == Scope::Cluster {
@@ -71,6 +62,57 @@ impl Scope {
         }
         let (nodes, _) = focused_pair(sight)?;
         Some(Search::of(&run, view, nodes, None, focus))
+    }
+}
+
+/// The caption of the Merkle mode at rest, where the last event would tell only a part.
+pub fn caption(session: &Session, shown: &Shown) -> Option<String> {
+    let is_free = session.document.study().is_none()
+        && !session.document.has_own_text()
+        && shown.why.is_none();
+    if session.selection.topic() != Topic::Merkle || session.player.is_playing() || !is_free {
+        return None;
+    }
+    let (run, index, view) = (shown.run.get(), shown.run.index(), &shown.view);
+    let act = *index.acts.iter().rfind(|id| (id.0 as usize) < shown.events)?;
+    let TraceEvent::CommandApplied { command, .. } = &run.trace().get(act)?.event else {
+        return None;
+    };
+    match command {
+        Command::Message(message, MessageFault::Lose) if !is_writing(view) => {
+            let key = &view.requests.get(&message.request)?.started.key;
+            let pair = Experiment::of(&shown.run, view, key).difference?;
+            let mut hints = view.nodes.values().flat_map(|node| node.hints());
+            let has_hint = hints.any(|(owner, of, _)| owner == pair.behind && of == key);
+            (pair.key == *key && !has_hint).then(|| {
+                format!(
+                    "{} missed a write. No fallback got it, so no hint will bring it.",
+                    view.name(pair.behind)
+                )
+            })
+        }
+        Command::Repair(by) => {
+            let (mut searches, mut all) = (0, 0);
+            for (_, record) in
+                run.trace().iter_from(act.0 as usize).take(shown.events - act.0 as usize)
+            {
+                if let TraceEvent::Noted {
+                    node,
+                    fact: Fact::ExchangeEnded { keys: keys @ 1.., .. },
+                } = record.event
+                    && node == *by
+                {
+                    (searches, all) = (searches + 1, all + keys);
+                }
+            }
+            (searches > 1).then(|| {
+                format!(
+                    "In {searches} such searches with its peers, {} repaired {all} keys.",
+                    view.name(*by)
+                )
+            })
+        }
+        _ => None,
     }
 }
 

@@ -7,8 +7,9 @@ use dynamo_check::audit::Audit;
 use dynamo_check::audit::health::Health;
 use dynamo_core::{ClientId, Duration};
 use dynamo_scene::Pick;
+use dynamo_scene::exchange::Exchange;
 use dynamo_scene::overview::{Mode, Overview, Placement, Rumour};
-use dynamo_scene::steps::{self, Caption, Kind};
+use dynamo_scene::steps::{self, Caption, Kind, Repair};
 use dynamo_sim::history::admission::Admission;
 use dynamo_sim::trace::{EVENT_WORK, Refused};
 use dynamo_sim::world::{MAX_RECORDS, MAX_WORK};
@@ -240,6 +241,18 @@ impl SharedRun {
         let steps = &self.index.steps;
         let passage = steps.passage(now).map(|passage| passage.record);
         passage.or_else(|| steps.recent(now, self.events_at(now)).next())
+    }
+
+    /// The whole exchange in which a difference was found.
+    pub fn exchange(&self, repair: &Repair) -> Option<Exchange> {
+        let run = self.get();
+        // The peer may have begun an exchange of its own in the meantime.
+        let earlier = self.index.exchanges.iter().rev().skip_while(|begun| **begun > repair.id);
+        earlier
+            .filter_map(|begun| {
+                Exchange::last(run.trace(), &[*begun], run.trace().len(), repair.nodes)
+            })
+            .find(|exchange| exchange.by == repair.nodes[0])
     }
 
     /// The log row of a record.

@@ -7,10 +7,11 @@ use dynamo_session::commands::merkle::MerkleStep::{self, AddKeys, Compare, MissW
 use dynamo_session::commands::merkle::too_many_tokens;
 use dynamo_session::session::Navigate;
 use dynamo_session::shown::sight::Sight;
-use dynamo_session::shown::trees::Scope;
+use dynamo_session::shown::trees::{self, Scope};
+use dynamo_session::trace::cluster::is_recovering;
 
 use super::*;
-use crate::integration::driver::{after, waited};
+use crate::integration::driver::{self, after, waited};
 
 fn steps(session: &Session, steps: &[MerkleStep]) -> Session {
     steps.iter().fold(session.clone(), |session, step| {
@@ -27,6 +28,10 @@ fn shown(session: &Session, scope: Scope) -> (Search, String) {
         scope.search(&sight, scope.exchange(&sight), sight.focus.as_ref().unwrap()).unwrap();
     let headline = search.headline(&sight.view, sight.events);
     (search, headline)
+}
+
+fn caption(session: &Session) -> String {
+    trees::caption(session, &driver::shown(session, session.playhead())).unwrap()
 }
 
 fn are_equal(session: &Session, nodes: [NodeId; 2]) -> bool {
@@ -50,6 +55,8 @@ pub fn first_clicks(session: &Session) -> Session {
         headline.ends_with("differ, but where?") && !are_equal(&missed, before.nodes),
         "{headline}"
     );
+    assert!(caption(&missed).starts_with(&format!("{} missed a write", before.nodes[0])));
+    assert!(!is_recovering(&view(&missed)), "a suspicion would spoil the next put");
     let compared = steps(&missed, &[Compare]);
     let (search, headline) = shown(&compared, Scope::Cluster);
     assert!(headline.starts_with("1 stale key in "), "{headline}");
@@ -82,6 +89,8 @@ fn a_wipe_is_found_from_any_key_and_everything_is_copied() {
     let (search, headline) = shown(&repaired, Scope::Cluster);
     assert_eq!(headline, format!("All {} keys had to be copied", search.stale.len()));
     assert!(search.exchange.unwrap().bytes() > search.bytes);
+    let restored = view(&repaired).nodes[&NodeId(3)].disk.len();
+    assert!(caption(&repaired).ends_with(&format!("n3 repaired {restored} keys.")));
     let (_, again) = shown(&steps(&repaired, &[Compare]), Scope::Cluster);
     assert!(again.contains("keys equal, checked with"), "{again}");
 }

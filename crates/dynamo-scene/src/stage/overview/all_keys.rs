@@ -48,10 +48,7 @@ pub(in crate::stage) fn content(
     let mut tile = nodes::card(scene, node, state);
     let load = placement.inventory.load(node);
     let change = placement.shown_rebalance();
-    let owned = change
-        .filter(|change| Shares::after(change).is_some() && placement.outage.is_none())
-        .filter(|change| change.rings[1].member(node).is_some())
-        .map(|change| format!("{}%", share(&change.rings[1], node)));
+    let owned = shown_share(placement, node);
     let gain = if owned.is_some() { 0 } else { change.map_or(0, |change| change.gain(node)) };
     let weight = scene.view.ring.member(node).map_or(1, |it| it.weight);
     let role = |text| Note::new("role", "role", text);
@@ -89,6 +86,14 @@ pub(in crate::stage) fn content(
     parts.extend((load.hints > 0).then_some(hints));
     tile.summary = parts.join("; ");
     tile
+}
+
+/// A node's share of the ring, if the last change was about that.
+fn shown_share(placement: &Placement, node: NodeId) -> Option<String> {
+    let change = placement.shown_rebalance().filter(|change| Shares::after(change).is_some())?;
+    let [_, ring] = &change.rings;
+    (placement.outage.is_none() && ring.member(node).is_some())
+        .then(|| format!("{}%", share(ring, node)))
 }
 
 /// An arrow from each node to each that it has given keys, unless they would be a tangle.
@@ -136,7 +141,7 @@ pub(in crate::stage) fn paint_writes(
     }
 }
 
-/// Draws the number of hints beside each tile that is too small to state it.
+/// Draws the number of hints, or else the share, beside each tile that is too small to state it.
 pub(in crate::stage) fn paint_hints(
     scene: &Scene<'_>,
     placement: &Placement,
@@ -146,10 +151,11 @@ pub(in crate::stage) fn paint_hints(
     let plan = scene.plan;
     for (node, spot) in plan.nodes.iter().filter(|_| !plan.detail.has_body()) {
         let hints = placement.inventory.load(*node).hints;
-        let (tile, text) = (Area::new(spot.at, plan.detail.size()), counted(hints, "hint"));
+        let text =
+            if hints > 0 { Some(counted(hints, "hint")) } else { shown_share(placement, *node) };
+        let (tile, Some(text)) = (Area::new(spot.at, plan.detail.size()), text) else { continue };
         let places = beside(tile, (text_width(&text, SMALLEST * 0.9), 12.0), 2.5);
-        if hints > 0
-            && scene.view.nodes[node].is_up()
+        if scene.view.nodes[node].is_up()
             && let Some(area) = room.take_clear(places)
         {
             items.push(Item::new(

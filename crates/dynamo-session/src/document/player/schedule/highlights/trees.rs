@@ -53,7 +53,7 @@ fn drawn(
     searches: &[Repair],
 ) -> Option<(Repair, Exchange)> {
     let played = run.get();
-    let mut all = searches.iter().filter_map(|search| Some((*search, exchange(run, search)?)));
+    let mut all = searches.iter().filter_map(|search| Some((*search, run.exchange(search)?)));
     let preferred = showing.watched.key.as_ref().and_then(|key| {
         all.clone().find(|(_, exchange)| {
             let mut messages =
@@ -62,15 +62,4 @@ fn drawn(
         })
     });
     preferred.or_else(|| all.next())
-}
-
-fn exchange(run: &SharedRun, search: &Repair) -> Option<Exchange> {
-    let played = run.get();
-    // The peer may have begun an exchange of its own in the meantime.
-    let earlier = run.index().exchanges.iter().rev().skip_while(|begun| **begun > search.id);
-    earlier
-        .filter_map(|begun| {
-            Exchange::last(played.trace(), &[*begun], played.trace().len(), search.nodes)
-        })
-        .find(|exchange| exchange.by == search.nodes[0])
 }
