@@ -32,6 +32,9 @@ pub fn gossip(shown: &Shown, dispatch: &Dispatch) -> Html {
         ),
         Rumour::Nothing => String::new(),
     };
+    // In a lesson or the tour, an explanation could answer the open question.
+    let explains =
+        !dispatch.session().document.is_lesson() && dispatch.session().chapter().is_none();
     let (title, head, lines, note): (String, Html, Html, _) = match rumour {
         Rumour::Nothing => return nothing(say::views::NO_CHANGE),
         Rumour::Change(spread, tellings, _) => {
@@ -44,7 +47,7 @@ pub fn gossip(shown: &Shown, dispatch: &Dispatch) -> Html {
             };
             let waiting = spread.uninformed.iter().map(|it| line(*it, "does not know yet".into()));
             let phase = match spread.phase {
-                Phase::Spreading if !spread.uninformed.is_empty() => {
+                Phase::Spreading if explains && !spread.uninformed.is_empty() => {
                     "The change waits until all know."
                 }
                 Phase::Spreading => say::views::SPREADING,
@@ -53,12 +56,7 @@ pub fn gossip(shown: &Shown, dispatch: &Dispatch) -> Html {
                 Phase::Complete => say::views::COMPLETE,
             };
             let title = format!("Nodes that know “{}”", news(view, &spread.change));
-            let head = html! {
-                <>
-                    { curve::curve(view, &tellings, spread.uninformed.len()) }
-                    { tag::hint("Each node that knows gossips with random peers.") }
-                </>
-            };
+            let head = curve::curve(view, &tellings, spread.uninformed.len());
             (title, head, tellings.iter().map(told).chain(waiting).collect(), phase)
         }
         Rumour::Health(about, beliefs) => {
@@ -71,7 +69,9 @@ pub fn gossip(shown: &Shown, dispatch: &Dispatch) -> Html {
                 }
             };
             let title = format!("What nodes believe about {}", view.name(about));
-            let head = tag::hint("Gossip carries membership changes, but no suspicions.");
+            let head = html! {
+                if explains { { tag::hint("Gossip carries membership changes, but no suspicions.") } }
+            };
             (title, head, beliefs.iter().map(belief).collect(), say::views::SUSPICION)
         }
     };

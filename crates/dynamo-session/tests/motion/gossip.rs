@@ -69,6 +69,17 @@ fn each_hop_has_its_caption_and_its_time_after_ordinary_free_play() {
 }
 
 #[test]
+fn hops_are_followed_with_the_keys_and_tokens_that_other_modes_have_left() {
+    let inputs = [Input::AddKeys(48), Input::Tokens(128), Preset::Weight(NodeId(5), 2).into()];
+    let before = inputs.into_iter().fold(gossip_after(&[]), |session, input| {
+        session.reduce(Action::InTurn(input)).at_result()
+    });
+    for viewing in watch_twice(&before, &ADD_NODE, ANY_ACTION) {
+        assert_followed(&viewing, 5);
+    }
+}
+
+#[test]
 fn the_departure_of_the_selected_node_is_followed_too() {
     let selected = gossip_after(&[]).reduce(Select::Pick(Some(Pick::Node(NodeId(3)))));
     let recording = Recording::of(&selected, Action::in_turn(Preset::RemoveNode(NodeId(3))));
