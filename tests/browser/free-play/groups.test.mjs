@@ -12,7 +12,7 @@ const EMBED = { hash: "?embed#free", viewport: { width: 360, height: 560 }, ...T
 const SCREENS = { "a low window": LOW, "a laptop": { ...FREE, viewport: { width: 1366, height: 768 } }, "a phone": PHONE, "a tablet": { ...PHONE, viewport: { width: 820, height: 1180 } } };
 
 // The name, the text and the box of each control outside the result.
-const controls = (page) => page.locator(":is(.write, .cluster) :is(button, select, summary):not(.write-result *, #merge-open):visible").evaluateAll((all) => all.map((it) => {
+const controls = (page) => page.locator(":is(.mode, .write, .cluster) :is(button, select, summary):not(.write-result *, #merge-open):visible").evaluateAll((all) => all.map((it) => {
   const { x, y, width, height } = it.getBoundingClientRect();
   return `${it.ariaLabel} ${it.matches("select") ? "" : it.textContent}: ${[x, y, width, height].map(Math.round)}`;
 }));
@@ -68,7 +68,7 @@ journey("in an embed's row and in All keys, buttons keep their place and meaning
   await page.setViewportSize(LOW.viewport);
   await page.goto(url.replace("?embed", ""));
   await mode(page, "All keys");
-  await button(page, "Remove n5").scrollIntoViewIfNeeded();
+  await button(page, "Crash a replica").scrollIntoViewIfNeeded();
   stayed = await watching(page);
   await button(page, "Crash a replica").click();
   await stayed("a crash in All keys");

@@ -118,7 +118,7 @@ impl<'a> Experiment<'a> {
             strictness: None,
         });
         // A fallback would keep a hint, and hand it off before any tree is compared.
-        let receivers = [behind].into_iter().chain(list.others().iter().filter(is_reached));
+        let receivers = list.others().iter().filter(is_reached).chain([behind]);
         let drops = receivers.map(|node| {
             let (from, to) = ((*ahead).into(), (*node).into());
             let write = MessageRef { kind: MessageKind::Write, request, from, to };
@@ -174,7 +174,7 @@ fn writer(view: &View, key: &Key) -> ClientId {
     view.minted.get(key).and_then(|puts| puts.last()).map_or(ClientId(1), |put| put.client)
 }
 
-/// The focused key if its tree has an inner level or none has, and else a key of the largest tree.
+/// The focused key. If its tree has no inner level after Add keys, a key of the largest tree.
 fn target(view: &View, spokes: &[Spoke], focus: &Key) -> Option<Pair> {
     let mut sizes: Map<Partition, usize> = Map::new();
     for spoke in spokes {
@@ -186,7 +186,8 @@ fn target(view: &View, spokes: &[Spoke], focus: &Key) -> Option<Pair> {
     let own = connected_pair(view, focus);
     let is_suitable = own.is_some()
         && !spokes.iter().any(|spoke| spoke.key == *focus && is_protected(spoke))
-        && (size(view.ring.position(focus)) > FAN_OUT
+        && (spokes.len() < KEYS
+            || size(view.ring.position(focus)) > FAN_OUT
             || sizes.values().all(|keys| *keys <= FAN_OUT));
     if is_suitable {
         return own;
