@@ -116,23 +116,33 @@ fn shortest(value: &str, others: &[&str], fits: &dyn Fn(&str) -> bool) -> String
             best = Some(text);
         }
     }
-    let cut = |index: usize, has_gap: bool, fits: &dyn Fn(&str) -> bool| {
+    let needed = ranked[..needed].iter().map(|(.., index)| *index).collect();
+    best.or_else(|| some_of(&parts, needed, fits)).unwrap_or_else(|| {
+        let (.., index) = ranked.first().copied().unwrap_or_default();
         let part = parts.get(index).map_or("", |it| core(it));
         let same = foreign.iter().flatten().filter(|it| **it != part).map(|it| common(part, it));
-        inside(part, same.max().unwrap_or(0), has_gap, fits)
-    };
-    // Only the needed parts, each in at most so many characters.
-    let tight = |most: usize| {
-        let indices = (0..parts.len()).filter(|at| ranked[..needed].iter().any(|it| it.2 == *at));
-        let pieces: Vec<String> =
-            indices.map(|at| cut(at, false, &within_characters(most))).collect();
-        pieces.iter().map(|it| it.trim_matches('…')).collect::<Vec<_>>().join("…")
-    };
-    let tightest = || (4..=12).rev().filter(|_| needed > 1).map(tight).find(|it| fits(it));
-    best.or_else(tightest).unwrap_or_else(|| {
-        let (.., index) = ranked.first().copied().unwrap_or_default();
-        cut(index, index > 0, fits)
+        let marked = |text: &str| {
+            let has_gap = index + 1 < parts.len() && !text.ends_with('…');
+            [text, if has_gap { "…" } else { "" }].concat()
+        };
+        marked(&inside(part, same.max().unwrap_or(0), index > 0, &|text| fits(&marked(text))))
     })
+}
+
+/// Those of the needed parts that fit whole, if any does. Earlier ones come first: the ellipsis
+/// after them tells a union from the sibling that ends there.
+fn some_of(parts: &[&str], needed: Vec<usize>, fits: &dyn Fn(&str) -> bool) -> Option<String> {
+    let (mut kept, mut best) = (alloc::vec![false; parts.len()], None);
+    for index in dynamo_core::collections::sorted(needed) {
+        kept[index] = true;
+        let text = joined(parts, &kept).replace("… ", "…");
+        if fits(&text) {
+            best = Some(text);
+        } else {
+            kept[index] = false;
+        }
+    }
+    best
 }
 
 /// Whether commas divide a text into clauses instead of items.
@@ -246,7 +256,14 @@ mod tests {
             "milk, eggs, ham, oil, bread, rice, tea",
         ];
         assert_eq!(each(&lists, 13)[2], "… oil… tea");
-        assert_eq!(each(&lists, 8), ["… oil", "… tea", "oil…tea"]);
+        assert_eq!(each(&lists, 8), ["… oil", "… tea", "…oil…tea"]);
+    }
+
+    #[test]
+    fn items_stay_whole_and_every_gap_has_an_ellipsis() {
+        let lists = ["milk, tea, bread", "milk, tea, eggs", "milk, tea, bread, eggs"];
+        assert_eq!(each(&lists, 8), ["… bread", "… eggs", "…bread…"]);
+        assert_eq!(each(&["tea, bread, jam", "tea, eggs, jam"], 6), ["…brea…", "…eggs…"]);
     }
 
     #[test]

@@ -30,13 +30,19 @@ impl Abridged {
         let inside_word = if from == 0 { 0 } else { back(2) };
         let at = boundary.map_or(inside_word, |at| from + at + 1);
         // An ellipsis would be no shorter than a few characters.
-        let (same, rest) = value.split_at(if at < CONTEXT / 2 { 0 } else { at });
+        let at = if at < CONTEXT / 2 { 0 } else { after_spaces(value, at) };
+        let (same, rest) = value.split_at(at);
         if value.chars().count() <= most {
             return Abridged { same: same.into(), rest: rest.into(), is_cut: false };
         }
         let same = start(same, most.saturating_sub(rest.chars().count()).max(START));
         Abridged { same, rest: start(rest, most - START), is_cut: true }
     }
+}
+
+/// The two parts may be boxes of their own, and a browser drops the spaces that begin a box.
+fn after_spaces(text: &str, at: usize) -> usize {
+    text.len() - text[at..].trim_start().len()
 }
 
 fn start(text: &str, most: usize) -> String {
@@ -46,6 +52,12 @@ fn start(text: &str, most: usize) -> String {
 #[cfg(test)]
 mod tests {
     use super::Abridged;
+
+    #[test]
+    fn the_space_between_two_items_ends_the_first_part() {
+        let Abridged { same, rest, .. } = Abridged::of("milk, bread", &["milk, eggs"], 60);
+        assert_eq!([same, rest], ["milk, ", "bread"]);
+    }
 
     #[test]
     fn siblings_differ_at_the_start_of_their_second_parts() {
