@@ -2,11 +2,12 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 use dynamo_core::{ClientId, NodeId};
+use dynamo_scene::layout::Size;
 use dynamo_scene::overview::{share, share_range};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Clock, Input, Playback, Select, Session, Touring};
-use dynamo_session::shown::sight::Sight;
+use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::insight::Insight;
 use dynamo_session::tour::suggestion::Step;
@@ -42,11 +43,21 @@ fn enter(chapter: Chapter) -> Session {
     Session::default().reduce(Touring::Chapter(chapter))
 }
 
+/// The words on the stage of a laptop and of a phone, a line for each.
+fn stage_words(session: &Session) -> String {
+    let line = |(name, size)| {
+        let items = Sight::of(session, session.playhead()).items(Frame { size, has_power: true });
+        format!("{name}: {}\n", items.iter().filter_map(|item| item.shape.text()).join(" | "))
+    };
+    [("laptop", Size::new(838.0, 540.0)), ("phone", Size::new(390.0, 320.0))].map(line).concat()
+}
+
 /// `tour.txt` has every stop as a visitor reads it, and `UPDATE_STOPS=1` rewrites it.
 #[test]
 fn the_button_alone_tells_the_story_in_at_most_36_presses_and_six_minutes() {
     let (mut session, mut chapters, mut seconds) = (enter(Chapter::Handoff), Vec::new(), 0.0);
     let (mut told, mut words, mut watching) = (String::new(), 0, 0.0);
+    let mut snapshot = String::new();
     loop {
         let is_new = chapters.last() != session.chapter().as_ref();
         if session.mode() == Mode::Key && !is_new {
@@ -64,7 +75,9 @@ fn the_button_alone_tells_the_story_in_at_most_36_presses_and_six_minutes() {
         let Insight { heading, text, verdict, .. } = insight;
         assert_eq!(verdict, None, "the question was skipped");
         let buttons = next.prediction.map_or(next.label, |it| it.answers().join(" | "));
-        told += &format!("({caption})\n# {heading}\n{text}\n{} [{buttons}]\n\n", next.question);
+        let stop = format!("({caption})\n# {heading}\n{text}\n{} [{buttons}]\n\n", next.question);
+        snapshot += &(stage_words(&session) + &stop);
+        told += &stop;
         chapters.push(next.chapter);
         if next.step == Step::End {
             break;
@@ -75,10 +88,10 @@ fn the_button_alone_tells_the_story_in_at_most_36_presses_and_six_minutes() {
     }
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/tour.txt");
     if std::env::var_os("UPDATE_STOPS").is_some() {
-        std::fs::write(path, &told).expect("a writable file");
+        std::fs::write(path, &snapshot).expect("a writable file");
     }
     let recorded = std::fs::read_to_string(path).expect("the recorded tour");
-    assert_eq!(told.lines().collect_vec(), recorded.lines().collect_vec());
+    assert_eq!(snapshot.lines().collect_vec(), recorded.lines().collect_vec());
     assert_terms_are_defined_where_they_first_appear(&told);
     assert!(chapters.into_iter().dedup().eq(Chapter::all()));
     assert!(words as f64 / watching * 60.0 <= 250.0, "{words} words in {watching} s");

@@ -17,14 +17,38 @@ pub struct Sign {
     pub said: String,
 }
 
+/// What a sign is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum SignKind {
+    Machine,
+    Buffer,
+    Background,
+}
+
+impl SignKind {
+    pub(crate) fn class(self) -> &'static str {
+        match self {
+            SignKind::Machine => "condition",
+            SignKind::Buffer => "condition buffer",
+            SignKind::Background => "condition slices",
+        }
+    }
+}
+
 /// All that is not usual about a node, what hinders it first.
 pub fn signs(view: &NodeView) -> Vec<Sign> {
+    signs_with_kinds(view).into_iter().map(|(_, sign)| sign).collect()
+}
+
+pub(crate) fn signs_with_kinds(view: &NodeView) -> Vec<(SignKind, Sign)> {
     let mut signs = Vec::new();
-    let mut add = |class, word: String, said: String| signs.push(Sign { class, word, said });
+    let mut add = |kind: SignKind, word: String, said: String| {
+        signs.push((kind, Sign { class: kind.class(), word, said }));
+    };
     let machine = &view.machine;
     if machine.paused {
         add(
-            "condition",
+            SignKind::Machine,
             say::machine::PAUSED.into(),
             say::machine::ITS_PROCESS_STANDS_STILL.into(),
         );
@@ -32,30 +56,38 @@ pub fn signs(view: &NodeView) -> Vec<Sign> {
     if machine.slow > 1 {
         let times = machine.slow;
         let said = say::machine::is_slow(times);
-        add("condition", say::machine::slow_sign(times), said);
+        add(SignKind::Machine, say::machine::slow_sign(times), said);
     }
     if machine.full {
-        add("condition", say::machine::DISK_FULL.into(), say::machine::ITS_DISK_IS_FULL.into());
+        add(
+            SignKind::Machine,
+            say::machine::DISK_FULL.into(),
+            say::machine::ITS_DISK_IS_FULL.into(),
+        );
     }
     if !machine.clock.is_right() {
         let drift = machine.clock.drift();
-        add("condition", say::machine::clock_sign(drift), say::machine::its_clock_is_wrong(drift));
+        add(
+            SignKind::Machine,
+            say::machine::clock_sign(drift),
+            say::machine::its_clock_is_wrong(drift),
+        );
     }
     if machine.reuses {
         let said = say::machine::IS_CLONED;
-        add("condition", say::machine::CLONED.into(), said.into());
+        add(SignKind::Machine, say::machine::CLONED.into(), said.into());
     }
     if machine.backed_up {
-        add("condition", say::machine::BACKUP.into(), say::machine::HAS_BACKUP.into());
+        add(SignKind::Machine, say::machine::BACKUP.into(), say::machine::HAS_BACKUP.into());
     }
     if !view.unflushed.is_empty() {
         let held = view.unflushed.len();
         let said = say::machine::entries_unsaved(held);
-        add("condition buffer", say::machine::unsaved_sign(held), said);
+        add(SignKind::Buffer, say::machine::unsaved_sign(held), said);
     }
     if let Some(slices) = view.slices {
         let said = say::machine::background(say::number::slices(slices));
-        add("condition slices", say::machine::slices_sign(slices), said);
+        add(SignKind::Background, say::machine::slices_sign(slices), said);
     }
     signs
 }

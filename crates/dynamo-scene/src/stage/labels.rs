@@ -12,6 +12,7 @@ use super::parts::room::{Room, beside, edges, inward, touching};
 use super::parts::scene::Scene;
 use super::parts::text::{REGULAR, SMALLEST, centred, text_width};
 use super::ring::{walk, zones};
+use super::tiles::content::State;
 use super::tiles::tile::Tile;
 use crate::layout::Size;
 use crate::layout::area::Area;
@@ -19,9 +20,30 @@ use crate::layout::detail::Detail;
 use crate::layout::plan::{Form, Plan};
 use crate::shape::{Item, Point};
 
-fn size(text: &str, class: &str) -> (f64, f64) {
-    (text_width(text, SMALLEST * if class == "note plain" { REGULAR } else { 1.0 }), 15.0)
+/// The look of a label.
+#[derive(Clone, Copy)]
+enum Font {
+    Plain,
+    /// Bold, with these classes.
+    Bold(&'static str),
 }
+
+impl Font {
+    fn size(self, text: &str) -> (f64, f64) {
+        let weight = if matches!(self, Font::Plain) { REGULAR } else { 1.0 };
+        (text_width(text, SMALLEST * weight), 15.0)
+    }
+
+    fn item(self, id: String, text: String, area: Area) -> Item {
+        let class = match self {
+            Font::Plain => "note plain",
+            Font::Bold(class) => class,
+        };
+        Item::new(id, class, centred(area.at, text, SMALLEST))
+    }
+}
+
+const REGION: Font = Font::Bold("region-name");
 
 /// Names a coordinator that is too small for the word: beside its tile, or else at the edge.
 pub(super) fn paint_coordinator(
@@ -60,7 +82,7 @@ pub(super) fn paint_coordinator(
 pub(super) fn paint_states(tiles: &[Tile], room: &mut Room<'_>, items: &mut Vec<Item>) {
     // Smaller tiles are too close together for a word to belong to one of them.
     for tile in tiles.iter().filter(|tile| tile.detail <= Detail::Mini) {
-        let is_down = tile.content.roles.iter().any(|role| role.class == "down-word");
+        let is_down = tile.content.state == State::Down;
         let (class, word) = if is_down && !tile.shows_role() {
             ("note outlined down-word", say::common::DOWN)
         } else if tile.has_unnamed_hint() {
@@ -68,7 +90,7 @@ pub(super) fn paint_states(tiles: &[Tile], room: &mut Room<'_>, items: &mut Vec<
         } else {
             continue;
         };
-        let places = beside(tile.area, size(word, class), 2.5);
+        let places = beside(tile.area, Font::Bold(class).size(word), 2.5);
         if let Some(area) = room.take_clear(places).or_else(|| room.take(places)) {
             let id = format!("state.{}", tile.content.id);
             items.push(Item::new(id, class, centred(area.at, word.into(), SMALLEST)));
@@ -99,7 +121,7 @@ pub(super) fn paint_holders(
     // A part of the list would say that the other nodes store nothing.
     let mut trial = room.clone();
     let place = |text: &String| {
-        let (size, Size { width, height, .. }) = (size(text, "note plain"), plan.size);
+        let (size, Size { width, height, .. }) = (Font::Plain.size(text), plan.size);
         let point = |it: u16| Point::new(f64::from(it % 24) * width, f64::from(it / 24) * height);
         let anywhere = (0..24 * 24).rev().map(point).map(|it| Point::new(it.x / 24.0, it.y / 24.0));
         trial.take_clear(edges(plan, size).chain(anywhere.map(|it| Area::new(it, size))))
@@ -107,31 +129,27 @@ pub(super) fn paint_holders(
     let Some(areas) = texts.iter().map(place).collect::<Option<Vec<Area>>>() else { return };
     *room = trial;
     for (index, (text, area)) in texts.into_iter().zip(areas).enumerate() {
-        items.push(Item::new(
-            format!("holders.{index}"),
-            "note plain",
-            centred(area.at, text, SMALLEST),
-        ));
+        items.push(Font::Plain.item(format!("holders.{index}"), text, area));
     }
 }
 
 pub(super) fn paint(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item>) {
     let plan = scene.plan;
-    let mut put = |id: String, class: &str, text: String, area: Option<Area>| {
-        items.extend(area.map(|it| Item::new(id, class, centred(it.at, text, SMALLEST))));
+    let mut put = |id: String, font: Font, text: String, area: Option<Area>| {
+        items.extend(area.map(|it| font.item(id, text, it)));
     };
     for (index, region) in plan.regions.iter().enumerate() {
         let text = say::region::side(region.side + 1);
         let next = &plan.regions[(index + 1) % plan.regions.len()];
         let middle = region.angle + crate::layout::clockwise(region.angle, next.angle) / 2.0;
-        let size = size(&text, "");
+        let size = REGION.size(&text);
         let places = edges(plan, size).chain(inward(plan, plan.polar(middle, plan.band), size));
         let area = room.take_clear(places.filter(|it| region.contains(it.at)));
-        put(format!("region.{index}.name"), "region-name", text, area);
+        put(format!("region.{index}.name"), REGION, text, area);
     }
     for (index, run) in zones::runs(scene).iter().enumerate() {
         let text = say::region::zone(run.zone);
-        let (size, middle) = (size(&text, ""), (run.from + run.to) / 2.0);
+        let (size, middle) = (REGION.size(&text), (run.from + run.to) / 2.0);
         let (outer, shifts) =
             (zones::outer(plan).max(plan.walk() + 4.0), [0.0, 0.12, -0.12, 0.3, -0.3]);
         let outside = shifts.map(|it| touching(plan, middle + it, outer + 4.0, 1.0, size));
@@ -139,28 +157,28 @@ pub(super) fn paint(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item
             [0.0, 0.15, -0.15].map(|it| Area::new(plan.polar(middle + it, plan.orbit), size));
         let inside = inward(plan, plan.polar(middle, plan.orbit), size).take(25);
         let area = room.take_clear(between.into_iter().chain(inside).chain(outside));
-        put(format!("zone.{index}.name"), "region-name", text, area);
+        put(format!("zone.{index}.name"), REGION, text, area);
     }
-    for (id, class, text) in notes(scene) {
-        let size = size(&text, class);
+    for (id, font, text) in notes(scene) {
+        let size = font.size(&text);
         let centre = [0.0, 18.0, -18.0, 36.0].map(|y| Area::new(plan.centre.shifted(0.0, y), size));
         put(
             id.into(),
-            class,
+            font,
             text,
             room.take_clear(edges(plan, size)).or_else(|| room.take(centre)),
         );
     }
     if plan.form == Form::Virtual && plan.detail.has_values() {
         let text = "% = share of the ring";
-        let area = room.take_clear(edges(plan, size(text, "note plain")));
-        put("shares.note".into(), "note plain", text.into(), area);
+        let area = room.take_clear(edges(plan, Font::Plain.size(text)));
+        put("shares.note".into(), Font::Plain, text.into(), area);
     } else if plan.detail == Detail::Large {
         for (id, text, from, to) in walk::parts(scene) {
             let angles = [0.5, 0.42, 0.58, 0.3, 0.7].map(|it| from + (to - from) * it);
-            let places = angles
-                .map(|it| touching(plan, it, plan.band + 12.0, 1.0, size(text, "note plain")));
-            put(id.into(), "note plain", text.into(), room.take_clear(places));
+            let places =
+                angles.map(|it| touching(plan, it, plan.band + 12.0, 1.0, Font::Plain.size(text)));
+            put(id.into(), Font::Plain, text.into(), room.take_clear(places));
         }
     }
 }
@@ -171,44 +189,52 @@ fn has_too_few_tokens(ring: &Ring) -> bool {
     has_weights && matches!(ring.strategy(), Strategy::RandomRanges { tokens: ..8 })
 }
 
-/// The notes by importance, each with its ID and its classes.
-fn notes(scene: &Scene<'_>) -> Vec<(&'static str, &'static str, String)> {
+/// The notes by importance, each with its ID and its font.
+fn notes(scene: &Scene<'_>) -> Vec<(&'static str, Font, String)> {
     let mut notes = Vec::new();
     if let Some(eyes) = scene.eyes {
-        notes.push(("eyes.note", "eyes-note", say::eyes::as_sees_it(scene.view.name(eyes))));
+        notes.push((
+            "eyes.note",
+            Font::Bold("eyes-note"),
+            say::eyes::as_sees_it(scene.view.name(eyes)),
+        ));
         notes.push(match scene.differences.len() {
-            0 => ("eyes.count", "eyes-note", say::eyes::ALL_TRUE.into()),
-            1 => ("eyes.count", "differs-word", say::eyes::ONE_DIFFERENCE.into()),
-            many => ("eyes.count", "differs-word", say::eyes::differences(many)),
+            0 => ("eyes.count", Font::Bold("eyes-note"), say::eyes::ALL_TRUE.into()),
+            1 => ("eyes.count", Font::Bold("differs-word"), say::eyes::ONE_DIFFERENCE.into()),
+            many => ("eyes.count", Font::Bold("differs-word"), say::eyes::differences(many)),
         });
     }
     for difference in &scene.differences {
         if let Difference::Lacks(puts) = difference {
             let letters = scene.spelled(&scene.letters.numbers(puts.iter().copied()));
-            notes.push(("eyes.missing", "differs-word", say::eyes::not_heard_of(letters)));
+            notes.push((
+                "eyes.missing",
+                Font::Bold("differs-word"),
+                say::eyes::not_heard_of(letters),
+            ));
         }
     }
     if !scene.view.links.clogs.is_empty() {
-        notes.push(("held.links", "note held", say::region::HELD.into()));
+        notes.push(("held.links", Font::Bold("note held"), say::region::HELD.into()));
     }
-    notes.extend(zones::latency(scene).map(|it| ("zone.latency", "note plain", it)));
+    notes.extend(zones::latency(scene).map(|it| ("zone.latency", Font::Plain, it)));
     if scene.overview.is_some() {
         return notes;
     }
     if has_too_few_tokens(&scene.view.ring) {
-        notes.push(("weights.note", "note plain", "Weights need more tokens per node".into()));
+        notes.push(("weights.note", Font::Plain, "Weights need more tokens per node".into()));
     }
     if let Some(spread) = &scene.spread {
         let (known, all) = (spread.informed.len(), spread.informed.len() + spread.uninformed.len());
         notes.push((
             "gossip.note",
-            "note plain",
+            Font::Plain,
             format!("✓ {}", say::ring_label::informed(known, all)),
         ));
     }
     let hidden = scene.plan.clients.values().filter(|it| it.is_hidden).count();
     if hidden > 0 {
-        notes.push(("clients.note", "note plain", format!("+{hidden} clients")));
+        notes.push(("clients.note", Font::Plain, format!("+{hidden} clients")));
     }
     notes
 }

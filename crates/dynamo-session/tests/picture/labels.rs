@@ -178,3 +178,16 @@ fn a_phone_keeps_the_words_hint_and_down_on_a_ring_of_partitions() {
         }
     }
 }
+
+#[test]
+fn only_nodes_are_down() {
+    let failed = free_play("crash n2; crash n3; crash n4; crash n5; c1 put basket milk via n1");
+    for session in [&failed, &after(&failed, command("restart n2"))] {
+        for size in SIZES.into_iter().chain(PHONES) {
+            let items = Picture::of(session, size).items;
+            for word in items.iter().filter(|item| item.shape.text() == Some("down")) {
+                assert!(word.id.contains("node."), "{} in {size:?}", word.id);
+            }
+        }
+    }
+}

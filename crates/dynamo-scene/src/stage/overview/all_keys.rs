@@ -29,7 +29,7 @@ use crate::stage::parts::scene::Scene;
 use crate::stage::parts::text::{SMALLEST, centred, text_width};
 use crate::stage::ring::keys;
 use crate::stage::ring::partition::barrier;
-use crate::stage::tiles::content::{Content, Note};
+use crate::stage::tiles::content::{Content, Note, Style};
 use crate::stage::tiles::nodes;
 
 /// The most writes in flight that are drawn.
@@ -51,7 +51,7 @@ pub(in crate::stage) fn content(
     let owned = shown_share(placement, node);
     let gain = if owned.is_some() { 0 } else { change.map_or(0, |change| change.gain(node)) };
     let weight = scene.view.ring.member(node).map_or(1, |it| it.weight);
-    let role = |text| Note::new("role", "role", text);
+    let role = |text| Note::new("role", Style::Role, text);
     tile.roles.extend((gain != 0).then(|| role(format!("{gain:+}").replace('-', "−"))));
     tile.roles.extend((weight > 1).then(|| role(format!("×{weight}"))));
     let standing = members::standing(scene.view, node);
@@ -61,15 +61,17 @@ pub(in crate::stage) fn content(
     let is_apart = outage.is_some_and(|it| !it.reaches(node)) && state.is_up();
     if is_apart {
         tile.class += " apart";
-        tile.notes.push(Note::new("reach", "remark", "out of reach").or("cut off"));
+        tile.notes.push(Note::new("reach", Style::Remark, "out of reach").or("cut off"));
     }
     tile.notes.push(match standing.filter(|_| load.keys == 0) {
-        _ if let Some(owned) = &owned => Note::new("share", "load", owned.clone()),
-        Some(standing) => Note::new("standing", "remark", standing).or("–"),
-        None if load.hints > 0 => Note::new("hints", "load", format!("{} + {hints}", load.keys))
-            .or(hints.clone())
-            .or(format!("■ {}", load.hints)),
-        None => Note::new("keys", "load", keys.clone()).or(load.keys.to_string()),
+        _ if let Some(owned) = &owned => Note::new("share", Style::Load, owned.clone()),
+        Some(standing) => Note::new("standing", Style::Remark, standing).or("–"),
+        None if load.hints > 0 => {
+            Note::new("hints", Style::Load, format!("{} + {hints}", load.keys))
+                .or(hints.clone())
+                .or(format!("■ {}", load.hints))
+        }
+        None => Note::new("keys", Style::Load, keys.clone()).or(load.keys.to_string()),
     });
     if outage.is_none() && state.is_up() && standing != Some(say::members::HAS_LEFT) {
         tile.tint = Some(node_class(node));
@@ -203,9 +205,7 @@ fn headline(scene: &Scene<'_>, it: &Rebalance, moved: Look) -> Vec<Line<'static>
         lines.push(Line::new("moved.count", "note", count).marked(moved));
     }
     let hash = if is_roomy { "hash " } else { "" };
-    lines.extend(
-        modulo.map(|it| Line::new("moved.modulo", "note plain", format!("{hash}mod nodes: {it}%"))),
-    );
+    lines.extend(modulo.map(|it| Line::plain("moved.modulo", format!("{hash}mod nodes: {it}%"))));
     lines
 }
 
@@ -263,7 +263,7 @@ pub(in crate::stage) fn paint_notes(
     legend::paint(plan, &lines, [1.0, 0.0], room, items);
 
     let (count, n) = (inventory.spokes.len(), view.ring.replicas(view.founding.n()));
-    let plain = |id, text: &str| Line::new(id, "note plain", text.into());
+    let plain = |id, text: &str| Line::plain(id, text.into());
     let [key, replica] = match spokes.are_ranges() {
         true => [plain("arc", "arc: keys"), plain("lane", "lane: a replica")],
         false => [plain("spoke", "spoke: a key"), plain("dot", "circle: a replica")],

@@ -19,7 +19,7 @@ use crate::stage::parts::room::{Room, edges};
 use crate::stage::parts::scene::Scene;
 use crate::stage::parts::text::{SMALLEST, centred, text_width};
 use crate::stage::ring::partition::barrier;
-use crate::stage::tiles::content::{Content, Note};
+use crate::stage::tiles::content::{Content, Note, State, Style};
 use crate::stage::tiles::nodes;
 
 /// With more informed nodes than this, times would hide the arrows.
@@ -35,7 +35,7 @@ pub(in crate::stage) fn content(
     state: &NodeView,
 ) -> Content {
     let mut tile = nodes::card(scene, node, state);
-    let note = |text: &str| Note::new("state", "remark", text);
+    let note = |text: &str| Note::new("state", Style::Remark, text);
     let (class, note) = match rumour {
         Rumour::Nothing => ("", note("running")),
         Rumour::Change(spread, tellings, _) => match tellings.iter().find(|it| it.node == node) {
@@ -45,22 +45,36 @@ pub(in crate::stage) fn content(
             None => (" unaware", note(dynamo_words::members::HAS_LEFT).or("left")),
         },
         Rumour::Health(about, _) if *about == node => (" subject", note("is running").or("up")),
-        Rumour::Health(about, beliefs) => {
-            let is_down = beliefs.iter().any(|it| it.by == node && it.is_down);
+        Rumour::Health(about, _) => {
+            let is_down = is_informed(rumour, node);
             let word = if is_down { "down" } else { "up" };
             let name = scene.view.name(*about);
-            tile.roles.extend(state.is_up().then(|| Note::new("role", "role", "thinks")));
+            tile.roles.extend(state.is_up().then(|| Note::new("role", Style::Role, "thinks")));
             let note = note(&format!("{name} is {word}")).or(format!("{name} {word}")).or(word);
             (if is_down { " suspects" } else { "" }, note)
         }
     };
     if state.is_up() {
+        if is_informed(rumour, node) {
+            tile.state = State::Highlighted;
+        }
         let verb = if tile.roles.is_empty() { "" } else { "thinks " };
         tile.summary = format!("{verb}{}", note.texts[0]);
     }
     tile.class += class;
     tile.notes.push(note);
     tile
+}
+
+/// Whether a node knows of the change, or suspects the node that a rumour is about.
+fn is_informed(rumour: &Rumour, node: NodeId) -> bool {
+    match rumour {
+        Rumour::Nothing => false,
+        Rumour::Change(_, tellings, _) => tellings.iter().any(|it| it.node == node),
+        Rumour::Health(about, beliefs) => {
+            *about != node && beliefs.iter().any(|it| it.by == node && it.is_down)
+        }
+    }
 }
 
 /// The messages that have changed what a node knows or believes.

@@ -22,6 +22,7 @@ pub(in crate::stage) struct Line<'a> {
     pub id: &'static str,
     pub class: &'static str,
     pub font: f64,
+    pub is_bold: bool,
     pub text: String,
     /// The mark that it explains.
     pub mark: Option<Look>,
@@ -31,7 +32,12 @@ pub(in crate::stage) struct Line<'a> {
 
 impl Line<'_> {
     pub fn new(id: &'static str, class: &'static str, text: String) -> Self {
-        Line { id, class, font: SMALLEST, text, mark: None, key: None }
+        Line { id, class, font: SMALLEST, is_bold: true, text, mark: None, key: None }
+    }
+
+    /// A line in regular type.
+    pub fn plain(id: &'static str, text: String) -> Self {
+        Line { is_bold: false, ..Line::new(id, "note plain", text) }
     }
 
     pub fn marked(self, look: Look) -> Self {
@@ -43,7 +49,7 @@ impl Line<'_> {
     }
 
     fn size(&self) -> (f64, f64) {
-        let weight = if self.class.starts_with("note plain") { 0.86 } else { 0.97 };
+        let weight = if self.is_bold { 0.97 } else { 0.86 };
         let leading = if self.font > SMALLEST && self.key.is_some() { 8.0 } else { 4.0 };
         (text_width(&self.text, self.font * weight) + self.indent(), self.font + leading)
     }

@@ -101,7 +101,7 @@ pub(in crate::stage) fn paint_availability(
 ) {
     let all = outage.availability(scene.view, inventory);
     let block = |font: f64, title: String, text: &dyn Fn(&str, &[Predictions; 2]) -> String| {
-        let row = |id, text| Line { font, ..Line::new(id, "note plain works", text) };
+        let row = |id, text| Line { font, class: "note plain works", ..Line::plain(id, text) };
         let title = Line { font, ..Line::new("works", "note works", title) };
         [title, row("works.put", text("put", &all.puts)), row("works.get", text("get", &all.gets))]
     };

@@ -17,6 +17,14 @@ use dynamo_words::ring_label as say;
 use super::trail::Trail;
 use crate::phrases::listed;
 
+/// Whether a request has its quorum.
+#[derive(Clone, Copy, PartialEq)]
+enum Progress {
+    Waiting,
+    Met,
+    Failed,
+}
+
 /// The state of one request at its coordinator.
 pub(in crate::stage) struct Quorum {
     pub request: RequestId,
@@ -28,8 +36,7 @@ pub(in crate::stage) struct Quorum {
     is_strict: bool,
     /// The names of the nodes that count.
     voters: Vec<String>,
-    /// `waiting`, `met` or `failed`.
-    state: &'static str,
+    state: Progress,
     /// What is shown in place of the voters, if they do not explain the result.
     reason: Option<String>,
 }
@@ -62,9 +69,9 @@ impl Quorum {
     pub fn words(&self) -> String {
         let voters = || if self.voters.is_empty() { "nobody".into() } else { listed(&self.voters) };
         let end = match self.state {
-            "met" => " ✓",
-            "failed" => " ✗",
-            _ => " so far",
+            Progress::Met => " ✓",
+            Progress::Failed => " ✗",
+            Progress::Waiting => " so far",
         };
         format!(
             "{} = {}: {}{end}",
@@ -112,7 +119,7 @@ pub fn counted(trace: &Trace, view: &View, request: RequestId) -> Vec<NodeId> {
 }
 
 /// The state of the bar, the nodes that count, and the text that replaces them.
-type Standing = (&'static str, Vec<NodeId>, Option<String>);
+type Standing = (Progress, Vec<NodeId>, Option<String>);
 
 /// What a coordinator has counted and decided, even if its client never learns it.
 fn standing(view: &View, account: &Account, at: Endpoint) -> Option<Standing> {
@@ -137,12 +144,12 @@ fn standing(view: &View, account: &Account, at: Endpoint) -> Option<Standing> {
     let is_waiting =
         account.ended.is_none() || matches!(at, Endpoint::Node(node) if has_timer(node));
     let (state, reason) = match attempt.end.map(|(_, end)| end) {
-        None | Some(End::Crashed) if is_waiting => ("waiting", None),
-        None | Some(End::Crashed) => ("failed", Some(say::TIMED_OUT.into())),
-        Some(End::Met) => ("met", (voters.len() < needed).then(|| "reached".into())),
-        Some(End::NotFound) => ("met", Some(say::NOT_FOUND.into())),
-        Some(End::Missed) => ("failed", short.or(primaries)),
-        Some(End::Rejected(why)) => ("failed", Some(rejection(why))),
+        None | Some(End::Crashed) if is_waiting => (Progress::Waiting, None),
+        None | Some(End::Crashed) => (Progress::Failed, Some(say::TIMED_OUT.into())),
+        Some(End::Met) => (Progress::Met, (voters.len() < needed).then(|| "reached".into())),
+        Some(End::NotFound) => (Progress::Met, Some(say::NOT_FOUND.into())),
+        Some(End::Missed) => (Progress::Failed, short.or(primaries)),
+        Some(End::Rejected(why)) => (Progress::Failed, Some(rejection(why))),
     };
     Some((state, voters, reason))
 }
@@ -164,10 +171,10 @@ fn result(request: &RequestView) -> Option<Standing> {
         {
             return None;
         }
-        None => ("waiting", "waiting".into()),
-        Some(Ended::Stored | Ended::Found { .. }) => ("met", "reached".into()),
-        Some(Ended::Failed(why)) => ("failed", rejection(*why)),
-        Some(Ended::Unknown(_)) => ("failed", say::TIMED_OUT.into()),
+        None => (Progress::Waiting, "waiting".into()),
+        Some(Ended::Stored | Ended::Found { .. }) => (Progress::Met, "reached".into()),
+        Some(Ended::Failed(why)) => (Progress::Failed, rejection(*why)),
+        Some(Ended::Unknown(_)) => (Progress::Failed, say::TIMED_OUT.into()),
     };
     Some((state, Vec::new(), Some(reason)))
 }

@@ -112,19 +112,29 @@ pub(in crate::stage) fn on_links(scene: &Scene<'_>, size: (f64, f64)) -> Vec<Are
     places
 }
 
+/// Whether a link loses its messages, or holds them back.
+enum Blockage {
+    Cut,
+    Held,
+}
+
 /// Draws each blocked link as a line with a cross. One that is blocked in one direction is an arrow
 /// that ends at its cross. Links that hold messages back are drawn alike, in another colour.
 pub(in crate::stage) fn paint_links(scene: &Scene<'_>, items: &mut Vec<Item>) {
     let links = &scene.view.links;
-    let cut = blocked(scene).map(|it| (it, "cut", links.cuts.holds_back(it.1, it.0)));
-    let held = links.clogs.iter().map(|it| (it, "held", links.clogs.holds_back(it.1, it.0)));
+    let cut = blocked(scene).map(|it| (it, Blockage::Cut, links.cuts.holds_back(it.1, it.0)));
+    let held =
+        links.clogs.iter().map(|it| (it, Blockage::Held, links.clogs.holds_back(it.1, it.0)));
     let all = cut.chain(held).filter(|((from, to), _, is_both)| !is_both || from < to);
-    for ((from, to), kind, is_both) in all.take(LINKS_DRAWN) {
+    for ((from, to), blockage, is_both) in all.take(LINKS_DRAWN) {
         let Some(way) = scene.plan.way(from, to) else { continue };
-        let (id, names) = (format!("{kind}.link.{from}.{to}"), Names::of(scene.view));
+        let names = Names::of(scene.view);
         let link = say::cut::from_to(names.endpoint(from), names.endpoint(to));
-        let title =
-            if kind == "cut" { say::cut::nothing_passes(link) } else { say::region::held(link) };
+        let (kind, title) = match blockage {
+            Blockage::Cut => ("cut", say::cut::nothing_passes(link)),
+            Blockage::Held => ("held", say::region::held(link)),
+        };
+        let id = format!("{kind}.link.{from}.{to}");
         items.push(Item::new(id.clone(), format!("broken {kind}"), Shape::Path { d: way.path() }));
         let part = mark(scene, &way);
         if !is_both {

@@ -3,7 +3,7 @@
 use alloc::format;
 use alloc::vec::Vec;
 
-use super::content::Content;
+use super::content::{Content, State};
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;
 use crate::shape::Item;
@@ -53,17 +53,16 @@ pub(in crate::stage) fn paint_line(
 ) {
     let Some(note) = content.notes.first().filter(|_| detail.has_body()) else { return };
     let Some(text) = note.within(area.width).cloned() else { return };
-    let (id, class) = (&content.id, format!("detail {}{}", note.class, look(content)));
+    let (id, class) = (&content.id, format!("detail {}{}", note.style.class(), look(content)));
     let shape = centred(area.at.shifted(0.0, OFFSET + 0.5), text, SMALLEST);
     items.push(Item::new(format!("{id}.{}", note.name), class, shape));
 }
 
 /// The class of a text that depends on the colour of its frame.
 fn look(content: &Content) -> &'static str {
-    let has = |name| content.class.split(' ').any(|it| it == name);
-    match () {
-        () if has("down") => " down",
-        () if has("knows") || has("suspects") => " inverse",
-        () => "",
+    match content.state {
+        State::Up => "",
+        State::Highlighted => " inverse",
+        State::Down => " down",
     }
 }

@@ -9,7 +9,7 @@ use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
 use dynamo_words as say;
 
-use super::content::{Content, Group, Note};
+use super::content::{Content, Group, Note, Style};
 use crate::network;
 use crate::phrases::{self, Tone, shortened};
 use crate::pick::Pick;
@@ -27,25 +27,28 @@ pub(in crate::stage) fn content(scene: &Scene<'_>, trail: &Trail, client: Client
         last.filter(|_| flag.is_some() || scene.is_picked(&tile.pick) || !is_crowd(scene.view));
     let mut tone = "new";
     if let Some((_, request)) = last {
-        tone = request.ended.as_ref().map_or("waits", |(_, ended, _)| phrases::tone(ended).class());
+        let result = request.ended.as_ref().map(|(_, ended, _)| phrases::tone(ended));
+        tone = result.map_or("waits", Tone::class);
         describe(scene, request, &mut tile);
         let is_past = trail.is_cleared || trail.is_overtaken(scene.view);
         // Once the ring shows something later, only a word still marks an earlier failure.
-        if is_past && tone == Tone::Bad.class() {
+        if is_past && result == Some(Tone::Bad) {
             tone = "new";
-            tile.roles = Vec::from([Note::new("action", "down-word", "failed earlier")
+            tile.roles = Vec::from([Note::new("action", Style::Fault, "failed earlier")
                 .or("failed")
                 .or("✗")]);
         }
     } else {
-        tile.roles.push(Note::new("action", "role", say::card::CLIENT));
+        tile.roles.push(Note::new("action", Style::Role, say::card::CLIENT));
     }
     if let Some(flag) = flag {
         tone = "flagged";
         let short = flag.rsplit(": ").next().unwrap_or(flag);
         tile.notes.insert(
             0,
-            Note::new("flag", "stale", format!("⚠ {flag}")).or(format!("⚠ {short}")).or(short),
+            Note::new("flag", Style::Warning, format!("⚠ {flag}"))
+                .or(format!("⚠ {short}"))
+                .or(short),
         );
         tile.roles.truncate(1);
         for role in &mut tile.roles {
@@ -60,12 +63,13 @@ pub(in crate::stage) fn content(scene: &Scene<'_>, trail: &Trail, client: Client
     tile.notes.extend(ring.map(|(from, epoch, _)| {
         let text = format!("ring from {}", scene.view.name(from));
         match epoch < scene.view.ring.epoch() {
-            true => Note::new("ring", "stale", format!("old {text}")).or("old ring"),
-            false => Note::new("ring", "remark", text).or("has the ring").or("ring"),
+            true => Note::new("ring", Style::Warning, format!("old {text}")).or("old ring"),
+            false => Note::new("ring", Style::Remark, text).or("has the ring").or("ring"),
         }
     }));
     let zone = scene.view.links.client_zones().get(&client);
-    tile.notes.extend(zone.map(|it| Note::new("zone", "remark", format!("in {it}")).optional()));
+    tile.notes
+        .extend(zone.map(|it| Note::new("zone", Style::Remark, format!("in {it}")).optional()));
     tile.class = format!("client {tone}{}", scene.mark(&tile.pick));
     tile
 }
@@ -86,23 +90,24 @@ fn describe(scene: &Scene<'_>, request: &RequestView, tile: &mut Content) {
         (_, Some(Ended::Found { siblings })) => (scene.chips(siblings.iter()), ["reading", "read"]),
         _ => (Vec::new(), ["reading", "read"]),
     };
-    let action = |class, text: &str| Note::new("action", class, text);
+    let action = |style, text: &str| Note::new("action", style, text);
     tile.roles.push(match ended.map(phrases::tone) {
-        None => action("role", doing).or("…"),
+        None => action(Style::Role, doing).or("…"),
         Some(Tone::Good) if chips.len() > 1 => {
-            action("role", &say::ring_label::siblings(chips.len())).or(done)
+            action(Style::Role, &say::ring_label::siblings(chips.len())).or(done)
         }
-        Some(Tone::Good) => action("role", done).or("✓"),
-        Some(Tone::Bad) => action("down-word", say::card::FAILED).or("✗"),
-        Some(Tone::Unknown) => action("stale", say::card::UNKNOWN).or("no ack").or("?"),
+        Some(Tone::Good) => action(Style::Role, done).or("✓"),
+        Some(Tone::Bad) => action(Style::Fault, say::card::FAILED).or("✗"),
+        Some(Tone::Unknown) => action(Style::Warning, say::card::UNKNOWN).or("no ack").or("?"),
     });
     if let Some((at, ..)) = &request.ended {
         let latency = phrases::length(at.since(request.at));
-        tile.roles.push(Note::new("latency", "role", latency).optional());
+        tile.roles.push(Note::new("latency", Style::Role, latency).optional());
     }
     if scene.focus != Some(key) {
         let key = shortened(key.as_str(), 32);
-        tile.notes.push(Note::new("result", "remark", say::ring_label::other_key(&key)).or(key));
+        tile.notes
+            .push(Note::new("result", Style::Remark, say::ring_label::other_key(&key)).or(key));
     } else if !chips.is_empty() {
         tile.groups.push(Group { chips, holder: None, title: None });
     } else {
@@ -122,7 +127,7 @@ fn reach(scene: &Scene<'_>, client: ClientId) -> Option<Note> {
     }
     let reached = sides.reached_by(view, client);
     let numbers: Vec<String> = reached.iter().map(|side| (side + 1).to_string()).collect();
-    let note = |text: &str| Note::new("reach", "shut", text);
+    let note = |text: &str| Note::new("reach", Style::Reach, text);
     Some(match reached.len() {
         0 => note(say::card::ISOLATED).or("isolated"),
         1 => return None,

@@ -4,18 +4,56 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use crate::phrases::machines::SignKind;
 use crate::pick::Pick;
 use crate::shape::{Item, Point};
 use crate::stage::parts::chip::Chip;
 use crate::stage::parts::footer::Footer;
 use crate::stage::parts::text::{REGULAR, SMALLEST, fitted, starting, text_width};
 
+/// What kind of thing a note says, which decides how it looks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::stage) enum Style {
+    Role,
+    Remark,
+    Clock,
+    Fault,
+    Warning,
+    /// That a node is joining or leaving.
+    Standing,
+    Hint,
+    /// What the viewer of a local view has wrong.
+    Misbelief,
+    /// The sides of a partition that a client reaches.
+    Reach,
+    Load,
+    Sign(SignKind),
+}
+
+impl Style {
+    pub fn class(self) -> &'static str {
+        match self {
+            Style::Role => "role",
+            Style::Remark => "remark",
+            Style::Clock => "vector",
+            Style::Fault => "down-word",
+            Style::Warning => "stale",
+            Style::Standing => "standing",
+            Style::Hint => "hint-owner",
+            Style::Misbelief => "differs-word",
+            Style::Reach => "shut",
+            Style::Load => "load",
+            Style::Sign(kind) => kind.class(),
+        }
+    }
+}
+
 /// A few words on a tile.
 #[derive(Clone, Debug)]
 pub(in crate::stage) struct Note {
     /// The last part of its ID.
     pub name: String,
-    pub class: &'static str,
+    pub style: Style,
     /// Its wordings, from the longest. The first that fits is shown.
     pub texts: Vec<String>,
     pub title: Option<String>,
@@ -24,9 +62,9 @@ pub(in crate::stage) struct Note {
 }
 
 impl Note {
-    pub fn new(name: impl Into<String>, class: &'static str, text: impl Into<String>) -> Self {
+    pub fn new(name: impl Into<String>, style: Style, text: impl Into<String>) -> Self {
         let texts = Vec::from([text.into()]);
-        Note { name: name.into(), class, texts, title: None, is_essential: true }
+        Note { name: name.into(), style, texts, title: None, is_essential: true }
     }
 
     pub fn or(mut self, shorter: impl Into<String>) -> Self {
@@ -43,7 +81,8 @@ impl Note {
     }
 
     pub fn font(&self) -> f64 {
-        SMALLEST * if matches!(self.class, "role" | "remark" | "vector") { REGULAR } else { 1.0 }
+        let is_regular = matches!(self.style, Style::Role | Style::Remark | Style::Clock);
+        SMALLEST * if is_regular { REGULAR } else { 1.0 }
     }
 
     pub fn within(&self, width: f64) -> Option<&String> {
@@ -51,7 +90,7 @@ impl Note {
     }
 
     pub fn item(&self, id: &str, at: Point, text: String) -> Item {
-        let (id, class) = (format!("{id}.{}", self.name), format!("detail {}", self.class));
+        let (id, class) = (format!("{id}.{}", self.name), format!("detail {}", self.style.class()));
         Item { title: self.title.clone(), ..Item::new(id, class, starting(at, text, SMALLEST)) }
     }
 
@@ -69,12 +108,24 @@ pub(in crate::stage) struct Group {
     pub title: Option<String>,
 }
 
+/// The state of a tile, from which its texts take their look.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::stage) enum State {
+    /// A running node, or a client, whatever became of its request.
+    Up,
+    /// A running node with a dark frame, because it knows of a change or suspects a node.
+    Highlighted,
+    /// A node that has crashed.
+    Down,
+}
+
 /// What a tile has to say.
 pub(in crate::stage) struct Content {
     pub id: String,
     pub pick: Pick,
     pub name: String,
-    /// The classes of its frame.
+    pub state: State,
+    /// The classes of its frame, which only the style sheet reads.
     pub class: String,
     pub title: Option<String>,
     /// The class of the colour of its ranges.
@@ -99,6 +150,7 @@ impl Content {
             id,
             pick,
             name,
+            state: State::Up,
             class: String::new(),
             title: None,
             tint: None,

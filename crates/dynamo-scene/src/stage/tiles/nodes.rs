@@ -10,9 +10,10 @@ use dynamo_core::{Endpoint, EngineKind, Key, Message, NodeId, Slot, Store, Versi
 use dynamo_sim::view::NodeView;
 use dynamo_words as say;
 
-use super::content::{Content, Group, Note};
+use super::content::{Content, Group, Note, State, Style};
 use crate::layout::plan::Form;
 use crate::node_class;
+use crate::phrases::machines::SignKind;
 use crate::phrases::{Names, machines, members, shortened};
 use crate::pick::Pick;
 use crate::replicas;
@@ -30,7 +31,7 @@ pub(in crate::stage) fn contents(
     let mut shares = shares(scene);
     let content = |(node, state): (&NodeId, &NodeView)| {
         let mut content = content(scene, *node, state, coordinator == Some((*node).into()));
-        content.roles.extend(shares.remove(node).map(|it| Note::new("subtitle", "role", it)));
+        content.roles.extend(shares.remove(node).map(|it| Note::new("subtitle", Style::Role, it)));
         (*node, content)
     };
     scene.view.nodes.iter().map(|(node, state)| (node, &**state)).map(content).collect()
@@ -46,10 +47,10 @@ pub(in crate::stage) fn add_history(
     let is_forwarded =
         |it: &Hop| it.name.from == node.into() && matches!(*it.message, Message::Put(_));
     if tile.roles.iter().all(|it| it.name != "role") && trail.hops.iter().any(is_forwarded) {
-        tile.roles.insert(0, Note::new("role", "role", "forwarder").or("fwd."));
+        tile.roles.insert(0, Note::new("role", Style::Role, "forwarder").or("fwd."));
     }
     if trail.wiped.contains(&node) && scene.view.nodes[&node].disk.is_empty() {
-        tile.notes.insert(0, Note::new("wiped", "down-word", "disk wiped").or("wiped"));
+        tile.notes.insert(0, Note::new("wiped", Style::Fault, "disk wiped").or("wiped"));
     }
 }
 
@@ -74,11 +75,18 @@ fn shares(scene: &Scene<'_>) -> Map<NodeId, String> {
     }
 }
 
+/// A node's tile with only its name and its state.
+fn blank(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Content {
+    Content {
+        state: if state.is_up() { State::Up } else { State::Down },
+        has_power: scene.has_power,
+        ..Content::new(format!("node.{node}"), Pick::Node(node), scene.view.name(node))
+    }
+}
+
 fn content(scene: &Scene<'_>, node: NodeId, state: &NodeView, is_coordinator: bool) -> Content {
-    let (pick, name) = (Pick::Node(node), scene.view.name(node));
     let (standing, is_primary) = (members::standing(scene.view, node), scene.rank(node).is_some());
-    let mut tile = Content::new(format!("node.{node}"), pick, name);
-    tile.has_power = scene.has_power;
+    let mut tile = blank(scene, node, state);
     tile.tint = (scene.plan.form == Form::Virtual && state.is_up()).then(|| node_class(node));
     tile.title = standing.map(|standing| format!("{}: {standing}", tile.name));
     if let Some(key) = scene.focus {
@@ -91,7 +99,7 @@ fn content(scene: &Scene<'_>, node: NodeId, state: &NodeView, is_coordinator: bo
     tile.roles.extend(role(scene, node, state, is_coordinator, &tile.groups));
     if let Some(standing) = standing {
         let line = if tile.roles.is_empty() { &mut tile.roles } else { &mut tile.notes };
-        line.push(Note::new("standing", "standing", standing));
+        line.push(Note::new("standing", Style::Standing, standing));
     }
     let has_holder = tile.groups.iter().any(|it| it.holder.is_some());
     tile.notes.extend(conditions(scene, node, state));
@@ -113,15 +121,14 @@ fn content(scene: &Scene<'_>, node: NodeId, state: &NodeView, is_coordinator: bo
 
 /// What the card of a node says in both All keys and Gossip: that it is down or hindered.
 pub(in crate::stage) fn card(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Content {
-    let mut tile = Content::new(format!("node.{node}"), Pick::Node(node), scene.view.name(node));
-    (tile.is_card, tile.has_power) = (true, scene.has_power);
+    let mut tile = Content { is_card: true, ..blank(scene, node, state) };
     let up = if state.is_up() { "up" } else { "down" };
     let outside = if scene.view.ring.member(node).is_none() { " outside" } else { "" };
     tile.class = format!("node card {up}{outside}{}", scene.mark(&tile.pick));
     if state.is_up() {
         tile.notes.extend(conditions(scene, node, state).into_iter().filter(|it| it.is_essential));
     } else {
-        tile.notes.push(Note::new("role", "down-word", say::common::DOWN));
+        tile.notes.push(Note::new("role", Style::Fault, say::common::DOWN));
     }
     tile
 }
@@ -132,9 +139,9 @@ fn other_keys(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Option<Note>
     let count = state.disk.len() - replicas::hints(state).count() - own;
     let (keys, other) = (say::number::keys(count), if count == 1 { "key" } else { "keys" });
     let note = match scene.focus {
-        Some(_) => Note::new("keys", "remark", format!("{count} other {other}"))
+        Some(_) => Note::new("keys", Style::Remark, format!("{count} other {other}"))
             .or(say::number::keys(count + own)),
-        None => Note::new("keys", "remark", keys),
+        None => Note::new("keys", Style::Remark, keys),
     };
     (count > 0 && scene.sees_into(node)).then(|| note.optional())
 }
@@ -146,9 +153,9 @@ fn role(
     is_coordinator: bool,
     groups: &[Group],
 ) -> Option<Note> {
-    let note = |text: &str| Note::new("role", "role", text);
+    let note = |text: &str| Note::new("role", Style::Role, text);
     if !state.is_up() {
-        return Some(Note::new("role", "down-word", say::common::DOWN));
+        return Some(Note::new("role", Style::Fault, say::common::DOWN));
     }
     if is_coordinator {
         return Some(note(say::card::COORDINATOR).or("coord."));
@@ -216,7 +223,7 @@ fn groups(scene: &Scene<'_>, node: NodeId, state: &NodeView, key: &Key) -> Vec<G
         let is_buffered = owners.iter().any(|it| is_unflushed(Store::Hints(*it)));
         chips.iter_mut().for_each(|it| it.is_unflushed = is_buffered);
         let names: Vec<String> = owners.iter().map(|it| scene.view.name(*it)).collect();
-        let holder = Note::new("hints", "hint-owner", say::ring_label::hint_for(names.join(", ")))
+        let holder = Note::new("hints", Style::Hint, say::ring_label::hint_for(names.join(", ")))
             .or(say::ring::for_owner(names.join(", ")))
             .or(match owners.len() {
                 1 => say::ring_label::HINT.into(),
@@ -236,17 +243,17 @@ fn conditions(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Vec<Note> {
             let letters = |puts: &[_]| scene.spelled(&scene.letters.numbers(puts.iter().copied()));
             let title = said_named(difference, eyes, &letters, Names::of(scene.view));
             notes.push(
-                Note::new(format!("differs{}", notes.len()), "differs-word", truth).titled(title),
+                Note::new(format!("differs{}", notes.len()), Style::Misbelief, truth).titled(title),
             );
         }
     }
-    for (index, sign) in machines::signs(state).into_iter().enumerate() {
-        if sign.class.ends_with("buffer") && medium(scene, state).is_some() {
+    for (index, (kind, sign)) in machines::signs_with_kinds(state).into_iter().enumerate() {
+        if kind == SignKind::Buffer && medium(scene, state).is_some() {
             continue;
         }
         let title = format!("{}: {}", scene.view.name(node), sign.said);
-        let note = Note::new(format!("sign{index}"), sign.class, sign.word).titled(title);
-        notes.push(if sign.class == "condition" { note } else { note.optional() });
+        let note = Note::new(format!("sign{index}"), Style::Sign(kind), sign.word).titled(title);
+        notes.push(if kind == SignKind::Machine { note } else { note.optional() });
     }
     notes
 }
@@ -255,8 +262,8 @@ fn conditions(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Vec<Note> {
 fn medium(scene: &Scene<'_>, state: &NodeView) -> Option<Note> {
     let key = scene.focus.filter(|_| scene.view.engine == EngineKind::Buffered)?;
     let note = match state.unflushed.contains(&Slot { store: Store::Main, key: key.clone() }) {
-        true => Note::new("medium", "stale", "in memory only").or("in memory").or("memory"),
-        false => Note::new("medium", "remark", "on disk"),
+        true => Note::new("medium", Style::Warning, "in memory only").or("in memory").or("memory"),
+        false => Note::new("medium", Style::Remark, "on disk"),
     };
     state.replica(key).map(|_| note)
 }
@@ -268,7 +275,7 @@ fn other_hints(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Option<Note
     let (count, names) = (hints().count(), scene.names(&owners));
     let more = if count < replicas::hints(state).count() { "+" } else { "" };
     let short = format!("{more}{count} hint{}", if count == 1 { "" } else { "s" });
-    let note = Note::new("other-hints", "hint-owner", format!("{short} for {names}")).or(short);
+    let note = Note::new("other-hints", Style::Hint, format!("{short} for {names}")).or(short);
     (count > 0).then(|| note.titled(say::ring::hints(scene.view.name(node), count, names)))
 }
 
@@ -277,5 +284,5 @@ fn clock(scene: &Scene<'_>, state: &NodeView) -> Option<Note> {
     let key = scene.focus.filter(|_| scene.view.settings.config.versions != Versioning::Dotted)?;
     let stored = state.replica(key).filter(|it| it.siblings().len() == 1)?;
     let clock = replicas::clock(scene.view, key, stored, stored.siblings().next()?.0);
-    Some(Note::new("clock", "vector", clock.to_string()).optional())
+    Some(Note::new("clock", Style::Clock, clock.to_string()).optional())
 }

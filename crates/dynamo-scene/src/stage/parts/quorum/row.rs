@@ -4,7 +4,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use super::Quorum;
+use super::{Progress, Quorum};
 use crate::pick::Pick;
 use crate::stage::parts::footer::Tally;
 
@@ -16,10 +16,10 @@ impl Quorum {
         let both = if count > usize::from(*needed) { " old+new" } else { "" };
         let [long, tight] = [" = ", "="].map(|is| format!("{strict}{letter}{is}{needed}{both}"));
         let bare = format!("{letter}={needed}");
-        let sign = match *state {
-            "met" => "✓",
-            "failed" => "✗",
-            _ => "…",
+        let (class, sign) = match *state {
+            Progress::Met => ("met", "✓"),
+            Progress::Failed => ("failed", "✗"),
+            Progress::Waiting => ("waiting", "…"),
         };
         let names = voters.join(" ");
         let [each, all, number] = match &self.reason {
@@ -28,8 +28,8 @@ impl Quorum {
                 let number = format!("{} of {count}", voters.len());
                 match *state {
                     _ if voters.is_empty() => [number.clone(), number.clone(), number],
-                    "met" => [voters.join(" ✓\u{2002}"), names, number],
-                    "failed" => [format!("only {names}"), format!("only {names}"), number],
+                    Progress::Met => [voters.join(" ✓\u{2002}"), names, number],
+                    Progress::Failed => [format!("only {names}"), format!("only {names}"), number],
                     _ => [format!("{names} ✓"), names, number],
                 }
             }
@@ -37,7 +37,7 @@ impl Quorum {
         let signed =
             |label: &str, text: &str| (label.into(), format!("{text} {sign}").trim().into());
         // Colour alone must not tell that it failed.
-        let last = if *state == "failed" { format!("{letter} ✗") } else { bare.clone() };
+        let last = if *state == Progress::Failed { format!("{letter} ✗") } else { bare.clone() };
         let wordings = Vec::from([
             signed(&long, &each),
             signed(&long, &all),
@@ -48,6 +48,6 @@ impl Quorum {
             signed(&bare, ""),
             (last, String::new()),
         ]);
-        Tally { state, wordings, title: self.words(), pick: Pick::Request(self.request) }
+        Tally { state: class, wordings, title: self.words(), pick: Pick::Request(self.request) }
     }
 }

@@ -6,12 +6,13 @@ use alloc::vec::Vec;
 use super::{LINE, Rows, Tile};
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;
+use crate::phrases::machines::SignKind;
 use crate::shape::{Item, Point, Shape, number, place};
 use crate::stage::parts::chip;
 use crate::stage::parts::footer::Footer;
 use crate::stage::parts::text::{SMALLEST, centred, fitted_name, starting, text_width};
 use crate::stage::tiles::card;
-use crate::stage::tiles::content::{Content, Group, Note};
+use crate::stage::tiles::content::{Content, Group, Note, State, Style};
 
 impl Tile {
     /// Draws the frame and the name.
@@ -40,7 +41,7 @@ impl Tile {
                 Shape::Circle { at: Point::new(area.right() - 2.0, area.top() + 1.0), radius: 5.0 };
             items.push(Item::new(format!("{id}.sign.sibling"), sibling.class("chip"), shape));
         }
-        let is_down = class.split(' ').any(|it| it == "down");
+        let is_down = self.content.state == State::Down;
         // Without room for the word, colour alone would say that the node is down.
         let down = if self.detail >= Detail::Mini { " down struck" } else { " down" };
         let class = format!("name{}{colour}", if is_down { down } else { "" });
@@ -112,7 +113,8 @@ impl Tile {
         }
         let mut unshown =
             (0..notes.len()).filter(|it| !self.notes.contains(it)).map(|it| &notes[it]);
-        let hidden = unshown.find(|it| it.is_essential && it.class == "condition");
+        let hidden =
+            unshown.find(|it| it.is_essential && it.style == Style::Sign(SignKind::Machine));
         if let Some(note) = hidden.filter(|_| self.detail != Detail::Dot) {
             let y = if self.has_footer { area.at.y } else { area.bottom() - 3.0 };
             let at = Point::new(area.right() - 3.0, y);
@@ -131,7 +133,7 @@ impl Tile {
             let fits = |it: &&str| text_width(it, SMALLEST) + 8.0 <= body.width;
             if let Some(word) = [*word, "none"].into_iter().find(fits).filter(|it| !it.is_empty()) {
                 let at = Point::new(body.left() + 6.0, body.top() + row / 2.0);
-                items.push(Note::new("empty", "remark", word).item(id, at, word.into()));
+                items.push(Note::new("empty", Style::Remark, word).item(id, at, word.into()));
             }
         }
         let (mut left, mut top, gap) = (body.left(), body.top(), self.detail.spacing());
