@@ -6,6 +6,7 @@ mod comparison;
 mod draft;
 mod dropped;
 mod effects;
+mod fingerprint;
 mod folds;
 mod line;
 mod lines;
@@ -19,7 +20,6 @@ mod rules;
 mod sentences;
 mod table;
 
-use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
 
 pub use ancestry::{Ancestry, Version};
@@ -60,11 +60,8 @@ impl Merging {
         let (_, siblings) = unmerged(view, &key, read.client).filter(|it| it.0 == read)?;
         let puts: Vec<_> = siblings.iter().map(|it| it.request).collect();
         let ancestry = Rc::new(Ancestry::of(view, &key, &puts));
-        let mut hasher = DefaultHasher::new();
-        ancestry.siblings.hash(&mut hasher);
-        ancestry.versions.iter().for_each(|it| (&it.value, &it.parents).hash(&mut hasher));
         // An author's choices from free play must not reappear in the exercise.
-        let draft = Rc::new(match hasher.finish() ^ u64::from(is_exercise) {
+        let draft = Rc::new(match fingerprint::of_conflict(&ancestry) ^ u64::from(is_exercise) {
             conflict if conflict == draft.conflict => migrated(draft, &ancestry),
             conflict => {
                 Draft { conflict, hides_ancestor: draft.hides_ancestor, ..Draft::default() }

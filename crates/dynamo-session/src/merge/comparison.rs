@@ -118,15 +118,19 @@ impl Comparison {
         for (result, row) in self.results(draft).into_iter().zip(self.rows()) {
             cells.push(result.ok_or(row)?);
         }
+        Ok(self.table.write(&cells, self.model(draft)))
+    }
+
+    /// The column whose formatting and order the result follows.
+    pub(super) fn model(&self, draft: &Draft) -> Option<usize> {
         let is_only = |column: &usize| {
             !draft.rows.is_empty() && draft.rows.iter().all(|it| it.1 == Choice::Sibling(*column))
         };
-        let model = match self.rule(draft) {
+        match self.rule(draft) {
             Some(Rule::Keep(column)) => Some(column),
             _ if draft.typed().is_some() => Some(self.ancestry.siblings.len()),
             _ => (0..self.earlier).find(is_only),
-        };
-        Ok(self.table.write(&cells, model))
+        }
     }
 
     /// The value to put.

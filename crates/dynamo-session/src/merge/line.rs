@@ -126,6 +126,19 @@ impl Phrase {
         self
     }
 
+    /// Puts spaces between a description and the user's words around it.
+    pub(super) fn set_apart(&mut self) {
+        if self.wording == Wording::Literal {
+            return;
+        }
+        if self.before.ends_with(|c: char| !c.is_whitespace()) {
+            self.before.push(' ');
+        }
+        if self.after.starts_with(char::is_alphanumeric) {
+            self.after.insert(0, ' ');
+        }
+    }
+
     /// All of its text, without the note.
     pub fn text(&self) -> String {
         format!("{}{}{}", self.before, self.value, self.after)

@@ -8,6 +8,7 @@ use super::effects::{Change, Edit, Loss};
 use super::line::{Line, Phrase, Remedy, Warning, Wording};
 use super::replacements::Replacement;
 use super::row::{Cell, Heading, Kind, Row, shortened};
+use super::table::Place;
 use super::{folds, sentences};
 
 /// A sentence names this many rows.
@@ -17,14 +18,11 @@ impl Comparison {
     /// The whole value of each sibling and of the result, line by line.
     pub fn lines(&self, draft: &Draft) -> Vec<Line> {
         let (results, mut lines) = (self.results(draft), Vec::new());
-        let mut headings = self.table.headings.iter().peekable();
-        // An empty list at the end has a heading after the last row.
-        for at in 0..=results.len() {
-            while let Some(heading) = headings.next_if(|heading| heading.row == at) {
-                lines.push(self.heading(heading, &results));
-            }
-            if let Some(line) = self.line(draft, at, &results) {
-                lines.push(line);
+        let cells = results.iter().map(|result| result.clone().flatten()).collect_vec();
+        for place in self.table.places(&cells, self.model(draft)) {
+            match place {
+                Place::Heading(heading) => lines.push(self.heading(heading, &results)),
+                Place::Row(at) => lines.extend(self.line(draft, at, &results)),
             }
         }
         for Replacement { row, sentence, remedy, draft } in self.replacements(draft) {

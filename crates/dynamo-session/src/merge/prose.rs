@@ -4,6 +4,8 @@ use std::convert::Infallible;
 
 use similar::algorithms::{DiffHook, myers};
 
+use super::row::Cell;
+
 /// The words and punctuation marks of a text, each with the white space before it.
 pub fn words(text: &str) -> Vec<&str> {
     split(text, &[',', ':'])
@@ -15,12 +17,14 @@ pub fn released_words(text: &str) -> Vec<&str> {
     split(text, &[','])
 }
 
+/// Whether a character forms a unit with its neighbours. Chinese and Japanese have no spaces, so each
+/// of their characters counts as a word.
+fn binds(c: char) -> bool {
+    !c.is_whitespace() && !matches!(c, '\u{3000}'..='\u{9fff}' | '\u{ff00}'..='\u{ffef}')
+}
+
 fn split<'a>(text: &'a str, between_digits: &[char]) -> Vec<&'a str> {
-    // Chinese and Japanese have no spaces, so each character counts as a word.
-    let is_letter = |c: char| {
-        let is_alone = matches!(c, '\u{3000}'..='\u{9fff}' | '\u{ff00}'..='\u{ffef}');
-        !(is_alone || c.is_whitespace() || c.is_ascii_punctuation())
-    };
+    let is_letter = |c: char| binds(c) && !c.is_ascii_punctuation();
     let (mut words, mut start, mut is_in_word) = (Vec::new(), 0, false);
     for (at, c) in text.char_indices() {
         let (before, after) = (&text[start..at], &text[at + c.len_utf8()..]);
@@ -55,9 +59,38 @@ impl DiffHook for Matches {
     }
 }
 
+/// Words that are equal in all texts, or that differ.
+pub struct Run {
+    /// One for each text.
+    pub cells: Vec<Cell>,
+    /// Whether it holds several differences with no space between them.
+    pub is_joined: bool,
+}
+
+impl Run {
+    fn new(cells: Vec<Cell>) -> Run {
+        Run { cells, is_joined: false }
+    }
+
+    /// Whether no space separates this difference from the `next`, which follows an `equal` text.
+    /// Merging them separately could make a date, path or version that nobody wrote.
+    fn touches(&self, equal: &str, next: &[Cell]) -> bool {
+        self.cells.iter().flatten().any(|text| text.ends_with(binds))
+            && equal.chars().all(binds)
+            && next.iter().flatten().any(|text| text.starts_with(binds))
+    }
+
+    fn join(&mut self, equal: &str, next: &[Cell]) {
+        for (text, rest) in self.cells.iter_mut().flatten().zip(next.iter().flatten()) {
+            text.extend([equal, rest]);
+        }
+        self.is_joined = true;
+    }
+}
+
 /// Cuts texts into runs of words that are alternately equal in all of them and different, as diff3
-/// does. Each run has a cell for each text.
-pub fn runs(reference: &str, texts: &[Option<&str>]) -> Vec<Vec<Option<String>>> {
+/// does.
+pub fn runs(reference: &str, texts: &[Option<&str>]) -> Vec<Run> {
     let reference = words(reference);
     let align = |text| {
         let (words, mut matches) = (words(text), Matches(vec![None; reference.len()]));
@@ -74,7 +107,7 @@ pub fn runs(reference: &str, texts: &[Option<&str>]) -> Vec<Vec<Option<String>>>
     if 4 * shared.len() < reference.len() {
         shared.clear();
     }
-    let (mut runs, mut equal, mut last) = (Vec::new(), String::new(), None::<usize>);
+    let (mut runs, mut equal, mut last) = (Vec::<Run>::new(), String::new(), None::<usize>);
     for at in shared.into_iter().chain([reference.len()]) {
         let between = texts.iter().map(|text| {
             let (words, matches) = text.as_ref()?;
@@ -83,11 +116,19 @@ pub fn runs(reference: &str, texts: &[Option<&str>]) -> Vec<Vec<Option<String>>>
         });
         let between: Vec<Option<String>> = between.collect();
         let differs = between.iter().flatten().any(|it| !it.is_empty());
-        if !equal.is_empty() && (differs || at == reference.len()) {
-            runs.push(texts.iter().map(|it| it.as_ref().map(|_| equal.clone())).collect());
-            equal.clear();
+        if differs || at == reference.len() {
+            let equal = std::mem::take(&mut equal);
+            match runs.last_mut() {
+                Some(previous) if previous.touches(&equal, &between) => {
+                    previous.join(&equal, &between)
+                }
+                _ => {
+                    let cells = texts.iter().map(|it| it.as_ref().map(|_| equal.clone()));
+                    runs.extend((!equal.is_empty()).then(|| Run::new(cells.collect())));
+                    runs.extend(differs.then(|| Run::new(between)));
+                }
+            }
         }
-        runs.extend(differs.then_some(between));
         equal += reference.get(at).unwrap_or(&"");
         last = Some(at);
     }

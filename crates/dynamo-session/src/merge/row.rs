@@ -43,10 +43,8 @@ pub struct Row {
     pub(super) within: Option<usize>,
 }
 
-/// The name of a nested object or array. Its other fields are those of a [`Row`].
+/// The name of a nested object or array. Its fields are those of a [`Row`].
 pub struct Heading {
-    /// The row that follows it.
-    pub row: usize,
     pub label: String,
     pub name: String,
     pub depth: usize,

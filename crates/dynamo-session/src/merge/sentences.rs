@@ -49,6 +49,7 @@ pub fn reflow(lines: Vec<Line>, rows: &[Row]) -> Vec<Line> {
         }
         start = rest.into();
     }
+    flowed.iter_mut().flat_map(Line::phrases).for_each(Phrase::set_apart);
     flowed
 }
 

@@ -1,15 +1,18 @@
-//! Compares versions of a value as a table, and writes a value from one cell of each row.
+//! Compares versions of a value as a table.
 
-use std::hash::{DefaultHasher, Hash, Hasher};
+mod result;
+
 use std::ops::Range;
 
 use dynamo_core::collections::Set;
 use dynamo_scene::json::{self, Entry, Matching, Notation, canonical, syntax_error, unquoted};
 use itertools::Itertools;
+pub use result::Place;
 
+use super::fingerprint;
 use super::lists::Lists;
-use super::order::{arranged, arranged_in_place, moved};
-use super::prose;
+use super::order::moved;
+use super::prose::{self, Run};
 use super::row::{Cell, Heading, Kind, Row, shortened};
 use crate::sort::InOrder;
 
@@ -19,7 +22,6 @@ const DEEPEST: usize = 8;
 /// A row for each part of a value, and a column for each version.
 pub struct Table {
     pub rows: Vec<Row>,
-    pub headings: Vec<Heading>,
     pub lists: Lists,
     ids: Set<u64>,
     /// How many of the sources are siblings. A typed value follows them.
@@ -42,15 +44,19 @@ enum Shape {
     Cells,
     /// Its first row says whether it exists.
     Optional(Box<Part>),
-    Entries {
-        punctuation: [String; 3],
-        /// Each with its prefix.
-        parts: Vec<(String, Part)>,
-        /// The order of the parts in each column.
-        orders: Vec<Vec<usize>>,
-        order_row: Option<usize>,
-        notation: Notation,
-    },
+    Entries(Entries),
+}
+
+/// The fields of an object, or the items of a list.
+struct Entries {
+    heading: Option<Heading>,
+    punctuation: [String; 3],
+    /// Each with its prefix.
+    parts: Vec<(String, Part)>,
+    /// The order of the parts in each column.
+    orders: Vec<Vec<usize>>,
+    order_row: Option<usize>,
+    notation: Notation,
 }
 
 /// Where a part is within the value.
@@ -76,7 +82,6 @@ impl Table {
     ) -> Table {
         let mut table = Table {
             rows: Vec::new(),
-            headings: Vec::new(),
             lists: Lists::new(matchings),
             ids: Set::new(),
             siblings,
@@ -89,22 +94,9 @@ impl Table {
 
     fn row(&mut self, kind: Kind, path: &Path, cells: Vec<Cell>) -> usize {
         let Path { label, name, depth, indent, within, .. } = path.clone();
-        let mut hasher = DefaultHasher::new();
-        (&label, &cells[..self.siblings]).hash(&mut hasher);
-        // A list may repeat an item.
-        while !self.ids.insert(hasher.finish()) {
-            hasher.write_u8(0);
-        }
-        self.rows.push(Row {
-            id: hasher.finish(),
-            label,
-            name,
-            depth,
-            indent,
-            kind,
-            cells,
-            within,
-        });
+        let id = fingerprint::of_row(&label, &cells[..self.siblings], &self.ids);
+        self.ids.insert(id);
+        self.rows.push(Row { id, label, name, depth, indent, kind, cells, within });
         self.rows.len() - 1
     }
 
@@ -148,12 +140,13 @@ impl Table {
             self.row(Kind::Item, path, cells.collect());
         } else if let Some(notation) = nested.filter(|_| !is_missing) {
             // An optional part is headed by the row that says whether it exists.
-            if may_be_absent && !is_root {
+            let heading = (may_be_absent && !is_root).then(|| {
                 let Path { label, name, depth, within, .. } = path.clone();
-                self.headings.push(Heading { row: self.rows.len(), label, name, depth, within });
-            }
+                Heading { label, name, depth, within }
+            });
             let matching = (notation == Notation::Array).then(|| self.array(texts, path));
-            return self.entries(notation, matching, texts, path);
+            let entries = self.entries(notation, matching, texts, path);
+            return Shape::Entries(Entries { heading, ..entries });
         } else if !is_root || values.iter().all(|it| syntax_error(it).is_none()) {
             let is_string = texts.iter().flatten().all(|it| it.starts_with('"'));
             self.row(
@@ -163,7 +156,8 @@ impl Table {
             );
         } else {
             if self.lists.text(self.rows.len(), &values) == Matching::Whole {
-                return self.entries(Notation::Commas, Some(Matching::Whole), texts, path);
+                let items = self.entries(Notation::Commas, Some(Matching::Whole), texts, path);
+                return Shape::Entries(items);
             }
             let oldest = texts[self.sources.len()..].iter().flatten().next_back();
             self.words(oldest.unwrap_or(&values[0]), texts, path);
@@ -188,7 +182,11 @@ impl Table {
             format!("after “{}”", shortened(&words[words.len().saturating_sub(3)..].concat()))
         };
         let has_time = |text: &String| prose::words(text) != prose::released_words(text);
-        for cells in runs {
+        for Run { cells, is_joined } in runs {
+            // Earlier releases had several rows here.
+            if is_joined {
+                self.lists.unchanged = self.lists.unchanged.min(self.rows.len());
+            }
             let mut all = cells.iter().flatten();
             let [label, released] = match all.next().filter(|first| all.all(|it| it == *first)) {
                 Some(equal) => {
@@ -217,7 +215,7 @@ impl Table {
         matching: Option<Matching>,
         texts: &[Option<&str>],
         path: &Path,
-    ) -> Shape {
+    ) -> Entries {
         let lists = texts.iter().map(|text| match &matching {
             Some(it) if notation == Notation::Array => Some(it.entries(&json::items((*text)?)?)),
             _ => notation.entries((*text)?),
@@ -268,43 +266,7 @@ impl Table {
                 order_row = Some(self.row(Kind::Order, &child("order".into()), cells));
             }
         }
-        Shape::Entries { punctuation, parts, orders, order_row, notation }
-    }
-
-    /// The value with these cells, formatted like the `model` column if there is one.
-    pub fn write(&self, cells: &[Cell], model: Option<usize>) -> Cell {
-        let columns: Vec<usize> = model.into_iter().chain(self.sources.iter().copied()).collect();
-        self.write_part(self.root.as_ref()?, cells, &columns)
-    }
-
-    fn write_part(&self, part: &Part, cells: &[Cell], columns: &[usize]) -> Cell {
-        let agrees = |column: usize, row: usize| self.rows[row].cells[column] == cells[row];
-        let mut equal = columns.iter().filter(|it| part.rows.clone().all(|row| agrees(**it, row)));
-        if let Some(text) = equal.find_map(|it| part.texts[*it].clone()) {
-            return Some(text);
-        }
-        match &part.shape {
-            Shape::Cells => cells[part.rows.clone()].iter().map(Option::as_deref).collect(),
-            Shape::Optional(inner) => {
-                cells[part.rows.start].as_ref().and_then(|_| self.write_part(inner, cells, columns))
-            }
-            Shape::Entries {
-                punctuation: [open, comma, close],
-                parts,
-                orders,
-                order_row,
-                notation,
-            } => {
-                let lead = columns.iter().find(|it| order_row.is_none_or(|row| agrees(**it, row)));
-                let ranked: Vec<usize> = lead.into_iter().chain(columns).copied().collect();
-                let arrange =
-                    if *notation == Notation::Array { arranged_in_place } else { arranged };
-                let written = arrange(orders, &ranked).into_iter().filter_map(|at| {
-                    Some(parts[at].0.clone() + &self.write_part(&parts[at].1, cells, columns)?)
-                });
-                Some(format!("{open}{}{close}", written.collect::<Vec<_>>().join(comma)))
-            }
-        }
+        Entries { heading: None, punctuation, parts, orders, order_row, notation }
     }
 }
 

@@ -334,12 +334,29 @@ fn a_time_is_one_word_and_stored_choices_beside_it_still_apply() {
     assert_eq!(fork(times, &draft).strays(&draft), ["11"]);
 
     let places = "At 9:30 in Rome | At 9:30 in Oslo | At 9:30 in Lima";
-    let mut released = DefaultHasher::new();
-    ("after “:30 in”", &[Some(" Oslo"), Some(" Lima")][..]).hash(&mut released);
-    for id in [released.finish(), 1] {
+    let cells = [" Oslo", " Lima"].map(|text| Some(text.into()));
+    for id in [fingerprint::of_row("after “:30 in”", &cells, &Default::default()), 1] {
         let draft = migrated(&Draft::default().with(id, Choice::Sibling(1)), &ancestry(places));
         assert!(outcome(places, &draft).starts_with("At 9:30 in Lima |"));
     }
+}
+
+#[test]
+fn two_edits_with_no_space_between_them_stay_open() {
+    for (values, expected) in [
+        ("due 3/14 | due 4/14 | due 3/20", "open: after “due”"),
+        ("see a/b/c now | see x/b/c now | see a/b/y now", "open: after “see”"),
+        ("pay $5+tax | pay €5+tax | pay $5+tip", "open: after “pay”"),
+        ("due 3/14 in Rome | due 4/15 in Rome | due 3/14 in Oslo", "due 4/15 in Oslo"),
+        ("Call me. | Call us. | Call me. Bye", "Call us. Bye"),
+        ("我们3点在北京见 | 我们4点在北京见 | 我们3点在上海见", "我们4点在上海见"),
+    ] {
+        assert_eq!(outcome(values, &by(ThreeWay)), expected);
+    }
+    // Row 3 was the day, and is now the place.
+    let values = "due 3/14 in Rome | due 4/14 in Oslo | due 3/20 in Lima";
+    let draft = migrated(&Draft::default().with(3, Choice::Typed("21".into())), &ancestry(values));
+    assert_eq!(fork(values, &draft).strays(&draft), ["21"]);
 }
 
 #[test]

@@ -130,3 +130,39 @@ fn an_item_that_both_sides_replaced_has_the_warning() {
     let lines = cards("a, b | a, c | a, d", &by(ThreeWay));
     assert_eq!(lines[3], "no b removed | no b removed | no b ! Compare as words");
 }
+
+#[test]
+fn the_result_card_lists_items_in_the_order_in_which_they_are_stored() {
+    for values in [
+        "2 apples, bread, coffee | 3 apples, bread, coffee | 2 apples, coffee, soap",
+        "milk | milk, tea | milk, bread",
+        "a, b, c | c, a, b | a, d, b, c",
+        "['a','b','c'] | ['x','b','c'] | ['a','y','c']",
+    ] {
+        for rule in [Keep(0), Keep(1), Union, ThreeWay] {
+            let comparison = fork(values, &by(rule));
+            let choices = (0..comparison.rows().len()).cartesian_product(0..2);
+            let drafts = choices.map(|(row, column)| comparison.choose(&by(rule), row, column));
+            for draft in drafts.chain([by(rule)]) {
+                let Ok(Some(stored)) = comparison.text(&draft) else { continue };
+                let results = comparison.lines(&draft).into_iter().filter_map(|line| line.result);
+                let items =
+                    results.filter(|it| it.wording == Wording::Literal && it.before != "order: ");
+                let stored = stored.split(',').map(|item| item.trim_matches([' ', '[', ']', '"']));
+                assert_eq!(items.map(|item| item.value).collect_vec(), stored.collect_vec());
+            }
+        }
+    }
+}
+
+#[test]
+fn a_placeholder_stands_apart_from_the_words_around_it() {
+    assert_eq!(
+        cards("| Bring a pen. | Bring a pen, please.", &Draft::default()),
+        ["Bring a pen [(nothing)]. | Bring a pen[, please]. | Bring a pen [choose or type]."]
+    );
+    assert_eq!(
+        cards("| 我喝茶 | 我喝绿茶", &by(Keep(1))),
+        ["我喝 [(nothing)] 茶 | 我喝[绿]茶 | 我喝[绿]茶"]
+    );
+}
