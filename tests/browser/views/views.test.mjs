@@ -1,10 +1,11 @@
 // The live views show what the engine did.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
 import { button, card, clean, cleanInBothThemes, facts, moment, notice, seek, trace } from "../helpers/page.mjs";
 import { opened } from "../helpers/support.mjs";
-import { mode, openAt, rendered, rows, view } from "../helpers/views.mjs";
+import { FREE, mode, openAt, perform, rendered, rows, view } from "../helpers/views.mjs";
 
 const read = (path) => readFileSync(new URL(path, import.meta.url), "utf8");
 const selected = (page) => page.getByRole("tab", { selected: true }).textContent();
@@ -166,5 +167,14 @@ journey("every view is accessible and fits a phone, in both themes", { viewport:
     const panel = await view(page, name);
     await cleanInBothThemes(page, name, { part: ".views" });
     assert.ok(await panel.evaluate((it) => it.scrollWidth <= it.clientWidth), name);
+  }
+});
+
+journey("Versions follows the newest version in a low window", { ...FREE, viewport: { width: 1366, height: 641 } }, async ({ page }) => {
+  for (const letter of "ABCDEFG") {
+    await perform(page, "Put");
+    const newest = page.locator(".graph-node").last();
+    await expect(newest).toContainText(new RegExp(`^${letter}`));
+    await expect(newest).toBeInViewport({ ratio: 1 });
   }
 });

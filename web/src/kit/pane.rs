@@ -19,3 +19,15 @@ pub fn rewind(text: &NodeRef) {
         text.cast::<web_sys::Element>().and_then(|it| it.query_selector(".pane-body").ok()?);
     std::iter::successors(body, |it| it.parent_element()).for_each(|it| it.set_scroll_top(0));
 }
+
+/// Scrolls an element's pane down to its end. `scrollIntoView` would also move an embed's host page.
+pub fn reveal_end(element: &web_sys::Element) {
+    /// Clears the shadow at the edge of the pane; in pixels.
+    const MARGIN: i32 = 16;
+    let Ok(Some(body)) = element.closest(".pane-body") else { return };
+    let hidden =
+        element.get_bounding_client_rect().bottom() - body.get_bounding_client_rect().bottom();
+    if hidden > 0.0 {
+        body.set_scroll_top(body.scroll_top() + hidden.ceil() as i32 + MARGIN);
+    }
+}

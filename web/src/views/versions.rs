@@ -20,6 +20,7 @@ use dynamo_words as say;
 use itertools::Itertools;
 
 use super::summary::{nothing, summary};
+use crate::kit::pane::reveal_end;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::text;
@@ -96,6 +97,15 @@ fn KeyHistory(HistoryProps { shown }: &HistoryProps) -> Html {
     let dispatch = use_dispatch();
     let most = use_state_eq(|| FIRST);
     let chosen = use_state_eq(Vec::<RequestId>::new);
+    let drawing = use_node_ref();
+    let written = shown.focus.as_ref().and_then(|key| shown.view.minted.get(key)?.last().copied());
+    // The view follows the newest version, unless the reader is comparing others.
+    let follows = chosen.is_empty() && shown.step_view.clocks.is_none();
+    use_effect_with((drawing.clone(), written, shown.merging.is_some()), move |(drawing, ..)| {
+        if follows && let Some(drawing) = drawing.cast() {
+            reveal_end(&drawing);
+        }
+    });
     let Some(key) = &shown.focus else { return html! {} };
     let run = shown.run.get();
     let mut history = History::of(run.trace(), &shown.view, key, *most);
@@ -146,7 +156,7 @@ fn KeyHistory(HistoryProps { shown }: &HistoryProps) -> Html {
     html! {
         <div class="key-history">
             <h2 class="hidden">{ say::views::versions_of(text(key.as_str())) }</h2>
-            <div class="history-graph">
+            <div class="history-graph" ref={drawing}>
                 if older > 0 {
                     { tag::button("link", format!("Show {} more", older.min(more)), move |_| most.set(*most + more)) }
                 }
