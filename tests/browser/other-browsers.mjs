@@ -1,14 +1,15 @@
-// The main job, the documented embed and trace hashes in Firefox and WebKit, over WebDriver.
+// The main job, the documented embed, the packed module and trace hashes in Firefox and WebKit, over WebDriver.
 // `cargo xtask test browsers` runs this file.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { after, before, describe, test } from "node:test";
+import { pathToFileURL } from "node:url";
 import { Builder, By, Key, until } from "selenium-webdriver";
 import { waitForServer } from "selenium-webdriver/http/util.js";
 import { findFreePort } from "selenium-webdriver/net/portprober.js";
 import { useFixedFrames } from "./helpers/frame-clock.mjs";
-import { serve, serveText } from "./helpers/support.mjs";
+import { DIST, serve, serveText } from "./helpers/support.mjs";
 
 // WebKit renders in software, which is slow on a busy machine.
 const PATIENCE = 120_000;
@@ -158,6 +159,15 @@ function describeBrowser([name, [[program, ...args], capabilities]]) {
       }
       await click("Put");
       await shows("Goal reached.");
+    });
+
+    test("the packed module starts in the single file, and in an embed without an origin", async () => {
+      await driver.get(`${pathToFileURL(DIST)}/playground.html#free`);
+      await wait(hasStarted, "the single file");
+      await fixFrames();
+      await click("Put");
+      await shows("Acknowledged by n1 and n3");
+      await embed(`<iframe src="${site.url}?embed#free" sandbox="allow-scripts" width="900" height="560"></iframe>`);
     });
 
     test("every transcript has the same trace hash as natively", async () => {

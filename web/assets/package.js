@@ -33,13 +33,21 @@
   /** @type {(notices: string) => string} */
   const licensesTag = (notices) => `<meta name="licenses" content="${escaped(notices)}">`;
 
-  /** A script that holds the compressed module. A release build has a smaller one than a browser can make. */
+  /**
+   * A script that gives start.js the compressed module. It keeps its own element, which leaves the
+   * document when the page starts, so that a single file can copy it into another.
+   * @param {string} data in base64
+   * @param {string} decompress the source of a function from one stream to another
+   */
+  const packedScript = (data, decompress) => `globalThis.packedProgram = { script: document.currentScript, decompress: ${decompress}, data: "${data}" };`;
+
+  /** The packed script of the running page. A release build has one with xz; a browser can make only gzip. */
   const moduleScript = async () => {
     const wasm = document.querySelector("meta[name=program]")?.getAttribute("data-wasm");
     const isRelease = document.querySelector("meta[name=program-size]") !== null;
-    if (wasm && isRelease) return (await download(`${wasm}.js`)).text();
-    const packed = wasm ? await download(wasm).then(gzip).then(base64) : Reflect.get(globalThis, "packedProgram");
-    return `globalThis.packedProgram = "${packed}";`;
+    if (!wasm) return Reflect.get(globalThis, "packedProgram").script.text;
+    if (isRelease) return (await download(`${wasm}.js`)).text();
+    return packedScript(await download(wasm).then(gzip).then(base64), '(stream) => stream.pipeThrough(new DecompressionStream("gzip"))');
   };
 
   /**
@@ -135,5 +143,5 @@
     "licenses.txt": notices ?? await licenses(),
   });
 
-  Object.assign(globalThis, { dynamoPackage: { POLICY, html, licensesTag, scorm } });
+  Object.assign(globalThis, { dynamoPackage: { POLICY, html, licensesTag, packedScript, scorm } });
 }

@@ -191,9 +191,14 @@
       if (!isCached) showProgress(response).catch(() => {});
       return response;
     }
-    if (files.wasm) await script(`${files.wasm}.js`);
-    const bytes = Uint8Array.from(atob(globalThis.packedProgram), (letter) => letter.charCodeAt(0));
-    return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip")));
+    // It stays out of the head, or package.js would copy the module twice.
+    if (files.wasm) await script(`${files.wasm}.js`, root);
+    const { data, decompress } = globalThis.packedProgram;
+    // `Uint8Array.from` would take 300 ms longer.
+    const binary = atob(data);
+    const bytes = new Uint8Array(binary.length);
+    for (let at = 0; at < bytes.length; at += 1) bytes[at] = binary.charCodeAt(at);
+    return new Response(decompress(new Blob([bytes]).stream()));
   };
 
   /**

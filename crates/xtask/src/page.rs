@@ -12,7 +12,11 @@ use crate::tools::{self, Tool};
 use crate::{Outcome, browser, progress};
 
 /// The budget for the download before the page responds, with gzip, in bytes.
-const DOWNLOAD_BUDGET: u64 = 2_130_000;
+const DOWNLOAD_BUDGET: u64 = 2_100_000;
+
+/// Options of LLVM that take 4% off the download. One `memory.copy` compresses better than several
+/// loads and stores, and so does a loop without strength reduction.
+const LLVM_OPTIONS: [&str; 3] = ["-max-store-memcpy=1", "-max-store-memmove=1", "-disable-lsr"];
 
 /// The verb `serve`.
 pub fn serve(args: &[String]) -> Outcome {
@@ -156,8 +160,8 @@ fn weigh() -> Outcome<u64> {
     said.trim().parse().map_err(|_| format!("size.mjs did not print a number: {said}"))
 }
 
-/// Panic messages name source files. Without these flags the page would carry the builder's home
-/// directory.
+/// The compiler flags of the release page. Panic messages name source files, so paths are remapped
+/// to leave out the builder's home directory.
 fn flags() -> Outcome<String> {
     let sysroot = capture(command("rustc").args(["--print", "sysroot"]))?.ok()?.stdout;
     let standard = format!("{}/lib/rustlib/src/rust", sysroot.trim());
@@ -170,5 +174,6 @@ fn flags() -> Outcome<String> {
     for registry in fs::read_dir(&crates).into_iter().flatten().flatten() {
         flags.push(format!("--remap-path-prefix={}=crates", registry.path().display()));
     }
+    flags.extend(LLVM_OPTIONS.map(|option| format!("-Cllvm-args={option}")));
     Ok(flags.join("\u{1f}"))
 }

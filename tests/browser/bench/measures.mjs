@@ -54,6 +54,15 @@ export async function load(build) {
   };
 }
 
+// A lesson in the single file, which a SCORM package contains too. The network is not throttled.
+export async function homework(build) {
+  await warm(build);
+  return inTab(build, null, async ({ page, throttle }) => {
+    await throttle();
+    return { "homework, until it responds, ms": await untilItResponds(page, `${build.site.url}playground.html#lesson=n-r-and-w`) };
+  });
+}
+
 // Presses the tour's button as soon as it is painted.
 export async function press(build) {
   await warm(build);
@@ -91,8 +100,7 @@ export async function article(build) {
     await page.addInitScript(() => {
       window.readable = (async () => {
         await new Promise((painted) => new PerformanceObserver(painted).observe({ type: "paint", buffered: true }));
-        // The baseline has another page at this address, without posters.
-        const hasPicture = () => document.title !== "How Dynamo works" || document.querySelector("figure img")?.complete;
+        const hasPicture = () => document.querySelector("figure img")?.complete;
         await window.bench.time(() => {}, hasPicture);
         return performance.now() / 1000;
       })();

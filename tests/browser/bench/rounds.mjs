@@ -5,6 +5,7 @@ const BUDGETS = {
   "slow first visit": 1.05,
   "repeat visit": 1.1,
   "fast first visit": 1.1,
+  "homework": 1.1,
   "first press": 1.1,
   "frame": 1.1,
   "traffic frame": 1.1,
