@@ -8,6 +8,7 @@ use dynamo_session::address::options::with_options;
 use dynamo_session::address::practice_link::seed_of;
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::Study;
+use dynamo_session::merge::{Draft, Merging};
 use dynamo_session::selection::tab::Tab;
 use dynamo_session::session::{Action, Navigate, Playback, Session, Touring};
 use dynamo_session::tour::famous;
@@ -16,7 +17,7 @@ use dynamo_sim::recorded::Recorded;
 use dynamo_sim::{Moment, Saved, Time};
 use itertools::Itertools;
 
-use crate::integration::driver::asked;
+use crate::integration::driver::{asked, view};
 
 fn open(action: Action) -> Session {
     Session::default().reduce(action)
@@ -275,7 +276,12 @@ fn links_keep_their_mode_view_and_comparison() {
         for line in links.text.lines() {
             let (look, hash) = line.rsplit_once(' ').expect("a mode, a view and a link");
             let page = follow(hash);
-            assert_shows(&page, &links.related("saved/narrated.txt").text);
+            let mut saved: Saved = links.related("saved/narrated.txt").parse();
+            // Under a workload, All keys stores no key.
+            if let Some(bookmark) = saved.bookmark.as_mut().filter(|_| !hash.contains("&key=")) {
+                bookmark.key = None;
+            }
+            assert_shows(&page, &saved.to_string());
             let view = page.selection.view.map(Tab::name).unwrap_or_default();
             assert_eq!(format!("{} {view}", page.mode().name()), look);
         }
@@ -323,4 +329,24 @@ fn lessons_keep_their_questions_and_solutions() {
             }
         }
     }
+}
+
+/// A draft finds its conflict and its rows by hashes, which a browser has computed.
+#[test]
+fn a_merge_draft_gives_the_value_that_its_release_put() {
+    let mut compared = 0;
+    for stored in samples("browser/merge.json") {
+        let tab: serde_json::Value = stored.parse();
+        let Some(merged) = tab["merged"].as_str() else { continue };
+        let entry = |name: &str| tab["session"][name].as_str()?.split_once('\n');
+        let (_, saved) = entry("dynamo.shown").expect("a fragment and a file");
+        let (read, draft) = entry("dynamo.merge").expect("a request and a draft");
+        let (view, draft) = (view(&file(saved)), Draft::parse(draft).expect("a draft"));
+        let mut reads = view.clients.values().flat_map(|client| client.answers.values());
+        let read = *reads.find(|request| request.to_string() == read).expect("the get");
+        let merging = Merging::of(&view, read, &draft, false).expect("siblings");
+        assert_eq!(merging.comparison().text(&merging.draft).ok(), Some(Some(merged.into())));
+        compared += 1;
+    }
+    assert!(compared > 0);
 }

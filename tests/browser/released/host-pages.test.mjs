@@ -1,7 +1,7 @@
 // Sites that copied an iframe line, a script or a page from a released version work with today's page.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { checking } from "../helpers/checking.mjs";
 import { expect } from "../helpers/expect.mjs";
 import { hosted } from "../helpers/hosted.mjs";
@@ -160,4 +160,19 @@ hostJourney("two calls of act still race", (visit) => eachSample("browser/race.h
     await expect(page.locator("#results > li")).toHaveText(results);
     assert.equal(await text(frame), script);
   });
+}));
+
+hostJourney("the buttons of a copied article apply once and in order, with its scripts or today's", (visit) => eachSample("browser/article.html", async (path, release) => {
+  const html = sample(path).replaceAll('href="./article/', `href="${visit.url}article/`).replace("<body>", `<body data-dynamo-home="${visit.url}">`);
+  const bundled = (name) => sample(`${release}/browser/${basename(name)}`);
+  const current = (name) => readFileSync(join(DIST, name));
+  for (const [embed, article] of [[bundled, bundled], [current, bundled], [current, current]]) {
+    const files = { "embed.js": embed("embed.js"), "article/article.js": article("article/article.js") };
+    await checking(`${embed.name} embed.js, ${article.name} article.js`, () => hosted(visit, { html, files }, async (page, frame) => {
+      const [crash, put] = await page.locator("#outage [data-queue]").all();
+      for (const step of [put, crash, crash, put, put]) await step.dispatchEvent("click");
+      await expect(put).toHaveAttribute("data-state", "done");
+      assert.deepEqual((await text(frame)).match(/\b(put|crash)\b/g), ["put", "crash", "crash", "crash", "put"]);
+    }));
+  }
 }));

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { expect } from "../helpers/expect.mjs";
 import { hostJourney } from "../helpers/journey.mjs";
-import { tool } from "../helpers/page.mjs";
+import { button, tool } from "../helpers/page.mjs";
 import { CAPTIONED, hasFile, json, samples } from "../helpers/released.mjs";
 import { opened, openTab } from "../helpers/support.mjs";
 import { openLatest } from "../helpers/work.mjs";
@@ -64,3 +64,12 @@ withStorage("a captioned run is listed after its tab went on to an example", jso
   await openLatest(page);
   await hasFile(page, CAPTIONED.file);
 });
+
+for (const { path, release } of samples("browser/attempt.json")) {
+  // The student has done all but the last put.
+  withStorage(`an unfinished exercise of ${release} continues`, json(path).local, async ({ page, visit }) => {
+    await visit(json(path).hash);
+    await button(page, "Put").click();
+    await page.getByText("Goal reached.").waitFor();
+  });
+}

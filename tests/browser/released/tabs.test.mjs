@@ -46,7 +46,19 @@ const TABS = {
     await expect(documents(page)).toHaveCount(3);
   },
   "55bf979/browser/clicked-branch.json": async (page) => assert.deepEqual(await branches(page), ["crash n2"]),
+  "a14a735/browser/reminders.json": (page) => hasReminders(page, 1),
+  // Undo has restored the result for which the answer was written.
+  "a14a735/browser/withdrawn-reminders.json": (page) => hasReminders(page, 0),
 };
+
+async function hasReminders(page, count) {
+  await field(page, "Title").waitFor();
+  await expect(page.getByText("Check answer")).toHaveCount(count);
+  await button(page.getByRole("banner"), "Share").click();
+  await page.locator("#share-link").waitFor();
+  await expect(page.getByRole("list", { name: "Warnings" }).getByText("a new link")).toHaveCount(count);
+  await page.keyboard.press("Escape");
+}
 
 async function opensDocuments(page, local) {
   for (const [, entry] of Object.entries(local).filter(([name]) => name.startsWith("dynamo.document."))) {

@@ -6,6 +6,7 @@ use dynamo_samples::samples;
 use dynamo_session::course::outline::Outline;
 use dynamo_session::selection::look::Look;
 use dynamo_session::trace::shared::SharedRun;
+use dynamo_sim::Saved;
 
 fn markdown(run: &SharedRun) -> String {
     Outline::of(run, Look::default()).markdown(run)
@@ -16,7 +17,7 @@ fn markdown(run: &SharedRun) -> String {
 fn lessons_reopen_as_steps_and_are_shared_as_the_same_text() {
     let mut kinds = BTreeSet::new();
     for script in samples("saved/*.txt").filter(|sample| sample.name().starts_with("every-")) {
-        let (name, saved) = (script.name(), SharedRun::play(script.parse()));
+        let (name, saved) = (script.name(), SharedRun::play(script.parse::<Saved>().script()));
         let text = script.related(&format!("lessons/{name}.md")).text.clone();
         assert_eq!(markdown(&saved), text, "{name}");
         let reopened = Outline::script_of(&text).unwrap_or_else(|| panic!("{name} has no steps"));
