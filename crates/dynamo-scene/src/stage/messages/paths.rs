@@ -12,7 +12,7 @@ use crate::layout::Way;
 use crate::mark::cross;
 use crate::phrases;
 use crate::pick::Pick;
-use crate::shape::{Item, Shape};
+use crate::shape::{Item, Point, Shape};
 use crate::stage::parts::room::Room;
 use crate::stage::parts::scene::Scene;
 use crate::stage::parts::text::{SMALLEST, centred, text_width};
@@ -21,6 +21,8 @@ use crate::stage::ring::partition::barrier;
 
 /// With more lines than this, none is named.
 const MOST_NAMED: usize = 4;
+/// A line this far from the centre of a cross passes beside its arms.
+const CROSS_CLEARANCE: f64 = 10.0;
 
 /// The hops that get a line. An acknowledgement or a question would only double the line of the
 /// version that it belongs to.
@@ -64,9 +66,17 @@ pub(in crate::stage) fn lost_at(
     }
 }
 
+/// Whether the line of a delivered message would run through a cross at this point.
+fn is_passed(scene: &Scene<'_>, hops: &[&Hop], at: Point) -> bool {
+    let delivered = hops.iter().filter(|hop| hop.loss.is_none());
+    let mut ways = delivered.filter_map(|hop| scene.plan.way(hop.name.from, hop.name.to));
+    ways.any(|way| way.points(100).any(|point| point.distance(at) < CROSS_CLEARANCE))
+}
+
 /// Draws the lines.
 pub(in crate::stage) fn paint(scene: &Scene<'_>, trail: &Trail, items: &mut Vec<Item>) {
-    for hop in drawn(scene, trail) {
+    let hops = drawn(scene, trail);
+    for hop in &hops {
         let (from, to) = (hop.name.from, hop.name.to);
         let Some(way) = scene.plan.way(from, to) else { continue };
         let (id, title) =
@@ -81,6 +91,10 @@ pub(in crate::stage) fn paint(scene: &Scene<'_>, trail: &Trail, items: &mut Vec<
         items.push(target.titled(&title).picking(pick.clone()));
         if let Some((why, end)) = hop.loss.zip(end) {
             items.push(Item::new(id, "way lost", Shape::Path { d: way.line(end) }));
+            // The cross would seem to stop the other message, and the partition explains this one.
+            if why == Loss::Cut && is_passed(scene, &hops, way.at(end)) {
+                continue;
+            }
             let title = say::ladder::lost(title, phrases::loss(why));
             let shape = Shape::Path { d: cross(way.at(end), 6.5) };
             items.push(
