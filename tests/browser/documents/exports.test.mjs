@@ -22,6 +22,9 @@ journey("the ring at this moment is a picture, and the run a transcript and a lo
   // Its looks are written out: other programs know nothing of the page's style sheets.
   assert.doesNotMatch(svg.bytes.toString(), /<style|class=|var\(/);
   assert.match(svg.bytes.toString(), /<rect id="node\.n3[^>]*fill="rgb\(\d+, \d+, \d+\)"/);
+  const poster = (await exported(page, "Poster (SVG)")).bytes.toString();
+  assert.equal(poster, await page.evaluate(() => dynamo.poster()));
+  assert.notEqual(poster, svg.bytes.toString());
   const png = await exported(page, "Image (PNG)");
   assert.equal(png.name, "the-write-that-survives.png");
   assert.equal(png.bytes.subarray(1, 4).toString(), "PNG");

@@ -34,6 +34,8 @@ pub enum Export {
     Svg,
     /// The same in dots.
     Png,
+    /// What an embed shows until it plays, as an SVG file.
+    Poster,
     /// The run from the current moment as an animated SVG file.
     Animation,
     /// The run's text and all that happens in it, as in `tests/transcripts`.
@@ -43,9 +45,10 @@ pub enum Export {
 }
 
 /// All of them, each with the name of its button.
-pub const EXPORTS: [(Export, &str); 5] = [
+pub const EXPORTS: [(Export, &str); 6] = [
     (Export::Svg, say::file::PICTURE_SVG),
     (Export::Png, say::file::PICTURE_PNG),
+    (Export::Poster, "Poster (SVG)"),
     (Export::Animation, "Animation (SVG)"),
     (Export::Transcript, say::file::TRANSCRIPT),
     (Export::ShiViz, say::file::LOG_FOR_SHIVIZ),
@@ -61,7 +64,13 @@ pub struct Figure {
 }
 
 /// Makes it and hands it to the browser as a file.
-pub fn take_along(session: &Session, what: Export, view: Option<&Figure>, dispatch: &Dispatch) {
+pub fn take_along(
+    session: &Session,
+    what: Export,
+    view: Option<&Figure>,
+    diagrams: Diagrams,
+    dispatch: &Dispatch,
+) {
     let diagram = view.map(|it| &it.picture);
     // Not borrowed here, because an animation simulates further.
     let run = &session.document.run;
@@ -69,6 +78,7 @@ pub fn take_along(session: &Session, what: Export, view: Option<&Figure>, dispat
     let (ending, text) = match what {
         Export::Png => return png(session.clone(), diagram, dispatch.clone()),
         Export::Svg => ("svg", picture(session, diagram)),
+        Export::Poster => ("poster.svg", poster(session, diagrams)),
         Export::Animation => {
             ("animated.svg", animation::with_view(session, None, view.map(|it| &*it.draw)))
         }

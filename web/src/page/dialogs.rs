@@ -7,6 +7,7 @@ use dynamo_session::session::{Select, Session};
 
 use super::help::Help;
 use super::paper::Preview;
+use crate::adapters::pictures::Diagrams;
 use crate::kit::prelude::*;
 use crate::panels::run_text::RunText;
 use crate::panels::share::{Share, SharePractice};
@@ -66,7 +67,7 @@ pub fn dialog(
             html! { <SharePractice {practice} {on_close} /> }
         }
         Some(Open::Share) => {
-            html! { <Share session={session.clone()} diagram={figure::picture as fn() -> _} {on_edit} {on_close} /> }
+            html! { <Share session={session.clone()} diagram={figure::picture as fn() -> _} diagrams={crate::views::diagram as Diagrams} {on_edit} {on_close} /> }
         }
         Some(which @ (Open::Text | Open::Lesson | Open::Markdown)) => {
             let document = &session.document;

@@ -20,7 +20,7 @@ use crate::adapters::address::{self, Form};
 use crate::adapters::embed_code::{Embedding, Kind};
 use crate::adapters::files;
 use crate::adapters::package::Package;
-use crate::adapters::pictures::{EXPORTS, Export, Figure, take_along};
+use crate::adapters::pictures::{Diagrams, EXPORTS, Export, Figure, take_along};
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::switch;
 use crate::kit::prelude::*;
@@ -37,6 +37,8 @@ pub struct ShareProps {
     pub session: Rc<Session>,
     /// Draws the message diagram, if it is open.
     pub diagram: fn() -> Option<Figure>,
+    /// Draws the open view for a poster.
+    pub diagrams: Diagrams,
     /// Opens the lesson editor.
     pub on_edit: Callback<MouseEvent>,
     /// Called when the dialog closes.
@@ -145,13 +147,15 @@ pub fn Share(props: &ShareProps) -> Html {
         Callback::from(move |_| dispatch.dispatch(files::save_text(&name, "md", &source)))
     };
     let has_logs = !is_lesson && unsolved.is_none();
-    let is_log = |what: &Export| matches!(what, Export::Transcript | Export::ShiViz);
-    let exports = EXPORTS.iter().filter(|(what, _)| has_logs || !is_log(what));
-    let diagram = props.diagram;
+    // These would show a student how the run goes on.
+    let looks_ahead =
+        |what: &Export| matches!(what, Export::Poster | Export::Transcript | Export::ShiViz);
+    let exports = EXPORTS.iter().filter(|(what, _)| has_logs || !looks_ahead(what));
+    let (diagram, diagrams) = (props.diagram, props.diagrams);
     let export = |what: Export| {
         let (dispatch, session) = (dispatch.clone(), props.session.clone());
         Callback::from(move |_: MouseEvent| {
-            take_along(&session, what, diagram().as_ref(), &dispatch)
+            take_along(&session, what, diagram().as_ref(), diagrams, &dispatch)
         })
     };
     html! {
