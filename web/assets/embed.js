@@ -5,13 +5,16 @@ if (globalThis.customElements && !customElements.get("dynamo-playground")) {
   const home = document.currentScript?.src;
   const QUERY = ["theme", "controls"];
   const FRAGMENT = ["open", "chapter", "lesson", "practice", "seed", "salt", "md", "run", "step", "t", "key", "view", "mode", "heading", "description"];
-  const FLAGS = ["clicker", "autoplay", "merge"];
+  const FLAGS = ["clicker", "autoplay", "merge", "power", "quorums"];
   const OPTIONS = [...QUERY, ...FRAGMENT, ...FLAGS, "home", "sandbox", "script", "focus-key", "loading"];
   // A running embed changes these without a reload, which would discard what the reader has done.
   const LIVE = ["theme", "step", "t", "mode", "view"];
   const SANDBOX = "allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox allow-downloads";
   const INDEX = "index.html";
   const EVENTS = ["dynamo.ready", "dynamo.result", "dynamo.error"];
+  const RESPONSES = ["dynamo.done", "dynamo.url", "dynamo.rejected"];
+  // The methods that wait for a response, each with the first version that sends one.
+  const SINCE = { queue: "0.2.2", link: "0.2.3" };
   const HEIGHT_MESSAGE = "dynamo-playground-height";
   // The iframe keeps the height that it asks for, unless the element has one.
   const STYLE = `:host { display: block; overflow: hidden }
@@ -53,16 +56,16 @@ if (globalThis.customElements && !customElements.get("dynamo-playground")) {
     #live = {};
     /** @type {{ subject: string, id?: number }[]} The commands that wait for the embed. */
     #outbox = [];
-    /** @type {Map<number, { resolve: (results: object[]) => void, reject: (error: Error) => void }>} */
+    /** @type {Map<number, { method: string, resolve: (value: object[] | string) => void, reject: (error: Error) => void }>} */
     #calls = new Map();
     #lastId = 0;
-    /** @type {{ hasQueue: boolean } | undefined} Set when the iframe has drawn its run. */
+    /** @type {{ queue?: true, link?: true } | undefined} The methods of the iframe, once it has drawn its run. */
     #running;
     /** Whether it has been near the window or been given a command, which ends `loading="lazy"`. */
     #isNeeded = false;
     /** @type {IntersectionObserver | undefined} Set while it waits for that. */
     #lazy;
-    /** @type {"packing" | "loading" | "ready"} */
+    /** @type {"packing" | "loading" | "ready" | "failed"} */
     #state = "loading";
     /** @type {{ script: string, run?: string } | undefined} */
     #packed;
@@ -81,6 +84,8 @@ if (globalThis.customElements && !customElements.get("dynamo-playground")) {
     disconnectedCallback() {
       removeEventListener("message", this.#receive);
       this.#unload();
+      // An element that is only being moved keeps the commands that wait for it.
+      setTimeout(() => this.isConnected || this.#discard("The figure was removed."));
     }
 
     /** @param {string} line a command, such as `crash n3` */
@@ -93,11 +98,21 @@ if (globalThis.customElements && !customElements.get("dynamo-playground")) {
      * @returns {Promise<object[]>} the results of their requests
      */
     queue(lines) {
+      return this.#call("queue", { lines: [lines].flat().map(String) });
+    }
+
+    /** @returns {Promise<string>} the URL of the playground with the run as it is now */
+    link() {
+      return this.#call("link");
+    }
+
+    /** @param {"queue" | "link"} method @param {object} [fields] */
+    #call(method, fields) {
       const id = ++this.#lastId;
-      const results = new Promise((resolve, reject) => this.#calls.set(id, { resolve, reject }));
+      const results = new Promise((resolve, reject) => this.#calls.set(id, { method, resolve, reject }));
       // A button may ignore the promise, since an error also fires an event.
       results.catch(() => {});
-      this.#command({ subject: "dynamo.queue", id, lines: [lines].flat().map(String) });
+      this.#command({ subject: `dynamo.${method}`, id, ...fields });
       return results;
     }
 
@@ -110,20 +125,20 @@ if (globalThis.customElements && !customElements.get("dynamo-playground")) {
     }
 
     reset() {
-      this.#outbox = [];
-      this.#abort("The figure was reset.");
+      this.#discard("The figure was reset.");
       this.#post({ subject: "dynamo.reset" });
     }
 
     /** @param {{ subject: string }} message one for which the embed loads, also out of sight */
     #command(message) {
-      this.#wake();
+      // Loading aborts every call that is not in the outbox.
       this.#post(message);
+      this.#wake();
     }
 
     #wake() {
       this.#isNeeded = true;
-      if (this.#lazy) this.#load();
+      if (this.#lazy || this.#state === "failed") this.#load();
     }
 
     /** @param {{ subject: string }} message */
@@ -135,12 +150,11 @@ if (globalThis.customElements && !customElements.get("dynamo-playground")) {
 
     #send() {
       const post = (message) => this.#frame?.contentWindow?.postMessage(message, "*");
-      if (this.#running?.hasQueue === false) {
-        const message = "queue() needs version 0.2.2 of the playground, or a later one.";
-        for (const id of this.#calls.keys()) {
-          this.#settle({ id, name: "Error", message });
-          this.#fire("dynamo.error", { message, line: null });
-        }
+      for (const [id, { method }] of this.#calls) {
+        if (!this.#running || this.#running[method]) continue;
+        const message = `${method}() needs version ${SINCE[method]} of the playground, or a later one.`;
+        this.#settle({ id, name: "Error", message });
+        this.#fire("dynamo.error", { message, line: null });
       }
       if (this.#state !== "ready") {
         if (this.#outbox.length > 0) post({ subject: "dynamo.load" });
@@ -153,15 +167,21 @@ if (globalThis.customElements && !customElements.get("dynamo-playground")) {
       }
     }
 
-    /** @param {{ id: number, results?: object[], name?: string, message?: string }} outcome of a call of `queue` */
-    #settle({ id, results, name, message }) {
+    /** @param {{ id: number, results?: object[], url?: string, name?: string, message?: string }} outcome of a call */
+    #settle({ id, results, url, name, message }) {
       const call = this.#calls.get(id);
       this.#calls.delete(id);
-      if (results) call?.resolve(results);
+      if (results ?? url) call?.resolve(results ?? url);
       else call?.reject(Object.assign(new Error(message), { name }));
     }
 
-    /** @param {string} message why the calls of `queue` end, except those that have yet to be sent */
+    /** @param {string} message why all calls end @param {string} [name] that of their error */
+    #discard(message, name = "AbortError") {
+      this.#outbox = [];
+      for (const id of this.#calls.keys()) this.#settle({ id, name, message });
+    }
+
+    /** @param {string} message why the calls end, except those that have yet to be sent */
     #abort(message) {
       for (const id of this.#calls.keys()) {
         if (this.#outbox.every((waiting) => waiting.id !== id)) this.#settle({ id, name: "AbortError", message });
@@ -172,15 +192,19 @@ if (globalThis.customElements && !customElements.get("dynamo-playground")) {
     #receive = ({ source, data }) => {
       if (this.#state === "packing" || source !== this.#frame?.contentWindow) return;
       if (data?.type === HEIGHT_MESSAGE) {
-        this.#running = { hasQueue: data.queue === true };
+        this.#running = data;
         resize(this.#frame, data.height);
         this.#cover();
         this.#send();
       }
-      if (["dynamo.done", "dynamo.rejected"].includes(data?.subject)) this.#settle(data);
+      if (RESPONSES.includes(data?.subject)) this.#settle(data);
       if (!EVENTS.includes(data?.subject)) return;
       const { subject, ...detail } = data;
       if (subject === "dynamo.ready") this.#state = "ready";
+      if (detail.fatal) {
+        this.#state = "failed";
+        this.#discard(detail.message, "Error");
+      }
       this.#send();
       this.#fire(subject, detail);
     };

@@ -219,7 +219,7 @@
   const keep = (event) => {
     early.push(event);
     const subject = event.source === parent && event.data?.subject;
-    if (["dynamo.act", "dynamo.queue", "dynamo.play", "dynamo.load"].includes(subject)) wake();
+    if (["dynamo.act", "dynamo.queue", "dynamo.play", "dynamo.link", "dynamo.load"].includes(subject)) wake();
     // The module listens shortly before `tellAgain`, and must get each command once and in order.
     if (String(subject).startsWith("dynamo.")) event.stopImmediatePropagation();
   };
@@ -319,5 +319,8 @@
     card.textContent = `${document.querySelector('meta[name="broken"]').content} (${error.message ?? error})`;
     for (const part of document.querySelectorAll(".loading, .loading-preview")) part.remove();
     document.body.append(card);
+    // The host's picture may cover the card.
+    const message = `The simulator could not be loaded (${error.message ?? error}).`;
+    if (isFrame) parent.postMessage({ subject: "dynamo.error", message, line: null, fatal: true }, "*");
   });
 }

@@ -44,6 +44,10 @@ export interface DynamoPlaygroundAttributes {
   autoplay?: boolean | string;
   /** If present, the reader can merge siblings, also without the other controls. */
   merge?: boolean | string;
+  /** If present, the reader can switch nodes off and on, also without the other controls. Lessons ignore it. */
+  power?: boolean | string;
+  /** If present, a drawing shows whether the quorums of the latest put and get overlap. A `view` replaces it. */
+  quorums?: boolean | string;
   /** With `lazy`, it loads only when it is near the window or gets a command. */
   loading?: "eager" | "lazy";
   /** The visible title, in place of that of the run. */
@@ -69,6 +73,8 @@ export interface DynamoPlaygroundElement extends HTMLElement, Properties {
    * Resolves with the results of their requests. A reset rejects it with an `AbortError`.
    */
   queue(lines: string | readonly string[]): Promise<DynamoResult[]>;
+  /** Resolves with the URL of the playground with the run as it is now. A lesson rejects it. */
+  link(): Promise<string>;
   /** Plays to the end, or again from the start. */
   play(): void;
   /** Pauses playback and the queue. */
@@ -94,6 +100,8 @@ export interface DynamoError {
   message: string;
   /** The command, if the error is about one. */
   line: string | null;
+  /** Set if the simulator could not be loaded. The element tries again at its next command. */
+  fatal?: true;
 }
 
 /** The events of the element. They bubble. */
@@ -122,7 +130,7 @@ export interface DynamoInteraction {
 
 /** What an embed posts to its parent. */
 export type DynamoEmbedMessage =
-  | { subject: "lti.frameResize"; type: "dynamo-playground-height"; height: number; queue?: true }
+  | { subject: "lti.frameResize"; type: "dynamo-playground-height"; height: number; queue?: true; link?: true }
   | { subject: "dynamo.ready" }
   | ({ subject: "dynamo.result" } & DynamoResult)
   | ({ subject: "dynamo.error" } & DynamoError)
@@ -167,6 +175,17 @@ export type DynamoFigureCommand =
 export type DynamoQueueResponse =
   | { subject: "dynamo.done"; id?: string | number; results: DynamoResult[] }
   | { subject: "dynamo.rejected"; id?: string | number; name: "Error" | "AbortError"; message: string };
+
+/** The element's `link` as a message. */
+export interface DynamoLinkCommand {
+  subject: "dynamo.link";
+  id?: string | number;
+}
+
+/** How an embed responds to `dynamo.link`. */
+export type DynamoLinkResponse =
+  | { subject: "dynamo.url"; id?: string | number; url: string }
+  | Extract<DynamoQueueResponse, { subject: "dynamo.rejected" }>;
 
 declare global {
   interface GlobalEventHandlersEventMap extends DynamoEventMap {}

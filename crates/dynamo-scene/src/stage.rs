@@ -169,6 +169,8 @@ pub struct Drawing<'a> {
     pub is_typed: bool,
     /// Whether nodes have a button that crashes or restarts them.
     pub has_power: bool,
+    /// Whether those buttons are the only way to act, as in a figure.
+    pub has_only_power: bool,
     /// Whether a held write also offers a get through its receiver.
     pub has_shortcuts: bool,
     /// Whether clients and puts show their contexts.
@@ -206,6 +208,7 @@ impl<'a> Drawing<'a> {
             is_animated: false,
             is_typed: false,
             has_power: false,
+            has_only_power: false,
             has_shortcuts: true,
             has_contexts: true,
         }
@@ -229,6 +232,7 @@ impl<'a> Drawing<'a> {
 
     fn paint(&self, wanted: &[Layer], last: &mut Geometry) -> Vec<Vec<Item>> {
         let Drawing { view, focus, pick, puts, flags, overview, is_fast, has_power, .. } = *self;
+        let has_only_power = self.has_only_power;
         if let Some(overview) = overview {
             let plan = Plan::of(view, self.size);
             let plain = Scene::of(view, &plan, None, None, pick);
@@ -239,6 +243,7 @@ impl<'a> Drawing<'a> {
                 walk,
                 wait: self.wait,
                 has_power,
+                has_only_power,
                 is_fast,
                 overview: Some(overview),
                 ..plain
@@ -271,6 +276,7 @@ impl<'a> Drawing<'a> {
             flags,
             puts,
             has_power,
+            has_only_power,
             has_shortcuts: has_power && self.has_shortcuts,
             has_contexts,
             is_fast,

@@ -6,7 +6,7 @@ pub mod queue;
 use dynamo_core::RequestId;
 use dynamo_sim::script::{OperationCommand, OperationKind};
 use dynamo_sim::trace::Ended;
-use dynamo_sim::{Command, Script, TraceEvent};
+use dynamo_sim::{Command, ParseError, Script, TraceEvent};
 use dynamo_words as say;
 
 use crate::session::{Input, Session};
@@ -62,11 +62,24 @@ fn give(
     }
     let commands = session.document.tree.trunk().setup.parse_commands(line.trim());
     let mut next = session.clone();
-    for command in commands.map_err(|error| error.to_string())? {
+    for command in commands.map_err(|error| explain(&error, line))? {
         let input = input(next.document.run.get().script(), command);
         next = next.with_input(input)?;
     }
     Ok(next)
+}
+
+/// Why a line is no command. Some forms depend on the lines above them, so only a script has them.
+fn explain(error: &ParseError, line: &str) -> String {
+    match line.split_whitespace().collect::<Vec<_>>()[..] {
+        ["isolate", ..] => "`isolate` works only in a script. List both sides, as in \
+                            `partition n3 from n1 n2 n4 n5`."
+            .into(),
+        [verb @ ("crash" | "restart"), "all", ..] => {
+            format!("`{verb} all` works only in a script. List the nodes, as in `{verb} n1 n2`.")
+        }
+        _ => error.to_string(),
+    }
 }
 
 /// How a request has ended for its client.

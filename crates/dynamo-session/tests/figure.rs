@@ -1,13 +1,14 @@
 //! An embed as a figure: its poster, its end, and commands that take turns.
 
+use dynamo_core::NodeId;
 use dynamo_session::address::options::with_options;
 use dynamo_session::course::outline::Role;
 use dynamo_session::host::figure::{self, ScriptError};
 use dynamo_session::host::queue::{Next, Queue};
 use dynamo_session::host::{Reported, act};
 use dynamo_session::session::{Playback, Session};
-use dynamo_sim::Moment;
 use dynamo_sim::link::pack;
+use dynamo_sim::{Command, Moment};
 
 use crate::integration::driver::{asked, caption, script, view, waited};
 
@@ -49,6 +50,7 @@ impl Embed {
             match next {
                 Next::Show(session) => self.session = *session,
                 Next::Read => self.captions.push(caption(&self.session)),
+                Next::Switched => {}
                 Next::Settle(Err(rejection)) => self.settled.push(rejection.message),
                 Next::Settle(Ok(results)) => {
                     let values = results.iter().map(|result| result.values.join("+"));
@@ -170,6 +172,46 @@ fn a_wrong_line_ends_only_its_own_call() {
     assert!(embed.settled[0].contains("no n9") && embed.settled[1] == "milk");
     assert!(!script(&embed.session).contains("crash"));
     assert!(embed.queue.push(&embedded(LESSON), "heal").is_err());
+}
+
+#[test]
+fn power_buttons_take_turns_and_never_make_a_hosts_line_fail() {
+    let story = |gap| {
+        let mut embed = Embed { queue: Queue::new(true), ..Embed::new(MILK, "&t=end") };
+        embed.queue("put basket tea");
+        for command in [Command::Crash(NodeId(1)), Command::Heal, Command::Crash(NodeId(1))] {
+            embed.wait(gap);
+            embed.queue.switch(command);
+            embed.render();
+        }
+        assert_eq!(embed.queue.waiting_nodes().contains(&NodeId(1)), gap == 0);
+        embed.queue("crash n1 n2\nrestart n3\nget basket");
+        embed.finish();
+        assert_eq!(embed.settled, ["tea", "tea"]);
+        script(&embed.session)
+    };
+    let text = story(0);
+    assert_eq!(text, story(10_000));
+    let counts = ["crash n1", "crash n2", "restart", "heal"].map(|line| text.matches(line).count());
+    assert_eq!(counts, [1, 1, 0, 0], "{text}");
+
+    let mut plain = Embed::new(MILK, "&t=end");
+    plain.queue("restart n3");
+    plain.finish();
+    assert!(plain.settled[0].contains("n3"), "without the buttons, it is the host's mistake");
+}
+
+#[test]
+fn a_form_that_only_scripts_have_is_rejected_with_a_line_that_works() {
+    let mut embed = Embed::new("setup textbook\ncrash n1 n2", "&t=end");
+    for line in ["isolate n3", "restart all", "crash all"] {
+        let message = embed.queue.push(&embed.session, line).expect_err(line).message;
+        assert!(message.contains("only in a script"), "{message}");
+        assert_eq!(act(&embed.session, line).err().as_ref(), Some(&message));
+        embed.queue(message.rsplit('`').nth(1).expect("an example"));
+    }
+    embed.finish();
+    assert_eq!(embed.settled, ["", "", ""]);
 }
 
 #[test]

@@ -18,7 +18,7 @@ const ROOT = join(import.meta.dirname, "..", "..", "..");
 const DOCS = readFileSync(join(ROOT, "docs", "embedding.md"), "utf8");
 const OPTIONS = [...DOCS.match(/^\| Option \|[^]*?\n\n/m)[0].replace(/(?<=^\|.*?\|).*/gm, "").matchAll(/`[?#]?(\w+)`/g)]
   .map(([, name]) => name).filter((name) => name !== "embed");
-const FLAGS = ["autoplay", "merge"];
+const FLAGS = ["autoplay", "merge", "power", "quorums"];
 
 const script = ({ origin }) => `<script src="${origin}${BASE}embed.js"></script>`;
 const change = (page, attributes) => page.locator("dynamo-playground").evaluate((it, attributes) => { Object.assign(it, attributes); }, attributes);

@@ -144,6 +144,22 @@ hostJourney("with an older page, the element drops its picture and rejects a que
   const files = { "old/index.html": `<meta name="program"><script>parent.postMessage(${resize}, "*")</script>` };
   await opened(visit, `${head(visit)}<dynamo-playground id="figure" home="old/index.html">${SVG}</dynamo-playground>`, files, async (page) => {
     assert.match(await page.evaluate(() => window.figure.queue("heal").catch(String)), /needs version 0\.2\.2/);
+    assert.match(await page.evaluate(() => window.figure.link().catch(String)), /needs version 0\.2\.3/);
     await expect(page.locator("svg")).toBeHidden();
+  });
+});
+
+hostJourney("the first call of a distant lazy element survives a move, and ends with its removal", async (visit) => {
+  const element = '<dynamo-playground loading="lazy" open="the-write-that-survives"></dynamo-playground>';
+  await opened(visit, `${head(visit)}<p style="height: 9000px"></p>${element}${element}`, {}, async (page) => {
+    const outcomes = await page.locator("dynamo-playground").evaluateAll(async ([moved, removed]) => {
+      const calls = [moved, removed].map((figure) => figure.queue("get basket").then(([{ outcome }]) => outcome, ({ name }) => name));
+      moved.remove();
+      removed.remove();
+      await Promise.resolve();
+      document.body.append(moved);
+      return Promise.all(calls);
+    });
+    assert.deepEqual(outcomes, ["ok", "AbortError"]);
   });
 });

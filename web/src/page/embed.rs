@@ -213,6 +213,9 @@ pub fn Embed(props: &EmbedProps) -> Html {
         return figure::script_error(error, node);
     }
     let corner = html! { if controls != Controls::All { { figure::corner(&remote, shown, &dispatch, is_timed) } } };
+    // `is_all` includes lessons, which decide for themselves what a student may break.
+    let power = remote.power().filter(|_| !is_all);
+    let quorums = figure::quorums(session, shown).filter(|_| view.is_none());
     let parts = Parts {
         header: html! {
             if is_timed || heading.is_some() || description.is_some() {
@@ -240,9 +243,10 @@ pub fn Embed(props: &EmbedProps) -> Html {
         ring: html! {
             <div class={classes!("embed-stage", fit.class())} ref={stage}>
                 if !is_text_only {
-                    <div class="embed-ring"><RingArea session={pictured.clone()} {corner} shown={shown.clone()} is_drawn_on={false} is_editable={is_all} notes={below_ring} /></div>
+                    <div class="embed-ring"><RingArea session={pictured.clone()} {corner} {power} shown={shown.clone()} is_drawn_on={false} is_editable={is_all} notes={below_ring} /></div>
                 }
                 if let Some(view) = view.filter(|_| fit != Fit::Ring) { <Views shown={shown.clone()} {view} {is_staged} {has_modes} totals={totals_in_view} /> }
+                { quorums }
             </div>
         },
         merge: merge_table(shown),

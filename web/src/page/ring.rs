@@ -2,12 +2,14 @@
 
 use std::rc::Rc;
 
+use dynamo_core::NodeId;
 use dynamo_lessons::Act;
 use dynamo_scene::Pick;
 use dynamo_session::document::activity::Activity;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Select, Session};
 use dynamo_session::shown::{Shown, trees};
+use dynamo_sim::Command;
 use dynamo_words as say;
 
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
@@ -42,6 +44,18 @@ pub struct RingProps {
     /// Controls in a corner of the picture.
     #[prop_or_default]
     pub corner: Html,
+    /// The power buttons of a ring that is not editable.
+    #[prop_or_default]
+    pub power: Option<Power>,
+}
+
+/// Power buttons whose commands take turns with those of an embed's host.
+#[derive(Clone, PartialEq)]
+pub struct Power {
+    /// Called with a crash or a restart.
+    pub on_switch: Callback<Command>,
+    /// The nodes whose commands have yet to play.
+    pub waiting: Vec<NodeId>,
 }
 
 /// The merge table, if it is open.
@@ -109,7 +123,7 @@ fn Ring(props: &RingProps) -> Html {
         true => Callback::from(move |action| dispatch.dispatch(action)),
         false => Callback::noop(),
     };
-    let (on_command, on_cutting) =
+    let (mut on_command, on_cutting) =
         (edit.reform(Action::on_ring), edit.reform(|is_on| Select::Cutting(is_on).into()));
     let cutting = session.selection.cutting;
     if let Some(beside) = shown.comparison.clone() {
@@ -128,13 +142,18 @@ fn Ring(props: &RingProps) -> Html {
     if sight.pick.is_none() && !session.player.is_playing() && shown.why.is_none() {
         sight.pick = sight.overlapped().map(Pick::Request);
     }
+    if let Some(power) = props.power.clone() {
+        on_command = power.on_switch;
+        sight =
+            Sight { has_only_power: true, has_shortcuts: false, marked: power.waiting, ..sight };
+    }
     let is_event = session.selection.lit.is_none() && shown.pick.is_none();
     // A lesson offers faults only in its exercises.
     let has_power = match &session.document.activity {
         Activity::Lesson(study) => {
             study.lesson.steps.get(study.step).is_some_and(|step| matches!(step.act, Act::Goal(_)))
         }
-        _ => props.is_editable,
+        _ => props.is_editable || props.power.is_some(),
     };
     html! { <Stage {sight} {has_power} {is_event} {cutting} {is_drawn_on} {on_cutting} {on_pick} {on_command} /> }
 }

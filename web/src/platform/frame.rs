@@ -41,7 +41,7 @@ impl Controls {
         for (name, value) in parameters() {
             let is_known = match name.as_str() {
                 // The second is set by `retryAfterRedeploy` in `web/publish/head.mjs`.
-                "embed" | "retry" | "clicker" | "autoplay" | "merge" => true,
+                "embed" | "retry" | "clicker" | "autoplay" | "merge" | "power" | "quorums" => true,
                 "theme" => Theme::named(&value).is_some(),
                 "controls" => Controls::named(&value).map(|it| controls = Some(it)).is_some(),
                 _ => false,

@@ -71,7 +71,7 @@ pub(super) fn paint(scene: &Scene<'_>, board: &Board, items: &mut Vec<Item>) {
                     state(scene, board, node, view),
                 ));
                 if scene.has_power {
-                    paint_power(tile, node, view, items);
+                    paint_power(tile, node, view, scene.has_only_power, items);
                 }
             }
             Pick::Client(id) => {
@@ -104,9 +104,9 @@ fn quorum_target(board: &Board) -> Option<Item> {
     Some(target.titled(quorum.words()).picking(Pick::Request(quorum.request)))
 }
 
-/// Draws the button that crashes or restarts a node. The keyboard has its own way to do that. On a
-/// small tile, the style sheet shows it only while the node is pointed at or selected.
-fn paint_power(tile: &Tile, node: NodeId, view: &NodeView, items: &mut Vec<Item>) {
+/// Draws the button that crashes or restarts a node. It is a tab stop only where the keyboard has no
+/// other way. Otherwise a small tile shows it only while the node is pointed at or selected.
+fn paint_power(tile: &Tile, node: NodeId, view: &NodeView, is_stop: bool, items: &mut Vec<Item>) {
     let (at, is_inside) = tile.power();
     let (verb, state) = if view.is_up() { ("Crash", "") } else { ("Restart", " down") };
     let class = format!("{state}{}", if is_inside { "" } else { " corner" });
@@ -115,6 +115,7 @@ fn paint_power(tile: &Tile, node: NodeId, view: &NodeView, items: &mut Vec<Item>
         format!("power{class}"),
         Shape::Circle { at, radius: 12.0 },
     );
+    let button = Item { is_stop, ..button };
     items.push(button.titled(format!("{verb} {}", tile.content.name)).picking(Pick::Node(node)));
     let d = format!("M{0}m-3.4 -3.6a5.3 5.3 0 1 0 6.8 0M{0}m0 -6.2v5.6", place(at));
     items.push(Item::new(

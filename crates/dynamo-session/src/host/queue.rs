@@ -2,12 +2,12 @@
 //!
 //! A command's time depends only on those before it, so they tell one story at any pace.
 
-use dynamo_core::{ClientId, Duration};
+use dynamo_core::{ClientId, Duration, NodeId};
 use dynamo_sim::script::{MAX_COMMANDS, Trigger};
 use dynamo_sim::{Command, Moment, ParseError, Script, Setup, Time};
 
-use super::{RequestResult, check_directable};
-use crate::session::{Input, Session};
+use super::{RequestResult, check_directable, explain};
+use crate::session::{Action, Input, Session};
 use crate::trace::order::last_command;
 use crate::trace::shared::SharedRun;
 use crate::trace::stops::script;
@@ -21,11 +21,15 @@ pub struct Queue {
     turn: Option<(SharedRun, Moment)>,
     /// The client whose request is playing.
     client: Option<ClientId>,
+    /// Whether the reader can switch nodes, so that the host cannot know which are up.
+    has_power: bool,
 }
 
 struct Call {
     lines: Vec<Line>,
     results: Vec<RequestResult>,
+    /// The node whose power button has made this call. The host does not hear of it.
+    switched: Option<NodeId>,
 }
 
 enum Line {
@@ -52,6 +56,8 @@ pub enum Next {
     Show(Box<Session>),
     /// Calls [`Queue::end_reading`] when the caption can have been read.
     Read,
+    /// Renders again, because the command of a power button has ended.
+    Switched,
     /// Tells the host how its oldest call has ended.
     Settle(Result<Vec<RequestResult>, Rejection>),
 }
@@ -72,6 +78,11 @@ impl From<String> for Rejection {
 }
 
 impl Queue {
+    /// An empty queue. With power buttons, it skips a crash or restart that would change nothing.
+    pub fn new(has_power: bool) -> Queue {
+        Queue { has_power, ..Queue::default() }
+    }
+
     /// Adds a call, and resumes a paused queue.
     ///
     /// # Errors
@@ -88,13 +99,31 @@ impl Queue {
                 continue;
             }
             lines.push(read(&session.document.tree.trunk().setup, line).map_err(|error| {
-                let message = ParseError { line: index + 1, ..error }.to_string();
+                let message = explain(&ParseError { line: index + 1, ..error }, line);
                 Rejection { message, line: Some(line.into()) }
             })?);
         }
-        self.calls.push(Call { lines, results: Vec::new() });
+        self.calls.push(Call { lines, results: Vec::new(), switched: None });
         self.resume();
         Ok(())
+    }
+
+    /// Adds the command of a power button, and ignores any other.
+    pub fn switch(&mut self, command: Command) {
+        let (Command::Crash(node) | Command::Restart(node)) = command else { return };
+        if self.is_empty() {
+            self.end_reading();
+        }
+        let line =
+            Line::Commands { text: String::new(), input: Input::Stages(vec![vec![command]]) };
+        self.calls.push(Call { lines: vec![line], results: Vec::new(), switched: Some(node) });
+        self.resume();
+    }
+
+    /// The nodes whose power buttons wait for their turn.
+    pub fn waiting_nodes(&self) -> Vec<NodeId> {
+        let waiting = self.calls.iter().filter(|call| !call.lines.is_empty());
+        waiting.filter_map(|call| call.switched).collect()
     }
 
     /// Whether no call waits or plays.
@@ -146,7 +175,13 @@ impl Queue {
         let call = self.calls.first_mut()?;
         call.results.extend(self.client.take().and_then(|client| last_result(session, client)));
         if call.lines.is_empty() {
-            return Some(Next::Settle(Ok(self.calls.remove(0).results)));
+            let call = self.calls.remove(0);
+            if call.switched.is_none() {
+                return Some(Next::Settle(Ok(call.results)));
+            }
+            // Readers need no time to read what they have just done.
+            self.end_reading();
+            return Some(Next::Switched);
         }
         if self.state == State::Reading && is_visible {
             return None;
@@ -181,7 +216,16 @@ impl Queue {
         (!was_started).then(|| session.playing_to(turn))
     }
 
-    fn begin(&mut self, session: Session, line: Line) -> Next {
+    fn begin(&mut self, session: Session, mut line: Line) -> Next {
+        if self.has_power
+            && let Line::Commands { input: Input::Stages(stages), .. } = &mut line
+            && let [commands] = &mut stages[..]
+        {
+            commands.retain(|command| !is_redundant(&session, command));
+            if commands.is_empty() {
+                return Next::Show(Box::new(session));
+            }
+        }
         let next = match line {
             Line::Wait(length) => {
                 let end = Moment::at(session.playhead().time + length);
@@ -196,14 +240,23 @@ impl Queue {
                     next
                 }
                 Err(message) => {
-                    self.calls.remove(0);
-                    return Next::Settle(Err(Rejection { message, line: Some(text) }));
+                    return match self.calls.remove(0).switched {
+                        Some(_) => Next::Show(Box::new(session.reduce(Action::Fail(message)))),
+                        None => Next::Settle(Err(Rejection { message, line: Some(text) })),
+                    };
                 }
             },
         };
         self.state = State::Begun;
         Next::Show(Box::new(next))
     }
+}
+
+/// Whether it crashes a node that is down, or restarts one that is up.
+fn is_redundant(session: &Session, command: &Command) -> bool {
+    let (Command::Crash(node) | Command::Restart(node)) = command else { return false };
+    let view = session.document.run.get().view_at(session.playhead());
+    view.nodes.get(node).is_some_and(|node| node.is_up() == matches!(command, Command::Restart(_)))
 }
 
 fn read(setup: &Setup, line: &str) -> Result<Line, ParseError> {

@@ -44,6 +44,8 @@ pub struct Sight {
     pub quorums: Option<Quorums>,
     /// Whether it may offer a request, such as "Get through n3".
     pub has_shortcuts: bool,
+    /// Whether the power buttons are the only way to act.
+    pub has_only_power: bool,
     /// The nodes whose power buttons are marked.
     pub marked: Vec<NodeId>,
 }
@@ -95,6 +97,7 @@ impl Sight {
             eyes: selection.eyes,
             quorums: None,
             has_shortcuts: true,
+            has_only_power: false,
             marked: Vec::new(),
         }
     }
@@ -130,6 +133,7 @@ impl Sight {
             && self.eyes == other.eyes
             && self.quorums == other.quorums
             && self.has_shortcuts == other.has_shortcuts
+            && self.has_only_power == other.has_only_power
             && self.marked == other.marked
     }
 
@@ -180,6 +184,7 @@ impl Sight {
             is_animated: self.is_animated,
             is_typed: self.is_typed,
             has_power: frame.has_power,
+            has_only_power: self.has_only_power,
             has_shortcuts: self.has_shortcuts,
             has_contexts: Chapter::of(self.run.get().script()).is_none_or(Chapter::has_contexts),
         };

@@ -5,13 +5,14 @@ use std::rc::Rc;
 
 use dynamo_core::ClientId;
 use dynamo_session::host::figure::ScriptError;
+use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
 
 use super::remote::Remote;
 use crate::kit::hooks::{REDUCED_MOTION, media_matches, use_intersection, use_media};
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::panels::merge;
+use crate::panels::{merge, quorums};
 use crate::platform::location::parameter;
 use crate::state::store::Dispatch;
 use crate::timeline::bar::play_or_pause;
@@ -59,6 +60,12 @@ pub fn corner(remote: &Rc<Remote>, shown: &Shown, dispatch: &Dispatch, has_bar: 
             }
         </div>
     }
+}
+
+/// The drawing for `?quorums`, unless it could answer a question of a lesson or the tour.
+pub fn quorums(session: &Session, shown: &Shown) -> Option<Html> {
+    let is_guided = session.document.study().is_some() || session.chapter().is_some();
+    (parameter("quorums").is_some() && !is_guided).then(|| quorums::drawing(shown, true))
 }
 
 /// The wrong line and its remedy, in place of the figure.

@@ -92,6 +92,7 @@ pub fn use_height(node: &NodeRef, parts: (bool, Option<usize>)) {
                 ("height", wanted_height(&embed).into()),
                 // Every release sends this message, so `embed.js` can tell the older ones by it.
                 ("queue", true.into()),
+                ("link", true.into()),
             ]);
         }
     });

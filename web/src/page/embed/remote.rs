@@ -13,11 +13,12 @@ use wasm_bindgen::JsValue;
 use yew::functional::UseForceUpdateHandle;
 
 use super::replies;
-use crate::adapters::address;
+use crate::adapters::address::{self, Form};
 use crate::kit::hooks::use_intersection;
 use crate::kit::prelude::*;
+use crate::page::ring::Power;
 use crate::platform::frame::{field, use_messages};
-use crate::platform::location::hash;
+use crate::platform::location::{hash, parameter};
 use crate::state::store::Dispatch;
 
 /// How long the last caption of a queued command stays before the next begins, in milliseconds.
@@ -75,6 +76,10 @@ pub fn use_remote(dispatch: &Dispatch, is_printing: bool) -> Rc<Remote> {
     remote
 }
 
+fn has_power() -> bool {
+    parameter("power").is_some()
+}
+
 impl Remote {
     fn new(dispatch: &Dispatch, embed: UseForceUpdateHandle) -> Remote {
         let session = dispatch.session();
@@ -84,7 +89,7 @@ impl Remote {
             dispatch: dispatch.clone(),
             embed,
             reported: Reported::at(&session).into(),
-            queue: RefCell::default(),
+            queue: Queue::new(has_power()).into(),
             ids: Array::new(),
             reading: Cell::default(),
             is_acting: Cell::default(),
@@ -131,6 +136,18 @@ impl Remote {
         }
     }
 
+    /// The buttons of `?power`.
+    pub fn power(self: &Rc<Self>) -> Option<Power> {
+        let remote = self.clone();
+        has_power().then(|| Power {
+            waiting: self.queue.borrow().waiting_nodes(),
+            on_switch: Callback::from(move |command| {
+                remote.queue.borrow_mut().switch(command);
+                remote.embed.force_update();
+            }),
+        })
+    }
+
     fn receive(&self, message: &JsValue) {
         match field(message, "subject").as_string().as_deref() {
             Some("dynamo.act") => self.act(&field(message, "line").as_string().unwrap_or_default()),
@@ -138,6 +155,7 @@ impl Remote {
             Some("dynamo.play") => self.play(),
             Some("dynamo.pause") => self.pause(),
             Some("dynamo.reset") => self.reset(),
+            Some("dynamo.link") => return replies::link(field(message, "id"), self.link()),
             _ => return,
         }
         self.has_begun.set(true);
@@ -170,6 +188,16 @@ impl Remote {
         }
     }
 
+    /// A lesson has none, because the full page would show its solutions at no cost.
+    fn link(&self) -> Result<String, String> {
+        let session = self.dispatch.session();
+        host::check_directable(&session)?;
+        match &self.script_error {
+            Some(error) => Err(error.message.clone()),
+            None => address::of(&session, Form::Page),
+        }
+    }
+
     fn reset(&self) {
         if let Err(reason) = host::check_directable(&self.dispatch.session()) {
             return replies::error(&reason, None);
@@ -182,7 +210,7 @@ impl Remote {
     }
 
     fn abort(&self) {
-        self.queue.take();
+        self.queue.replace(Queue::new(has_power()));
         while self.ids.length() > 0 {
             replies::aborted(self.ids.shift());
         }
@@ -208,6 +236,7 @@ impl Remote {
             match next {
                 Next::Show(next) => self.dispatch.replace(*next),
                 Next::Read => self.wait_for_reader(),
+                Next::Switched => self.embed.force_update(),
                 Next::Settle(outcome) => {
                     replies::settled(self.ids.shift(), outcome);
                     self.embed.force_update();

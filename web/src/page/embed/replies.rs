@@ -38,6 +38,14 @@ pub fn settled(id: JsValue, outcome: Result<Vec<RequestResult>, Rejection>) {
     }
 }
 
+/// Responds to a call of `link`.
+pub fn link(id: JsValue, url: Result<String, String>) {
+    match url {
+        Ok(url) => tell(&[("subject", "dynamo.url".into()), ("id", id), ("url", url.into())]),
+        Err(message) => rejected(id, "Error", &message),
+    }
+}
+
 /// A reset has discarded a call of `queue`.
 pub fn aborted(id: JsValue) {
     rejected(id, "AbortError", "The figure was reset.");

@@ -42,6 +42,7 @@ pub fn behind_held(view: &View, flight: &Flight) -> Option<NodeId> {
 /// card has them.
 pub(in crate::stage) fn paint(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item>) {
     let (is_alone, first) = (hold::held(scene.view).nth(1).is_none(), items.len());
+    let can_release = scene.has_power && !scene.has_only_power;
     for (id, flight) in hold::held(scene.view).filter(|_| !scene.compares_quorums()) {
         let has_buttons = is_alone || scene.is_picked(&Pick::Message(id));
         let Some(way) = scene.plan.way(flight.name.from, flight.name.to) else { continue };
@@ -49,7 +50,7 @@ pub(in crate::stage) fn paint(scene: &Scene<'_>, room: &mut Room<'_>, items: &mu
         let receiver = behind_held(scene.view, flight).filter(|_| scene.has_shortcuts);
         let get = receiver
             .map(|it| format!("Get through {}", fitted(&scene.view.name(it), SMALLEST, NAME)));
-        let release = if scene.has_power { "held · Release" } else { "held" };
+        let release = if can_release { "held · Release" } else { "held" };
         let size = if has_buttons { body_size(scene, flight) } else { label_size(scene, flight) };
         let (ends, parts) =
             ([flight.name.from, flight.name.to], [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2, 0.9, 0.1]);
@@ -99,7 +100,7 @@ pub(in crate::stage) fn paint(scene: &Scene<'_>, room: &mut Room<'_>, items: &mu
             // The target grows away from the message.
             let target = pill.at.shifted(0.0, side * (FINGER.1 - PILL) / 2.0);
             let title = if prefix == RELEASE { format!("Release {title}") } else { text.into() };
-            if scene.has_power {
+            if can_release {
                 items.push(stop(prefix, Area::new(target, (pill.width, FINGER.1)), title));
             }
         }

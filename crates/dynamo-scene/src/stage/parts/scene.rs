@@ -54,6 +54,8 @@ pub(in crate::stage) struct Scene<'a> {
     pub puts: &'a [RequestId],
     /// Whether nodes have a button that crashes or restarts them.
     pub has_power: bool,
+    /// Whether those buttons are the only way to act, as in a figure.
+    pub has_only_power: bool,
     /// Whether a held write offers a get through its receiver.
     pub has_shortcuts: bool,
     /// Whether clients and puts show their contexts.
@@ -102,6 +104,7 @@ impl<'a> Scene<'a> {
             discards: &[],
             puts: &[],
             has_power: false,
+            has_only_power: false,
             has_shortcuts: false,
             has_contexts: false,
             overview: None,
