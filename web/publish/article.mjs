@@ -68,7 +68,7 @@ export async function illustrateArticle() {
     const { page, problems } = await openTab(browser, site.origin, { deviceScaleFactor: 2, reducedMotion: "reduce" });
     await page.goto(`${site.url}chapter.html`);
     // Rounded corners would put the page's background into the posters.
-    await page.addStyleTag({ content: "main > figure { border-radius: 0; }" });
+    await page.addStyleTag({ content: "main figure[id] { border-radius: 0; }" });
     for (const variant of VARIANTS) {
       await page.setViewportSize({ width: variant.width, height: 700 });
       await page.emulateMedia({ colorScheme: variant.theme });

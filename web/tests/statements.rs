@@ -18,6 +18,7 @@ use crate::integration::driver::{Case, runs};
 use facts::Facts;
 
 mod accounts;
+mod article;
 mod captions;
 mod card;
 mod cases;

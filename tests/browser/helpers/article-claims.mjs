@@ -13,46 +13,52 @@ const HINT_FOR_N3 = /^n4: .*stores hints for n3/m;
 export const CLAIMS = {
   outage: [
     {
-      "A client, c1, has stored the basket milk on three of these five machines.": [/c1.1 writes basket = "milk". Put succeeded/, ...FALLBACKS.map(isEmpty)],
+      "A client, c1, stored the basket milk on three of these five machines.": [/c1.1 writes basket = "milk". Put succeeded/, ...FALLBACKS.map(isEmpty)],
       "Five nodes form a ring, and n1, n2 and n3 store milk.": [/^5 nodes$/m, ...REPLICAS.map((node) => stores(node, "A"))],
     },
     {},
-    { "The write succeeds, although every machine that held the basket is down.": [/^put ok: milk, tea$/m, ...REPLICAS.map(isDown)] },
+    { "Crash just those three, and the write still succeeds, although every machine that held the basket is down.": [/^put ok: milk, tea$/m, ...REPLICAS.map(isDown)] },
+    {},
   ],
   ring: [
     {
-      "Each dot is a key.": [/keys × 1 replica/],
+      "Each node has 1 token on the ring.": [/ tokens=1 /, /^(?!.*positions=even)/s],
       "Keys lie around a ring that five nodes divide among them.": [/(^n\d: up; \d+ keys\n){5}/m],
     },
-    { "The new node takes keys from n1, and nothing else moves.": [/n6 got \d+ keys from n1\. Nothing else moved/] },
+    { "With one token each, the new node takes keys from n4, and nothing else moves.": [/n6 got \d+ keys from n4\. Nothing else moved/] },
+    // With 128 tokens.
+    { "Choose 128, and the shares of the ring even out.": [/17–23%, against 3–30%/] },
+    { "A newcomer then takes a little from everyone.": [/n6 got \d+ keys from 5 nodes/] },
   ],
   quorum: [
     {
-      "Here N is 3, R and W are 2, and n3 has missed a write.": [/ n=3 r=2 w=2 /, /^n3: up.*stale/m],
+      "With N = 3, R = 2 and W = 2, n3 missed a write.": [/ n=3 r=2 w=2 /, /^n3: up.*stale/m],
       "n1 and n2 store milk and tea, while n3 has only milk.": [stores("n1", "B"), stores("n2", "B"), stores("n3", "A")],
     },
     {},
     {
-      "The read finds milk on n3 and milk, tea on n2.": [/R = 2: n2 and n3 ✓/, /n3’s reply was stale/],
-      "It returns the newer version, and sends that to n3 too.": [/^get ok: milk, tea$/m, stores("n3", "B")],
+      "On the suggested path, with R = W = 2, the read finds milk on n3 and milk, tea on n2.": [/replied to the get: n2, n3/, /n3 updates its own stale replica/],
+      "It returns the newer version, and stores that on n3 too.": [/^get ok: milk, tea$/m, stores("n3", "B")],
     },
     {},
     {
-      "With two replicas down, the write times out, although three nodes are healthy.":
+      "That path ends with two replicas down, so its write times out, although three nodes are healthy.":
         [/^put unknown/m, /Timed out: 1 of 2/, isDown("n1"), isDown("n2"), ...["n3", ...FALLBACKS].map(isUp)],
+      "The jam stays on n3, because a failed write is not rolled back.": [stores("n3", "C")],
     },
   ],
   hint: [
     {
-      "n3 is down, so n4 holds a hint for it.": [isDown("n3"), HINT_FOR_N3],
+      "n3 was down for a write, so n4 took a hint for it.": [isDown("n3"), HINT_FOR_N3],
       "n1 and n2 store milk, and n4 stores it in place of n3.": [stores("n1", "A"), stores("n2", "A"), HINT_FOR_N3],
     },
     {},
-    { "This time the write succeeds.": [/^put ok: milk, tea$/m, isDown("n2"), isDown("n3")] },
+    { "On the suggested path, two replicas are down again, but the write succeeds.": [/^put ok: milk, tea$/m, isDown("n2"), isDown("n3")] },
     {
-      "When the replicas return, the fallbacks deliver milk, tea and delete their copies.":
+      "When they return, the fallbacks deliver milk, tea and delete their copies.":
         [/Handoff complete/, stores("n2", "B"), stores("n3", "B"), ...FALLBACKS.map(isEmpty)],
     },
+    {},
   ],
   stale: [
     {

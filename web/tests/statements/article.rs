@@ -1,0 +1,79 @@
+//! The article's figures, for more choices than a browser has time for.
+
+use dynamo_session::address::options::with_options;
+use dynamo_session::host::RequestResult;
+use dynamo_session::host::queue::{Next, Queue};
+use dynamo_session::session::Session;
+use dynamo_web::panels::quorums::drawing;
+
+use super::{parts, read};
+use crate::integration::driver::{caption, opened, shown};
+
+const ARTICLE: &str = include_str!("../../example/chapter.html");
+
+/// Plays the lines of a button, and returns the result of its request.
+fn press(session: &mut Session, lines: &str) -> Option<RequestResult> {
+    let mut queue = Queue::default();
+    queue.push(session, lines).expect(lines);
+    loop {
+        match queue.advance(session, false).expect("the call ends") {
+            Next::Show(next) => *session = *next,
+            Next::Settle(results) => return results.expect(lines).pop(),
+            Next::Read | Next::Switched => {}
+        }
+    }
+}
+
+#[test]
+fn the_quorums_drawing_agrees_with_the_read_for_every_r_and_w() {
+    let pattern = r#"<figure id="quorum"*data-queue="get *"*script='*'"#;
+    let [_, get, _, script] = parts(ARTICLE, pattern).expect("the figure");
+    let text = |session: &Session| read(&drawing(&shown(session, session.playhead()), true));
+    for (r, w, is_n1_down) in itertools::iproduct!(1..=3, 1..=3, [false, true]) {
+        let script = script.replace("r=2 w=2", &format!("r={r} w={w}"));
+        let mut session = with_options(opened(&script), "#t=end");
+        let promise = match (r, w) {
+            (_, 3) => "> 3, but the put was not confirmed",
+            _ if r + w > 3 => "> 3, so the two always meet",
+            _ => "≤ 3, so the get can miss the put",
+        };
+        let before = text(&session);
+        assert!(before.contains(&format!("{w} + {r} {promise}")), "{before}");
+
+        if is_n1_down {
+            press(&mut session, "crash n1");
+        }
+        let result = press(&mut session, &format!("get {get}")).expect("a result");
+        let after = text(&session);
+        // n3 coordinates, and its own reply is the first.
+        let expected: &[&str] = match r {
+            1 => &["milk"],
+            3 if is_n1_down => &[],
+            _ => &["milk, tea"],
+        };
+        assert_eq!(result.values, expected, "{after}");
+        assert_eq!(after.contains("The get failed"), result.outcome != "ok", "{after}");
+        assert_eq!(after.contains("The put failed: 2 of W = 3"), w == 3, "{after}");
+        let has_met = after.contains("the two met in");
+        assert!(!has_met || result.values == ["milk, tea"], "{after}");
+        assert!(has_met || r + w <= 3 || w == 3 || result.outcome != "ok", "{after}");
+    }
+}
+
+#[test]
+fn a_node_joins_the_ring_with_every_number_of_tokens() {
+    let [_, controls, script] =
+        parts(ARTICLE, r#"<figure id="ring"*<select*script='*'"#).expect("the figure");
+    let lines: Vec<_> =
+        controls.lines().filter_map(|line| parts(line, r#"data-queue="*""#)).collect();
+    let ([join], choices) = lines.split_last().expect("a button");
+    assert_eq!(choices.len(), 3);
+    let start = with_options(opened(script), "#t=end&mode=keys");
+    for [choice] in choices {
+        let mut session = start.clone();
+        press(&mut session, choice);
+        assert!(caption(&session).contains("even out the shares"), "{}", caption(&session));
+        press(&mut session, join);
+        assert!(caption(&session).starts_with("n6 got"), "{}", caption(&session));
+    }
+}
