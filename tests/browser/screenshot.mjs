@@ -34,7 +34,7 @@ const PICTURES = [
     await perform(page, "Partition");
     await request("Put", "c1", { email: "ada@new.example", visits: 11, cart: ["rug"] });
     await request("Put", "c2", { plan: "pro", visits: 11, cart: ["lamp", "rug", "mug"] });
-    await page.locator(".cluster").getByRole("button", { name: "Heal" }).click();
+    await page.locator(".cluster").getByRole("button", { name: "Heal", exact: true }).click();
     await request("Get", "c1");
     await page.getByRole("button", { name: "Merge siblings" }).click();
     await page.getByRole("button", { name: /^Three-way/ }).click();

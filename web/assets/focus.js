@@ -13,7 +13,7 @@
   /** For a part of the page, what is next when one of its controls goes. Elsewhere, the nearest is. */
   const SUCCESSORS = {
     ".merge": ["#merge-put", ".next", "#merge-open", ".write [type=submit]"],
-    ".cluster-down": [".cluster-down button", ".cluster-actions button"],
+    ".status": [".status button", ".quick-faults button", ".cluster-actions button"],
     ".goal-advice": [".goal :checked"],
     ".views": [".views .view-size"],
     ".lesson, .lesson-feedback": [".lesson-actions > .is-main", ".lesson-body > h2", ".lesson-back", ".desk"],

@@ -25,6 +25,7 @@ pub mod search;
 mod setting_fields;
 pub mod settings;
 pub mod share;
+pub mod status;
 pub mod strategy;
 mod timeout_hint;
 pub mod totals;

@@ -6,7 +6,6 @@
 
 pub mod captions;
 mod hand;
-pub mod lagging;
 mod layers;
 pub mod notes;
 pub mod pair;
@@ -167,11 +166,11 @@ pub fn Stage(props: &StageProps) -> Html {
     };
     let onpointerup = {
         let (press, hand, act) = (press.clone(), hand.clone(), act.clone());
-        let view = sight.view.clone();
+        let sight = sight.clone();
         Callback::from(move |_: PointerEvent| {
             let Some(press) = press.borrow_mut().take() else { return };
             if !press.line.is_empty() {
-                hand.finish(&view, &press.line);
+                hand.finish(&sight, &press.line);
             } else if !press.has_moved {
                 act(press.touch.clone(), press.button);
             }
@@ -226,6 +225,7 @@ pub fn Stage(props: &StageProps) -> Html {
     } else {
         compare::marks_at(&sight.view, size, differences)
     };
+    let drawn = sight.drawn();
     let is_drawn = !hand.stroke.is_empty() || hand.is_out;
     html! {
         <div class="stage-frame">
@@ -236,14 +236,14 @@ pub fn Stage(props: &StageProps) -> Html {
             role="group"
             // Can have the keyboard focus, so that Escape works while a line is drawn.
             tabindex="-1"
-            aria-label={label(&sight.view, name.as_deref())}
-            data-nodes={sight.view.nodes.len().to_string()}
+            aria-label={label(&drawn, name.as_deref())}
+            data-nodes={drawn.nodes.len().to_string()}
             {onpointerdown} {onpointermove} {onpointerup} {onpointercancel} {onclick} {onkeydown}
         >
             <Layers sight={sight.clone()} {frame} />
             <svg class="stage is-over" viewBox={size.view_box()} aria-hidden="true">
                 <g key="twins" class="twins-differ">{ for marks.iter().map(element) }</g>
-                { hand.preview(&sight.view) }
+                { hand.preview(&drawn) }
             </svg>
         </div>
         </div>

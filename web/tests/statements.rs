@@ -114,6 +114,7 @@ fn shown(run: &SharedRun, tree: &Rc<Tree>, moment: Moment) -> Shown {
         comparison: None,
         report: None,
         rest: None,
+        status: None,
         step_view: Rc::default(),
     }
 }

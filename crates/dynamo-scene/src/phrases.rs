@@ -25,9 +25,11 @@ pub use messages::{KindWords, kind, loss};
 pub use names::Names;
 
 pub use text::{instant, length};
+#[doc(hidden)]
+pub use text::{listed, shortened};
 
 pub(crate) use commands::command_words;
 pub(crate) use ends::is_unconfirmed;
 pub(crate) use faults::{disk_fault_named, machine_fault_named};
 pub(crate) use messages::{label, message_title};
-pub(crate) use text::{isolated, key_words, listed, shortened};
+pub(crate) use text::{isolated, key_words};

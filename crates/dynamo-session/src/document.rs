@@ -4,6 +4,7 @@
 pub mod activity;
 mod branching;
 mod comparison;
+mod difference;
 mod edit;
 pub mod file;
 pub(super) mod history;

@@ -14,6 +14,7 @@ pub mod selection;
 pub mod session;
 pub mod shown;
 pub mod sort;
+pub mod status;
 pub mod storage;
 pub mod tour;
 pub mod trace;

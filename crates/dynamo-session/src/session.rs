@@ -22,6 +22,8 @@ mod open;
 mod plans;
 mod playback;
 mod presentation;
+mod race;
+mod recovery;
 mod rehearsal;
 mod select;
 mod tour;
@@ -93,6 +95,7 @@ struct Pending {
     loading: Option<Rc<loading::Loading>>,
     rest: Option<Rc<Rest>>,
     has_advice: bool,
+    race: Option<Rc<race::Race>>,
     /// The moment that an embed shows until something plays.
     poster: Option<Moment>,
     /// The question that the playing step of the tour answers.
@@ -108,6 +111,8 @@ pub struct Notice {
     pub number: u32,
     /// Whether it reports a failure.
     pub is_error: bool,
+    /// Whether it is one short line, which leaves the caption in view.
+    pub is_brief: bool,
     /// The text.
     pub text: String,
     /// The progress, if the notice is about work that dismissing it stops.
@@ -249,6 +254,7 @@ impl Session {
         let result = change(self.document_mut());
         if !self.document.run.is_same_run(&old) {
             self.selection_mut().forget_events();
+            self.pending.race = None;
         }
         result
     }
@@ -263,6 +269,17 @@ impl Session {
 
     pub(super) fn say(&mut self, text: String, is_error: bool) {
         self.user.notices += 1;
-        self.notice = Some(Notice { number: self.user.notices, is_error, text, percent: None });
+        self.notice = Some(Notice {
+            number: self.user.notices,
+            is_error,
+            is_brief: false,
+            text,
+            percent: None,
+        });
+    }
+
+    fn say_briefly(&mut self, text: String) {
+        self.say(text, false);
+        self.notice = self.notice.take().map(|notice| Notice { is_brief: true, ..notice });
     }
 }

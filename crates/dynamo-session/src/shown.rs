@@ -2,10 +2,12 @@
 
 pub mod cover;
 pub mod exercise;
+mod finished;
 pub mod health;
 pub mod pair;
 pub mod sight;
 pub mod trees;
+pub mod watch;
 
 use std::rc::Rc;
 
@@ -30,6 +32,7 @@ use crate::session::Rest;
 use crate::shown::health::Report;
 use crate::shown::pair::Beside;
 use crate::sort::InOrder;
+use crate::status::Status;
 use crate::trace::shared::SharedRun;
 use crate::words;
 
@@ -68,6 +71,8 @@ pub struct Shown {
     pub step_view: Rc<StepView>,
     /// Where a button applies, unless that is the current moment.
     pub rest: Option<Rc<Rest>>,
+    /// What is wrong with the cluster. Only free play has it.
+    pub status: Option<Rc<Status>>,
 }
 
 /// Panels are rendered only at events and at the ends of steps.
@@ -88,6 +93,7 @@ impl PartialEq for Shown {
             && self.report == other.report
             && self.step_view == other.step_view
             && self.rest == other.rest
+            && self.status == other.status
             && same_why(self.why.as_ref(), other.why.as_ref())
     }
 }

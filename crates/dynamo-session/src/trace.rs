@@ -5,7 +5,6 @@ pub mod findings;
 pub mod flags;
 pub mod hold;
 pub mod index;
-pub mod lagging;
 pub mod order;
 pub mod problems;
 pub mod replay;

@@ -6,13 +6,12 @@ use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::{Mode, why};
 use dynamo_session::session::{Action, Playback, Select, Session};
 use dynamo_session::shown::sight::{Frame, Sight};
-use dynamo_session::trace::lagging::lagging;
 use dynamo_session::trace::replay::Replay;
 use dynamo_sim::explain::Question;
 use dynamo_sim::{EventId, Moment, Run, Time};
 
 use super::driver::{
-    after, after_all, caption, clicked, cluster, key, labels, opened, runs, script, submitted, view,
+    after, after_all, caption, clicked, cluster, labels, opened, runs, script, submitted, view,
 };
 
 /// A script of `driver/cases` at its last step.
@@ -142,9 +141,7 @@ fn the_command_line_names_the_hint_window() {
 
 #[test]
 fn a_wiped_replica_has_lost_only_what_it_had() {
-    let text = |session: Session| {
-        lagging(&session.document.run, &view(&session), &key()).expect("a replica").1
-    };
+    let text = |session: Session| crate::integration::status::summary(&session);
     assert_says(&text(case("a-wiped-node-lost-the-write")), "n2 lost A in the wipe");
     let late = [
         "set mode=strict",

@@ -11,12 +11,15 @@ use dynamo_sim::script::COMMANDS;
 use dynamo_sim::trace::{Refused, TraceEvent};
 use dynamo_sim::{Command, Moment, Run, Seed, Time, View};
 
+use crate::integration::driver::opened;
+use crate::integration::status::walks::assert_recovers;
+
 const RUNS: u64 = 4;
 const LENGTH: u32 = 30;
 
 /// The commands of the menus, of the Faults tool and of the cluster's buttons that are offered now,
 /// in groups of which each is equally likely.
-fn offered(run: &SharedRun, view: &View) -> Vec<Vec<Command>> {
+pub fn offered(run: &SharedRun, view: &View) -> Vec<Vec<Command>> {
     let key = Key::new("basket").expect("a key");
     let next = view.nodes.len() + 1;
     let (mut menus, mut members, mut processes) = (vec![], vec![format!("join n{next}")], vec![]);
@@ -110,5 +113,7 @@ fn the_simulator_accepts_every_command_that_is_offered() {
         assert_eq!(run.index().steps.all(), anew.index().steps.all(), "seed {seed}");
         assert_eq!(run.index().steps.cues(), anew.index().steps.cues(), "seed {seed}");
         assert_eq!(run.audit().flags(), anew.audit().flags(), "seed {seed}");
+        let session = opened(&run.get().script().to_string());
+        assert_recovers(&session.paused_at(Moment::at(now + Duration::millis(1))));
     }
 }

@@ -27,6 +27,7 @@ mod presses;
 mod races;
 mod released;
 mod session;
+mod status;
 mod steps;
 mod stops;
 mod story;

@@ -10,8 +10,8 @@ use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Clock, Input, Playback, Select, Session};
 use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::status::Concern;
 use dynamo_session::trace::hold;
-use dynamo_session::trace::lagging::lagging;
 use dynamo_session::trace::order::Way;
 use dynamo_sim::script::Trigger;
 use dynamo_sim::{EventId, Moment, Time};
@@ -229,12 +229,16 @@ fn a_reload_keeps_all_stages_of_an_action() {
 #[test]
 fn a_replica_that_stays_old_says_why_and_can_be_repaired() {
     let old = clicked(&[PUT, "crash n3", PUT, "crash n4", "restart n3"]);
-    let why = "n3 missed B, and its hint is on n4, which is down.";
-    assert_eq!(lagging(&old.document.run, &view(&old), &basket()), Some((NodeId(3), why.into())));
+    let stale = |session: &Session| {
+        let status = crate::integration::status::status(session);
+        let problem = status.problems.iter().find(|problem| problem.concern == Concern::Stale)?;
+        Some(format!("{} {}", problem.headline, problem.detail))
+    };
+    assert_eq!(stale(&old).as_deref(), Some("n3 missed B. Its hint is on n4, which is down."));
     for line in ["repair n3", "c1 get basket via n3", "restart n4"] {
         let repaired = old.reduce(aimed(line));
         assert_eq!(status(&repaired.at_result(), 3), Status::Current, "{line}");
     }
     let back = old.reduce(aimed("restart n4"));
-    assert_eq!(lagging(&back.document.run, &view(&back), &basket()), None);
+    assert_eq!(stale(&back), None);
 }

@@ -17,11 +17,12 @@ const LAYERS: [&[&str]; 6] = [
 ];
 
 /// The modules of the session. Each imports only those before it.
-const SUBJECTS: [&str; 15] = [
+const SUBJECTS: [&str; 16] = [
     "sort",
     "words",
     "trace",
     "commands",
+    "status",
     "merge",
     "selection",
     "tour",

@@ -29,10 +29,10 @@ journey("each action of free play is announced once, in whole sentences", FREE, 
   const says = await speaking(page);
   await keys(page, "Tab Tab Enter");
   await expect(button(page, "Crash a replica")).toBeFocused();
-  await says("Crash a replica", /^n3 crashes\.$/);
-  await says("Put", /^Put succeeded in \d+ ms\. A milk\. Acknowledged by n1 and n2, later by n4 \(hint for n3\)\.$/);
+  await says("Crash a replica", /^n3 crashes\. n3 is down\.$/);
+  await says("Put", /^Put succeeded in \d+ ms\. A milk\. Acknowledged by n1 and n2, later by n4 \(hint for n3\)\. A hint for n3 waits on n4\.$/);
   await expect(page.locator(".ring-summary")).toHaveAccessibleName(/n3 down.*n1 has A.*n3 has nothing\. n4 has A as a hint for n3/);
-  await says("Restart n3", /^Handoff complete[^.]*\.$/);
+  await says("Restart n3", /^Handoff complete[^.]*\. All nodes are up, and replicas agree\.$/);
   await button(page, "Create a conflict").press("Enter");
   await says("Put both", /2 siblings.*Next: Merge siblings\.$/);
   await expect(button(page, "Create a conflict")).toBeFocused();

@@ -65,13 +65,13 @@ journey("Back and Forward lead between free play, galleries, lessons and the lab
   assert.equal(await text(page), own);
 });
 
-journey("Reset is undone, and after a reload the run is still in Your work", FREE, async ({ page }) => {
+journey("New cluster is undone, and after a reload the run is still in Your work", FREE, async ({ page }) => {
   await ask(page, "Put", { value: "Alice" });
   const own = await text(page);
-  await button(page, "Reset").click();
+  await button(page, "New cluster").click();
   await button(page, "Undo").click();
   assert.equal(await text(page), own);
-  await button(page, "Reset").click();
+  await button(page, "New cluster").click();
   await reload(page);
   assert.doesNotMatch(await text(page), /Alice/);
   await openLatest(page);

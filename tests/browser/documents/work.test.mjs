@@ -139,11 +139,11 @@ journey("Markdown keeps the other branches, and an old draft overwrites nothing"
   await expect(documents(page)).toHaveText([/^Old draftRun/, /^Current.*1 branch/]);
 });
 
-journey("after Reset, a put is not sent to a node that is gone", FREE, async ({ page }) => {
+journey("after New cluster, a put is not sent to a node that is gone", FREE, async ({ page }) => {
   await perform(page, "Add node");
   await page.getByText("More options").click();
   await page.getByLabel("Send to", { exact: true }).selectOption("n6");
-  await button(page, "Reset").click();
+  await button(page, "New cluster").click();
   await perform(page, "Put");
   assert.match(await text(page), /put basket/);
 });
@@ -153,7 +153,7 @@ eachSeed(import.meta, 2, (seed) => {
     const random = randomIntegers(seed);
     let other;
     const detours = {
-      reset: () => button(page, "Reset").click(),
+      reset: () => button(page, "New cluster").click(),
       free: () => button(page, "Free play").click(),
       example: () => page.evaluate(() => { location.hash = "open=the-write-that-survives"; }),
       link: () => page.evaluate(() => { location.hash = dynamo.link(); }),

@@ -1,4 +1,4 @@
-// Seeded random clicks in free play: no enabled control is rejected, and nothing but Reset replaces
+// Seeded random clicks in free play: no enabled control is rejected, and nothing but New cluster replaces
 // the user's run. Every sequence includes the list of steps, Traffic and Present.
 import assert from "node:assert/strict";
 import { journey } from "../helpers/journey.mjs";
@@ -37,7 +37,7 @@ async function click({ seed, length }) {
   async function press(control) {
     if (!control) return null;
     const [label, wasOwn, oldNotice] = [name(control), isOwn(), document.querySelector(".notice")?.textContent];
-    const mayRemove = /^(Reset|Undo|Redo)$/.test(label) || control.closest(".step-change") || label === "Delete" && control.closest(".steps");
+    const mayRemove = /^(New cluster|Undo|Redo)$/.test(label) || control.closest(".step-change") || label === "Delete" && control.closest(".steps");
     if (wasOwn) own = work();
     if (control.matches("select")) control.selectedIndex = Math.floor(random() * control.length);
     // A minute of traffic in each frame would fill the run.
@@ -56,7 +56,7 @@ async function click({ seed, length }) {
   // The steps of a detour, each a function that finds its control once the page shows it.
   const detours = [
     [() => named("header", "Tools"), () => named(".tool-list", "Faults and partitions")],
-    [() => named("header", "Examples"), () => any(controls(".gallery")), () => any(controls(".cluster")), () => named(".cluster", "Reset"), () => named("header", "Free play")],
+    [() => named("header", "Examples"), () => any(controls(".gallery")), () => any(controls(".cluster")), () => named(".cluster", "New cluster"), () => named("header", "Free play")],
     [() => named("header", "Tour"), () => document.querySelector("button.next"), () => named("header", "Free play")],
     [() => named("header", "Undo")],
   ];
@@ -66,7 +66,7 @@ async function click({ seed, length }) {
     ["Traffic", [...some(4, ".cluster", ".write"), () => controls(".cluster").find((it) => name(it) === "Traffic" && it.ariaChecked === "true")]],
     ["Present", [...some(4, ".timebar", ".stage-room"), () => named(".timebar", "Exit")]],
   ]);
-  const parts = [".cluster", ".cluster", ".write", ".write", ".modes", ".mode", ".stage-room", ".card-room", ".tool .nodes-list", ".tool .nodes-list", ".steps", ".merge", ".timebar"];
+  const parts = [".cluster", ".cluster", ".write", ".write", ".modes", ".mode", ".status", ".stage-room", ".card-room", ".tool .nodes-list", ".tool .nodes-list", ".steps", ".merge", ".timebar"];
   function nextSteps() {
     if (document.querySelector("dialog[open]")) return some(1);
     const label = any([...required.keys()]);
@@ -89,7 +89,7 @@ async function click({ seed, length }) {
 }
 
 eachSeed(import.meta, 1, (seed) => {
-  journey("in random clicks no enabled control is rejected, and only Reset replaces the user's run", { hash: "#free" }, async ({ page, problems }) => {
+  journey("in random clicks no enabled control is rejected, and only New cluster replaces the user's run", { hash: "#free" }, async ({ page, problems }) => {
     const failure = await page.evaluate(click, { seed: randomIntegers(seed)(2 ** 32), length: LENGTH });
     assert.ok(!failure, [...problems, failure].join("\n"));
   });

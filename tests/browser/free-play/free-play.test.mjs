@@ -47,7 +47,7 @@ journey("a put succeeds right after N, R and W are set to 5, 4 and 4", FREE, asy
 journey("a change of N that waits for a crashed node says so, and W cannot outrun it", FREE, async ({ page }) => {
   await perform(page, "Crash a replica");
   await quorum(page, "N").selectOption("5");
-  await page.locator(".cluster-status").getByText("is waiting for n3").waitFor();
+  await page.locator(".status").getByText("is waiting for n3").waitFor();
   assert.deepEqual(await quorum(page, "W").locator("option").allTextContents(), ["1", "2", "3"]);
 });
 
@@ -63,7 +63,7 @@ journey("a strict quorum fails in a partition and succeeds after healing; reset 
   await answer(page).getByText(/^Put succeeded/).waitFor();
 
   const state = async () => [await sloppy.isChecked(), await quorum(page, "W").inputValue(), /put/.test(await text(page))];
-  await perform(page, "Reset");
+  await perform(page, "New cluster");
   assert.deepEqual(await state(), [true, "2", false]);
   await perform(page, "Undo");
   assert.deepEqual(await state(), [false, "3", true]);

@@ -41,7 +41,7 @@ for (const [name, screen] of Object.entries(SCREENS)) {
     for (const [verb, client] of [["Put"], ["Put", "c2"], ["Get"], ["Crash a replica"], ["Put"], ["Put"], ["Crash a replica"], ["Put"], ["Put"]]) {
       await (verb.startsWith("Crash") ? button(page, verb).click() : ask(page, verb, { client }));
       await stayed(verb);
-      const others = [...verb === "Get" ? ["Merge siblings"] : [], "Put", "Get", "Crash a replica", "Partition", "Create a conflict", ...screen.hasTouch ? ["Restart a node"] : ["Add node", "Reset"]];
+      const others = [...verb === "Get" ? ["Merge siblings"] : [], "Put", "Get", "Crash a replica", "Partition", "Create a conflict", ...screen.hasTouch ? ["Restart a node"] : ["Add node", "New cluster"]];
       for (const it of [answer(page), ...others.map((it) => button(page, it))]) assert.ok(await isWhole(it), `${it} after ${verb}: ${await it.innerText()}`);
     }
     assert.match(await text(page), /crash n3\n[^]*crash n2\n/);
@@ -91,9 +91,9 @@ journey("in a low window a failure's reason and a membership notice need no scro
   const stayed = await watching(page);
   for (const action of ["Add node", "Put"]) await perform(page, action);
   await stayed("a failure");
-  await expect(page.locator(".cluster-status")).toContainText("is waiting for n2, n3");
+  await expect(page.locator(".status")).toContainText("is waiting for n2 and n3");
   await expect(answer(page).locator("p.stored-on")).toBeVisible();
-  for (const it of [answer(page), page.locator(".cluster-status")]) assert.ok(await isWhole(it), `${it}`);
+  for (const it of [answer(page), page.locator(".status")]) assert.ok(await isWhole(it), `${it}`);
 });
 
 journey("the space between groups is larger than within them, and grows with the panel", FREE, async ({ page }) => {

@@ -27,7 +27,7 @@ journey("the main job at two seconds a click has the script of a patient user", 
     await page.getByRole("button", { name: /^Union/ }).click();
     await press(page, ["Put merged value", "Create a conflict", "Put both", "Get"], millis);
     scripts.push(await text(page));
-    await button(page, "Reset").click();
+    await button(page, "New cluster").click();
   }
   assert.equal(scripts[0], scripts[1]);
 });

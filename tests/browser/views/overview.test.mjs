@@ -36,7 +36,7 @@ journey("the main job works on several keys: put, crash, handoff, partition, mer
   await put({ client: "c1", value: "milk, jam" });
   await put({ client: "c2", value: "milk, ham" });
   await stage(page).getByText("1 conflict").waitFor();
-  await page.locator(".cluster").getByRole("button", { name: "Heal" }).click();
+  await page.locator(".cluster").getByRole("button", { name: "Heal", exact: true }).click();
   await later(page, 5);
   await onRing(page, "Key basket").click();
   await isIn(page, "One key");

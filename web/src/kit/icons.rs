@@ -14,6 +14,7 @@ pub enum Icon {
     Present,
     Up,
     Down,
+    Unfold,
 }
 
 impl Icon {
@@ -26,6 +27,7 @@ impl Icon {
             Icon::Edit => "M3 13l.7-3.2 7-7 2.5 2.5-7 7zM9.3 4.2l2.5 2.5",
             Icon::Up => "M8 13V3M4 7l4-4 4 4",
             Icon::Down => "M8 3v10M4 9l4 4 4-4",
+            Icon::Unfold => "M4 10l4-4 4 4",
             Icon::Present => "M2 3h12v8H2zM8 11v2.5M5.5 13.5h5",
             Icon::Shrink => "M13.5 6.5h-4v-4m0 4L14 2M2.5 9.5h4v4m0-4L2 14",
         };

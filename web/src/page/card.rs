@@ -34,7 +34,7 @@ pub fn Card(props: &CardProps) -> Html {
     let dispatch = use_dispatch();
     // On a phone the card covers everything else, so it closes after a command or when a tool is
     // opened. Beside the health chart it covers the tool.
-    let has_chart = shown.report.is_some();
+    let has_chart = shown.open_chart().is_some();
     let is_narrow = !use_media(WIDE);
     let now = (shown.tree.clone(), props.tool);
     let before = use_mut_ref(|| now.clone());

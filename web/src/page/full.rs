@@ -26,6 +26,7 @@ use crate::kit::prelude::*;
 use crate::lesson::feedback::feedback;
 use crate::lesson::score::use_stored_results;
 use crate::lesson::slide;
+use crate::panels::status::{ClusterStatus, Place};
 use crate::platform::presentation::use_presenting;
 use crate::platform::{skip, theme};
 use crate::state::store::use_dispatch;
@@ -95,6 +96,8 @@ pub fn Page(props: &PageProps) -> Html {
     // The Load view has the same counts as the middle of the ring.
     let is_counted = room == Room::Wide && view == Some(Tab::Load);
     let editing = dispatch.workspace().editing(session.handle()).map(String::from);
+    let has_controls = regions.panel == Some(Part::Desk(Desk::Controls));
+    let status = shown.status.clone().filter(|_| has_controls);
     let parts = Parts {
         header: html! {
             <>
@@ -109,10 +112,10 @@ pub fn Page(props: &PageProps) -> Html {
             if !wanted.is_text_only { <RingArea session={session.clone()} shown={shown.clone()} {is_counted} notes={below_ring} /> }
         },
         merge: merge_table(shown),
-        notice: notes.unwrap_or_default(),
+        notice: html! { <>{ notes.unwrap_or_default() }<ClusterStatus {status} place={Place::Stage} /></> },
         views: views.or(totals.map(|it| pane("", it, Html::default()))).unwrap_or_default(),
         chart: shown
-            .chart()
+            .open_chart()
             .map(|report| html! { <HealthPanel {report} now={session.playhead().time} /> }),
         tools: html! { <Tools {tool} {is_staged} shown={shown.clone()} now={tools::now(session)} {theme} {on_open} /> },
         card: html! { if wanted.has_card { <Card shown={shown.clone()} {tool} /> } },

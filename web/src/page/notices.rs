@@ -37,7 +37,7 @@ pub fn Notices(props: &NoticesProps) -> Html {
             move || drop(fades)
         }
     });
-    let Some(Notice { number, is_error, text, percent }) = props.notice.clone() else {
+    let Some(Notice { number, is_error, is_brief, text, percent }) = props.notice.clone() else {
         return html! {};
     };
     let save = (text == UNSTORED).then(|| {
@@ -46,12 +46,14 @@ pub fn Notices(props: &NoticesProps) -> Html {
         tag::button("button is-small is-main", say::tool::SAVE, onclick)
     });
     html! {
-        <aside key={number} class={classes!("notice", is_error.then_some("is-error"), save.is_some().then_some("is-unstored"))} aria-label={say::page::NOTICE}>
+        <aside key={number} class={classes!(if is_brief { "aside" } else { "notice" }, is_error.then_some("is-error"), save.is_some().then_some("is-unstored"))} aria-label={say::page::NOTICE}>
             <p role={is_error.then_some("alert")} data-say={(!is_error).then_some("notice")} data-say-id={number.to_string()}>{ text }</p>
             if let Some(percent) = percent { <progress max="100" value={percent.to_string()} aria-label="Simulated" /> }
             { save }
-            <button type="button" class="button is-small"
-                onclick={dispatch.callback::<MouseEvent>(Action::Quiet(number))}>{ if percent.is_some() { "Stop" } else { say::room::DISMISS } }</button>
+            if !is_brief {
+                <button type="button" class="button is-small"
+                    onclick={dispatch.callback::<MouseEvent>(Action::Quiet(number))}>{ if percent.is_some() { "Stop" } else { say::room::DISMISS } }</button>
+            }
         </aside>
     }
 }

@@ -156,7 +156,7 @@ impl Regions {
                 // An explanation has the whole column, unless the diagram numbers its messages.
                 let explains =
                     shown.why.is_some() && tool.is_none() && wanted.view != Some(Tab::Messages);
-                match side.is_none() || shown.report.is_some() || explains {
+                match side.is_none() || shown.open_chart().is_some() || explains {
                     true => Regions { panel, side: card.or(side), ..ring },
                     false => Regions { panel, side, detail: card, ..ring },
                 }
@@ -165,7 +165,7 @@ impl Regions {
                 Some(stage) => {
                     let is_diagram = matches!(wanted.view, Some(Tab::Messages | Tab::Merkle));
                     let is_tight =
-                        is_diagram || shown.report.is_some() || shown.step_view.takes_stage;
+                        is_diagram || shown.open_chart().is_some() || shown.step_view.takes_stage;
                     let inset = Some(if is_tight { Part::Caption } else { Part::Ring });
                     Regions { stage, inset, panel: card.or(views.and(desk)), ..ring }
                 }

@@ -14,13 +14,14 @@ use dynamo_words as say;
 
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::panels::merge::MergeTable;
 use crate::platform::skip;
 use crate::stage::captions::Captions;
 use crate::stage::notes::Notes;
 use crate::stage::pair::Rings;
 use crate::stage::summary::summary;
-use crate::stage::{Sight, Stage, lagging};
+use crate::stage::{Sight, Stage};
 use crate::state::store::use_dispatch;
 
 /// What the ring is drawn from.
@@ -85,25 +86,24 @@ pub fn RingArea(props: &RingProps) -> Html {
         }
     });
     let dispatch = use_dispatch();
-    let offer = props.is_editable.then(|| lagging::caption(session, shown, &dispatch)).flatten();
+    let race = session.race_offer().filter(|_| session.notice.is_none()).map(|label| {
+        let button = tag::button("link", label, dispatch.callback::<MouseEvent>(Action::AvoidRace));
+        html! { <p class="aside" data-say="text">{ button }</p> }
+    });
     let class = classes!(
         "stage-room",
         session.selection.cutting.then_some("is-cutting"),
         props.is_counted.then_some("is-counted"),
-        shown.report.is_some().then_some("is-brief"),
+        shown.open_chart().is_some().then_some("is-brief"),
     );
     html! {
         <section {class} aria-label={say::room::STAGE}>
             { Html::clone(&entrance) }
             <Ring ..props.clone() />
-            if let Some(offer) = offer {
-                { offer }
-            } else {
-                <Captions shown={shown.clone()} held={session.caption()} playing={session.player.is_playing()} {is_paced}
-                    fixed={player.fixed_caption().map(String::from).or_else(|| trees::caption(session, shown))} advice={session.advice()} />
-            }
+            <Captions shown={shown.clone()} held={session.caption()} playing={session.player.is_playing()} {is_paced}
+                fixed={player.fixed_caption().map(String::from).or_else(|| trees::caption(session, shown))} advice={session.advice()} />
             { props.corner.clone() }
-            <div class="stage-notes"><Notes shown={shown.clone()} />{ props.notes.clone() }</div>
+            <div class="stage-notes"><Notes shown={shown.clone()} />{ props.notes.clone() }{ race }</div>
         </section>
     }
 }
@@ -135,6 +135,7 @@ fn Ring(props: &RingProps) -> Html {
         has_shortcuts: session.has_shortcuts(),
         pick: lit(session, shown),
         marked: session.marked_nodes(),
+        hidden: if props.is_editable { shown.hidden_nodes() } else { Vec::new() },
         quorums: shown.quorums(),
         focus: shown.why.as_ref().and_then(|it| it.key.clone()).or_else(|| shown.focus.clone()),
         ..Sight::new(&shown.run, shown.view.clone(), shown.events, &session.selection)

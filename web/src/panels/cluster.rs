@@ -1,6 +1,5 @@
 //! The groups of free play that follow the request: the quorum, and what to break.
 
-mod ailing;
 mod breaking;
 pub(super) mod offer;
 pub(super) mod settings;
@@ -33,8 +32,8 @@ pub enum Part {
 pub struct ClusterProps {
     /// The run at the current moment.
     pub shown: Shown,
-    /// Whether this is free play, which has Reset and a few more controls. A lesson or an embed keeps
-    /// its author's setup.
+    /// Whether this is free play, which has "New cluster" and a few more controls. A lesson or an
+    /// embed keeps its author's setup.
     pub can_reset: bool,
     /// Which controls are shown.
     pub part: Part,
@@ -61,11 +60,7 @@ impl Groups {
         let key = props.shown.focus.clone().or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok())?;
         let turn = &ClusterProps { shown: props.shown.in_turn(), ..*props };
         let settings = turn.has_quorum().then(|| Settings::of(turn, &key));
-        Some(Groups {
-            settings,
-            breaking: Breaking::of(turn, &key, &props.shown.view),
-            part: props.part,
-        })
+        Some(Groups { settings, breaking: Breaking::of(turn, &key), part: props.part })
     }
 }
 

@@ -27,7 +27,7 @@ use crate::state::store::{Dispatch, use_dispatch};
 use wording::{Wording, heading, question, wording};
 
 const NOT_SHOWN: &str = "This could not be shown in the present run, so nothing was added. \
-    Try again with the default timeouts and latency, or after Reset.";
+    Try again with the default timeouts and latency, or on a new cluster.";
 
 /// The last demonstration, and the run that it made.
 type Last = Option<(Risk, SharedRun)>;

@@ -9,6 +9,8 @@ use dynamo_scene::shape::Point;
 use dynamo_scene::stage::{knife_at, lasso_at, marks_at};
 use dynamo_scene::{Item, Shape};
 use dynamo_scene::{Knife, Lasso, NoCut, Pick, Stops, Touch, cut_off};
+use dynamo_session::shown::sight::Sight;
+use dynamo_sim::script::Cut;
 use dynamo_sim::{Command, View};
 use dynamo_words as say;
 
@@ -116,13 +118,19 @@ impl Hand {
     }
 
     /// Cuts the network as the finished line shows.
-    pub fn finish(&self, view: &View, line: &[Point]) {
+    pub fn finish(&self, sight: &Sight, line: &[Point]) {
+        let view = &sight.view;
         self.rest();
-        match meaning(view, self.size, line) {
+        match meaning(&sight.drawn(), self.size, line) {
             Stroke::Nothing => {}
             Stroke::Around(lasso) => self.cut(view, &lasso.inside),
             Stroke::Across(knife) if *self.stops == Stops::Both || !self.is_out => {
-                self.on_command.emit(knife.command());
+                let mut command = knife.command();
+                // A node in no group would carry gossip between the sides.
+                if let Command::Cut(Cut::Groups(groups)) = &mut command {
+                    groups[0].extend(sight.hidden.iter().copied().map(Endpoint::Node));
+                }
+                self.on_command.emit(command);
                 self.put_away();
             }
             Stroke::Across(knife) => {

@@ -71,7 +71,7 @@ impl Press {
         let touch = match &item {
             Some(item) => sight.touch(frame, item),
             None if sight.mode != Mode::Key => None,
-            None => in_crowd_at(&sight.view, frame.size, place, REACH).map(Touch::Pick),
+            None => in_crowd_at(&sight.drawn(), frame.size, place, REACH).map(Touch::Pick),
         };
         Some(Press {
             pointer: event.pointer_id(),

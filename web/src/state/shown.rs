@@ -8,6 +8,7 @@ use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::health::Report;
 use dynamo_session::shown::pair::{Beside, Cache, beside};
+use dynamo_session::shown::watch::Watch;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::{Cursor, View};
 
@@ -41,6 +42,7 @@ pub fn use_shown(session: &Session) -> Shown {
     let step_view = use_step_view(session);
     let report = use_report(session, &step_view);
     let merging = session.selection.merging.clone().filter(|it| why.is_none() && it.is_due(&view));
+    let status = use_mut_ref(Watch::default).borrow_mut().status(session, &view);
     Shown {
         tree: session.document.tree.clone(),
         place: session.document.place,
@@ -58,6 +60,7 @@ pub fn use_shown(session: &Session) -> Shown {
         report,
         step_view,
         rest: session.rest().cloned(),
+        status,
     }
 }
 

@@ -18,7 +18,7 @@ pub(crate) fn key_words(key: &Key) -> String {
 
 /// A text cut to at most this many characters, its end marked if something is missing. Line
 /// breaks and other controls become spaces.
-pub(crate) fn shortened(text: &str, most: usize) -> String {
+pub fn shortened(text: &str, most: usize) -> String {
     let plain = |c: char| if c.is_control() { ' ' } else { c };
     if text.chars().count() <= most {
         return text.chars().map(plain).collect();
@@ -29,7 +29,7 @@ pub(crate) fn shortened(text: &str, most: usize) -> String {
 }
 
 /// Names in a row: `n1`, `n1 and n2`, `n1, n2 and n3`.
-pub(crate) fn listed<T: ToString>(names: &[T]) -> String {
+pub fn listed<T: ToString>(names: &[T]) -> String {
     let names: Vec<String> = names.iter().map(ToString::to_string).collect();
     match names.split_last() {
         None => say::common::NONE.into(),

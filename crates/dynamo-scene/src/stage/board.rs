@@ -85,6 +85,7 @@ impl Board {
             labels::paint_states(tiles, &mut room, labels);
             labels::paint_holders(tiles, &mut room, plan, labels);
         }
+        tiles::conditions::paint(scene, tiles, &mut room, labels);
         paths::paint_names(scene, trail, &mut room, labels);
         *other_keys = keys::paint_labels(scene, marker.at, &mut room, labels);
         labels::paint(scene, &mut room, labels);
@@ -108,6 +109,7 @@ impl Board {
         let mut board = Board { tiles, ..Board::default() };
         board.heal = heal(scene, &mut room, &mut Area::default());
         let labels = &mut board.labels;
+        tiles::conditions::paint(scene, &board.tiles, &mut room, labels);
         match overview {
             Overview::Keys(placement) => {
                 let spokes = Spokes::of(scene, placement);

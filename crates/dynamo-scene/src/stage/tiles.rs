@@ -2,6 +2,7 @@
 
 pub(super) mod card;
 pub(super) mod clients;
+pub(super) mod conditions;
 pub(super) mod content;
 pub(super) mod context;
 pub(super) mod nodes;

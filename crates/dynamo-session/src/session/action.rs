@@ -31,6 +31,8 @@ pub enum Action {
     Presenting(Presenting),
     Undo,
     Redo,
+    /// Moves the crash that has interrupted a request behind that request.
+    AvoidRace,
     /// Shows a notice.
     Say(String),
     /// Shows a notice about a failure.
@@ -91,7 +93,7 @@ impl Action {
             // These interrupt playback themselves, once they have seen whether the picture moves.
             Now(_) | InTurn(_) | Playback(_) | Touring(_) => Interrupts::Search,
             Navigate(_) | Explain(_) | Branching(_) | Merge(_) | Read(_) | Presenting(_) | Undo
-            | Redo => Interrupts::Playback,
+            | Redo | AvoidRace => Interrupts::Playback,
         }
     }
 }
@@ -116,6 +118,7 @@ impl Session {
             Action::Presenting(action) => self.change_presentation(action),
             Action::Undo => self.undo(),
             Action::Redo => self.redo(),
+            Action::AvoidRace => self.avoid_race()?,
             Action::Say(text) => self.say(text, false),
             Action::Fail(text) => self.say(text, true),
             Action::Quiet(number) => self.dismiss(number),

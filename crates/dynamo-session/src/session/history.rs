@@ -32,7 +32,7 @@ impl Session {
         self.leave_variant();
         let snapshot = self.snapshot();
         Rc::make_mut(&mut self.trail.history).record(snapshot);
-        self.notice = None;
+        (self.notice, self.pending.race) = (None, None);
     }
 
     /// Makes a change that adds nothing to undo.
@@ -44,14 +44,21 @@ impl Session {
     }
 
     pub(super) fn undo(&mut self) {
-        let is_done = self.can_undo() && self.travel(Way::Back);
-        self.say(if is_done { say::act::UNDONE } else { say::act::NOTHING_TO_UNDO }.into(), false);
+        let later = self.document.clone();
+        if !(self.can_undo() && self.travel(Way::Back)) {
+            return self.say_briefly(say::act::NOTHING_TO_UNDO.into());
+        }
+        let text = later.change_since(&self.document).map(|change| format!("Undone: {change}."));
+        self.say_briefly(text.unwrap_or(say::act::UNDONE.into()));
     }
 
     pub(super) fn redo(&mut self) {
-        let is_done = self.travel(Way::Forward);
-        let text = if is_done { say::controls::REDONE } else { say::controls::NOTHING_TO_REDO };
-        self.say(text.into(), false);
+        let earlier = self.document.clone();
+        if !self.travel(Way::Forward) {
+            return self.say_briefly(say::controls::NOTHING_TO_REDO.into());
+        }
+        let text = self.document.change_since(&earlier).map(|change| format!("Redone: {change}."));
+        self.say_briefly(text.unwrap_or(say::controls::REDONE.into()));
     }
 
     fn travel(&mut self, way: Way) -> bool {

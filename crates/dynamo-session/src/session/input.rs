@@ -30,6 +30,8 @@ pub enum Input {
     Tokens(u16),
     /// A button of the Merkle mode.
     Merkle(MerkleStep),
+    /// Ends every fault, and repairs what then still differs.
+    Recover,
     /// A command exactly as it is written. No time passes.
     Verbatim(Command),
     /// Steps for the end of the run.
@@ -60,7 +62,7 @@ impl Input {
         match self {
             Verbatim(_) | Plan(_) | WhatIf(..) | Hold(_) => true,
             Command(_) | Request(_) | Stages(_) | Preset(_) | Conflict(_) | AddKeys(_)
-            | Tokens(_) | Merkle(_) => false,
+            | Tokens(_) | Merkle(_) | Recover => false,
         }
     }
 }
@@ -83,6 +85,7 @@ impl Session {
         self.take_up_step();
         let has_rewound = !input.has_own_time() && self.rewind_exercise();
         let is_attempt = self.extends_attempt();
+        let branches = self.document.tree.branches().len();
         match input {
             Input::Command(command) => self.submit(command),
             Input::Request(request) => self.submit_request(request),
@@ -92,6 +95,7 @@ impl Session {
             Input::AddKeys(count) => self.add_keys(count, None),
             Input::Merkle(step) => self.take_merkle_step(step),
             Input::Tokens(count) => self.set_tokens(count),
+            Input::Recover => self.recover(),
             Input::Verbatim(command) => self.act(command),
             Input::Plan(plan) => self.perform(&plan),
             Input::WhatIf(id, delay) => self.what_if(id, delay),
@@ -99,6 +103,10 @@ impl Session {
         }?;
         if is_attempt {
             self.note_attempt();
+        }
+        let has_branched = self.document.tree.branches().len() > branches;
+        if has_branched && self.has_status() && self.notice.is_none() {
+            self.say_briefly("This starts a branch. The original run is kept.".into());
         }
         if has_rewound && self.notice.is_none() {
             self.say(dynamo_words::exercise::REWOUND.into(), false);

@@ -96,7 +96,13 @@ impl Session {
             if !loading.waiting.is_empty() && self.awaited().is_some() {
                 text += " Your action follows.";
             }
-            self.notice = Some(Notice { number: loading.notice, is_error: false, text, percent });
+            self.notice = Some(Notice {
+                number: loading.notice,
+                is_error: false,
+                is_brief: false,
+                text,
+                percent,
+            });
         }
     }
 

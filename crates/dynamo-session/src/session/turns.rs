@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use dynamo_scene::steps::Kind;
 use dynamo_sim::script::MessageFault;
-use dynamo_sim::{Command, Moment, View, hold};
+use dynamo_sim::{Command, Moment, View, hold, reach};
 
 use super::{Input, Session};
 use crate::document::Document;
@@ -84,7 +84,12 @@ impl Session {
     /// While earlier clicks wait, a command at the moment on screen would overtake them.
     pub(super) fn give_now(&mut self, input: Input) -> Result<(), String> {
         match self.rest().filter(|_| self.player.is_lagging()) {
-            None => self.give(input),
+            None => {
+                let race = self.race_of(&input);
+                self.give(input)?;
+                self.pending.race = race;
+                Ok(())
+            }
             Some(rest) if misses_message(&input, rest.view()) => Err(ARRIVED.into()),
             Some(_) => self.give_in_turn(input),
         }
@@ -134,7 +139,7 @@ fn is_repeated(input: &Input, rest: &View) -> bool {
     match input {
         Input::Command(Command::Crash(node)) => is_up(node) == Some(false),
         Input::Command(Command::Restart(node)) => is_up(node) == Some(true),
-        Input::Command(Command::Heal) => rest.links.cuts.is_empty(),
+        Input::Command(Command::Heal) => reach::are_all_open(&rest.links),
         Input::Command(Command::Message(_, MessageFault::Deliver)) => misses_message(input, rest),
         _ => false,
     }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use dynamo_core::{Key, NodeId, RequestId};
+use dynamo_core::{Key, MessageName, NodeId, RequestId};
 use dynamo_scene::layout::Size;
 use dynamo_scene::stage::{Drawing, Geometry, POWER, Quorums, Trail};
 use dynamo_scene::steps::Kind;
@@ -48,6 +48,8 @@ pub struct Sight {
     pub has_only_power: bool,
     /// The nodes whose power buttons are marked.
     pub marked: Vec<NodeId>,
+    /// The nodes that have no tile, because they have left.
+    pub hidden: Vec<NodeId>,
 }
 
 /// The room that a stage has, and whether its nodes can be crashed on it.
@@ -99,7 +101,21 @@ impl Sight {
             has_shortcuts: true,
             has_only_power: false,
             marked: Vec::new(),
+            hidden: Vec::new(),
         }
+    }
+
+    /// The view that is laid out: without the hidden nodes and their messages.
+    pub fn drawn(&self) -> Rc<View> {
+        let mut drawn = self.view.clone();
+        for &node in &self.hidden {
+            let view = Rc::make_mut(&mut drawn);
+            let is_of_others = |name: &MessageName| ![name.from, name.to].contains(&node.into());
+            view.nodes.remove(&node);
+            view.flights.retain(|_, flight| is_of_others(&flight.name));
+            view.losses.retain(|lost| is_of_others(&lost.flight.name));
+        }
+        drawn
     }
 
     /// The caption below it.
@@ -135,6 +151,7 @@ impl Sight {
             && self.has_shortcuts == other.has_shortcuts
             && self.has_only_power == other.has_only_power
             && self.marked == other.marked
+            && self.hidden == other.hidden
     }
 
     /// Some layers. The trail is brought up to date if they need it.
@@ -169,7 +186,7 @@ impl Sight {
         let is_between_steps = self.is_animated || steps.resting(view.moment).is_none();
         let drawing = Drawing {
             wait: steps.wait(view.moment).filter(|_| is_between_steps),
-            view,
+            view: &self.drawn(),
             size: Size { mode: self.mode, ..frame.size },
             eyes: self.eyes,
             focus,

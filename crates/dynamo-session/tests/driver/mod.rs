@@ -167,6 +167,7 @@ pub fn shown(session: &Session, moment: Moment) -> Shown {
         report: None,
         step_view: Rc::default(),
         rest: session.rest().cloned(),
+        status: None,
     }
 }
 

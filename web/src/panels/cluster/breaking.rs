@@ -1,27 +1,29 @@
 //! The group of faults, membership changes and traffic. Each button has a fixed place.
 
+use std::rc::Rc;
+
 use dynamo_core::Key;
-use dynamo_scene::Pick;
 use dynamo_session::commands::offers;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Action, Navigate, Select};
+use dynamo_session::status::{Status, has_departed};
+use dynamo_sim::Command;
 use dynamo_sim::script::Workload;
-use dynamo_sim::{Command, View};
 use dynamo_words as say;
 
-use super::ailing::{Ailing, AilingProps};
 use super::offer::{Offer, Press};
 use super::{ClusterProps, Part, group};
 use crate::kit::prelude::*;
 use crate::kit::tag;
+use crate::panels::status::{ClusterStatus, Place};
 use crate::state::store::Dispatch;
 
 #[derive(PartialEq)]
 pub struct Breaking {
     offers: Vec<Offer>,
-    ailing: AilingProps,
+    status: Option<Rc<Status>>,
     /// The running workload, and the one that the switch would start.
     traffic: Option<Workload>,
     next_traffic: Workload,
@@ -29,21 +31,22 @@ pub struct Breaking {
 }
 
 impl Breaking {
-    pub fn of(props: &ClusterProps, key: &Key, on_screen: &View) -> Breaking {
+    pub fn of(props: &ClusterProps, key: &Key) -> Breaking {
         let ClusterProps { shown, can_reset, part, topic } = props;
         let (view, loads) = (&shown.view, &shown.run.index().loads);
         let preset = |name: &str, preset| Offer::preset(name, shown, key, preset);
-        let selected = if let Some(Pick::Node(node)) = shown.pick { Some(node) } else { None };
-        let removable = offers::removable(view, selected)
-            .filter(|_| matches!(topic, Topic::AllKeys | Topic::Gossip));
         let has_faults = matches!(part, Part::All | Part::Faults);
         let mut all = Vec::new();
         if has_faults {
             all.push(preset(say::controls::CRASH, Preset::CrashReplica).shortened("Crash"));
         }
-        // On a phone, the Restart button of each node is below the window.
+        // On a phone, the status has only small buttons.
         if *can_reset && *part == Part::Faults {
-            let press = match view.nodes.iter().find(|(_, node)| !node.is_up()) {
+            let press = match view
+                .nodes
+                .iter()
+                .find(|(id, node)| !node.is_up() && !has_departed(view, **id))
+            {
                 Some((id, _)) => Press::Do(Command::Restart(*id)),
                 None => Press::Blocked("No node is down.".into()),
             };
@@ -71,7 +74,7 @@ impl Breaking {
         }
         Breaking {
             offers: all,
-            ailing: AilingProps::of(shown, key, removable, on_screen),
+            status: shown.status.clone(),
             traffic: loads.at(view.moment),
             next_traffic: loads.next_traffic(view.moment),
             can_reset: *can_reset,
@@ -87,7 +90,7 @@ impl Breaking {
             html! { <button type="button" class="link" {title} onclick={dispatch.callback::<MouseEvent>(action)}>{ text }</button> }
         };
         let reset = html! {
-            if self.can_reset { { link(say::controls::RESET.into(), "Start again with a new cluster", Action::Navigate(Navigate::Reset)) } }
+            if self.can_reset { { link("New cluster".into(), "Start again without your data and steps", Action::Navigate(Navigate::Reset)) } }
         };
         let other = if self.traffic.is_some() { Workload::off() } else { self.next_traffic };
         let toggle = dispatch.callback::<MouseEvent>(Action::in_turn(Command::Workload(other)));
@@ -105,7 +108,8 @@ impl Breaking {
                     <button type="button" class="button" role="switch" aria-checked={self.traffic.is_some().to_string()}
                         title={say::traffic::ABOUT} onclick={toggle}>{ say::traffic::NAME }</button>
                 </div>
-                <div class="cluster-state"><Ailing ..self.ailing.clone() />{ rate }</div>
+                if let Some(rate) = rate { <div class="traffic-rate">{ rate }</div> }
+                <ClusterStatus status={self.status.clone()} place={if self.can_reset { Place::Column } else { Place::Embed }} />
             </>
         };
         group("Break it", reset, body)

@@ -10,6 +10,7 @@ use dynamo_core::{Endpoint, EngineKind, Key, Message, NodeId, Slot, Store, Versi
 use dynamo_sim::view::NodeView;
 use dynamo_words as say;
 
+use super::conditions::{missing_sibling, word};
 use super::content::{Content, Group, Note, State, Style};
 use crate::layout::plan::Form;
 use crate::node_class;
@@ -103,6 +104,9 @@ fn content(scene: &Scene<'_>, node: NodeId, state: &NodeView, is_coordinator: bo
     }
     let has_holder = tile.groups.iter().any(|it| it.holder.is_some());
     tile.notes.extend(conditions(scene, node, state));
+    if is_primary {
+        tile.notes.extend(missing_sibling(scene, node, state));
+    }
     tile.notes.extend(medium(scene, state));
     tile.notes.extend(other_hints(scene, node, state));
     tile.notes.extend(clock(scene, state));
@@ -252,7 +256,9 @@ fn conditions(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Vec<Note> {
             continue;
         }
         let title = format!("{}: {}", scene.view.name(node), sign.said);
-        let note = Note::new(format!("sign{index}"), Style::Sign(kind), sign.word).titled(title);
+        let mut note =
+            Note::new(format!("sign{index}"), Style::Sign(kind), sign.word).titled(title);
+        note.texts.extend(word(state).filter(|_| index == 0).map(String::from));
         notes.push(if kind == SignKind::Machine { note } else { note.optional() });
     }
     notes

@@ -317,6 +317,10 @@ impl Tile {
         self.rows == Rows::One && self.content.groups.iter().any(|group| group.holder.is_some())
     }
 
+    pub fn shows_notes(&self) -> bool {
+        !self.notes.is_empty()
+    }
+
     pub fn shows_role(&self) -> bool {
         self.roles().iter().any(|it| it.0.name == "role")
     }

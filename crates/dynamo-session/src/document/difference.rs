@@ -1,0 +1,60 @@
+//! Names the change between two states of a document, for Undo and Redo.
+
+use dynamo_scene::steps;
+use dynamo_sim::script::Line;
+use itertools::Itertools;
+
+use super::Document;
+use super::activity::Activity;
+
+/// Further steps are only counted, so that the name fits one line.
+const MOST_NAMED: usize = 2;
+
+impl Document {
+    /// The change that has led here from an earlier state: `crash n3`.
+    pub(crate) fn change_since(&self, earlier: &Document) -> Option<String> {
+        let (run, old_run) = (self.run.get(), earlier.run.get());
+        let (new, old) = (run.script(), old_run.script());
+        let is_same_document = self.identity.handle == earlier.identity.handle;
+        let name = if !is_same_document
+            && matches!(self.activity, Activity::Own)
+            && new.lines.is_empty()
+        {
+            "new cluster"
+        } else if !is_same_document && self.opened != earlier.opened {
+            "opening another run"
+        } else if new.setup != old.setup {
+            "changing the setup"
+        } else if self.tree.branches().len() < earlier.tree.branches().len() {
+            "deleting a branch"
+        } else if new.lines.len() > old.lines.len() {
+            return self.steps_beyond(&old.lines);
+        } else if new.lines.len() < old.lines.len() {
+            return Some(format!("deleting {}", earlier.steps_beyond(&new.lines)?));
+        } else if new.lines != old.lines {
+            "editing a step"
+        } else if new.about != old.about {
+            "editing the title"
+        } else {
+            return None;
+        };
+        Some(name.into())
+    }
+
+    /// The labels of the steps whose commands a shorter script lacks.
+    fn steps_beyond(&self, fewer: &[Line]) -> Option<String> {
+        let run = self.run.get();
+        let lines = &run.script().lines;
+        let common =
+            lines.iter().zip(fewer).take_while(|(one, other)| one.command == other.command).count();
+        let added = common..common + lines.len() - fewer.len();
+        let steps = self.run.index().steps.all().iter();
+        let mut own =
+            steps.filter(|step| steps::lines(run.trace(), step).any(|line| added.contains(&line)));
+        let named = own.by_ref().take(MOST_NAMED).map(|step| &step.label).join(", ");
+        match own.count() {
+            0 => Some(named).filter(|named| !named.is_empty()),
+            more => Some(format!("{named} and {more} more")),
+        }
+    }
+}

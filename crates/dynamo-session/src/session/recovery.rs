@@ -1,0 +1,70 @@
+//! Adds the commands of "Recover all" as one change, and plays them.
+
+use dynamo_core::Duration;
+use dynamo_sim::{Command, Moment};
+
+use super::Session;
+use crate::commands::plan::Plan;
+use crate::course::lecture::script_until;
+use crate::document::Edit;
+use crate::status::recovery;
+use crate::trace::order;
+use crate::trace::shared::SharedRun;
+use crate::trace::stops::Stop;
+
+impl Session {
+    /// Whether the page shows the cluster's status. Lessons, slides and the tour have their own texts.
+    pub fn has_status(&self) -> bool {
+        !self.document.is_lesson() && !self.is_lecture() && self.chapter().is_none()
+    }
+
+    pub(super) fn recover(&mut self) -> Result<(), String> {
+        if !self.has_status() || !self.has_shortcuts() {
+            return Err("Recover all is not available in a lesson or in the tour.".into());
+        }
+        self.leave_variant();
+        self.finish_step();
+        let before = self.clone();
+        self.checkpoint();
+        self.make_room(Duration::ZERO)?;
+        let Plan { commands, mut end } = self.recovery_plan();
+        if commands.is_empty() {
+            // Time alone is enough, which is no change to undo.
+            *self = before;
+        } else {
+            let later = self.make_room(end.time.since(self.playhead().time))?;
+            self.add(commands.clone())?;
+            self.remember_look_on(&commands, end);
+            self.delay_later_steps(later, &before.document)?;
+        }
+        if !self.is_live() {
+            let stop = self.look_ahead(|run| Stop::unfinished(run, end));
+            end = stop.before_next_command(&self.document.run, end).end;
+            self.player.play_to(Stop::at(end));
+        }
+        self.player.set_playing(true);
+        self.present();
+        Ok(())
+    }
+
+    /// Each command can begin a step, which would leave the user's mode unless it has a note.
+    fn remember_look_on(&mut self, commands: &[(Moment, Command)], end: Moment) {
+        let Some(Edit::Comment(_, note)) = self.document.noting(self.selection.look(), end) else {
+            return;
+        };
+        for (at, command) in commands {
+            if let Some(line) = self.document.line_of(*at, command) {
+                self.change(Edit::Comment(line, note.clone()));
+            }
+        }
+    }
+
+    /// Later steps will wait for the recovery, so it is planned without them.
+    fn recovery_plan(&self) -> Plan {
+        let (run, now) = (&self.document.run, self.playhead());
+        if order::last_command(run) > now {
+            return recovery::plan(&SharedRun::play(script_until(run, now)), now);
+        }
+        recovery::plan(run, now)
+    }
+}

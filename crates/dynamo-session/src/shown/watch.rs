@@ -1,0 +1,95 @@
+//! Keeps the status up to date. While an action plays, it keeps the damage from before: a request
+//! in flight would make that flicker, and no click or frame should pay for a survey.
+
+use std::rc::Rc;
+
+use dynamo_core::{ClientId, Key};
+use dynamo_sim::{Moment, View};
+
+use crate::session::Session;
+use crate::status::{Damage, Situation, Status};
+use crate::trace::order;
+use crate::trace::shared::SharedRun;
+
+/// All that a status depends on.
+#[derive(PartialEq)]
+struct Inputs {
+    run: SharedRun,
+    events: usize,
+    rest: Option<Moment>,
+    focus: Option<Key>,
+    client: Option<ClientId>,
+    is_playing: bool,
+    has_traffic: bool,
+    has_shortcuts: bool,
+}
+
+/// Where the disks were last surveyed.
+struct Surveyed {
+    opened: u32,
+    moment: Moment,
+}
+
+/// The last status, and what it was computed from.
+#[derive(Default)]
+pub struct Watch {
+    inputs: Option<Inputs>,
+    surveyed: Option<Surveyed>,
+    damage: Damage,
+    status: Option<Rc<Status>>,
+}
+
+impl Watch {
+    /// The status of a session, if it has one, given the cluster on screen.
+    pub fn status(&mut self, session: &Session, on_screen: &View) -> Option<Rc<Status>> {
+        if !session.has_status() {
+            *self = Watch::default();
+            return None;
+        }
+        let (run, now) = (&session.document.run, on_screen.moment);
+        let inputs = Inputs {
+            run: run.clone(),
+            events: run.events_at(now),
+            rest: session.rest().map(|rest| rest.moment),
+            focus: session.selection.focus.clone(),
+            client: session.selection.client,
+            is_playing: session.player.is_playing(),
+            has_traffic: run.index().loads.at(now).is_some(),
+            has_shortcuts: session.has_shortcuts(),
+        };
+        if self.inputs.as_ref() != Some(&inputs) {
+            self.follow_damage(session, on_screen, &inputs);
+            let (run, in_turn) =
+                session.rest().map_or((run, on_screen), |rest| (&rest.document.run, rest.view()));
+            let Inputs { is_playing, has_shortcuts, .. } = inputs;
+            let situation = Situation { run, in_turn, on_screen, is_playing, has_shortcuts };
+            self.status = Some(Rc::new(Status::of(situation, &self.damage)));
+            self.inputs = Some(inputs);
+        }
+        self.status.clone()
+    }
+
+    fn follow_damage(&mut self, session: &Session, view: &View, inputs: &Inputs) {
+        if inputs.has_traffic {
+            (self.damage, self.surveyed) = (Damage::default(), None);
+            return;
+        }
+        let (run, opened, now) = (&inputs.run, session.document.opened, view.moment);
+        let is_action = session.player.stop().is_some() || session.player.is_lagging();
+        let last =
+            self.surveyed.as_ref().filter(|last| last.opened == opened && last.moment <= now);
+        // While time runs freely, it follows the ends of steps and the seconds.
+        let period =
+            |moment: Moment| (run.index().steps.over(moment), moment.time.as_micros() / 1_000_000);
+        let holds = |last: &Surveyed| {
+            is_action
+                || period(last.moment) == period(now)
+                || order::open_request(run, now).is_some()
+        };
+        if !(inputs.is_playing && last.is_some_and(holds)) {
+            let client = inputs.client.unwrap_or(ClientId(1));
+            self.damage = Damage::of(run, view, inputs.focus.as_ref(), client);
+            self.surveyed = Some(Surveyed { opened, moment: now });
+        }
+    }
+}

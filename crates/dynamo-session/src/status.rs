@@ -1,0 +1,206 @@
+//! What is wrong with the cluster, and the way back.
+//!
+//! Faults are cheap to find, and are taken from where the next click applies. What is wrong with
+//! the data takes a survey of all disks, which `shown/watch.rs` repeats only between actions.
+
+mod faults;
+mod leftovers;
+mod membership;
+pub mod recovery;
+mod stale;
+mod survey;
+
+use dynamo_core::{ClientId, Key, NodeId};
+use dynamo_scene::words::listed;
+use dynamo_sim::{Command, View};
+
+use crate::sort::InOrder;
+use crate::trace::cluster::is_running;
+use crate::trace::shared::SharedRun;
+pub use membership::has_departed;
+use survey::Survey;
+
+/// More nodes than this are counted instead of named.
+const MOST_NAMED: usize = 3;
+
+/// What a problem is about, the most important first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Concern {
+    /// A fault that a command can end.
+    Fault,
+    /// A membership change that waits for such a fault to end.
+    Blocked,
+    /// A membership change that needs only time.
+    Changing,
+    /// Hints, or replicas that have yet to move to their new nodes.
+    Handoff,
+    /// A replica that is out of date.
+    Stale,
+    /// A setting under which replicas need not converge.
+    Setting,
+    /// What remains when replicas agree: a lost write, a resurrected value or a conflict.
+    Leftover,
+}
+
+/// A button that solves a problem.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Remedy {
+    /// Its accessible name.
+    pub name: String,
+    /// The part of that name which is shown where room is short.
+    pub label: String,
+    /// What it does.
+    pub command: Command,
+}
+
+impl Remedy {
+    fn new(name: String, command: Command) -> Remedy {
+        Remedy { label: name.clone(), name, command }
+    }
+
+    fn labelled(self, label: &str) -> Remedy {
+        Remedy { label: label.into(), ..self }
+    }
+}
+
+/// One thing that is wrong.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Problem {
+    /// What it is about.
+    pub concern: Concern,
+    /// A short sentence.
+    pub headline: String,
+    /// Its cause or its consequence. It may be empty.
+    pub detail: String,
+    /// A fault needs all of these, and any other problem one of them.
+    pub remedies: Vec<Remedy>,
+}
+
+impl Problem {
+    fn new(concern: Concern, headline: String, detail: &str) -> Problem {
+        Problem { concern, headline, detail: detail.into(), remedies: Vec::new() }
+    }
+}
+
+/// What is wrong with the stored data. The default says nothing about it.
+#[derive(Debug, Default)]
+pub struct Damage {
+    problems: Vec<Problem>,
+    /// The number of nodes that would stay stale after all hints were delivered.
+    repairs: usize,
+    is_converged: bool,
+}
+
+impl Damage {
+    /// Surveys all disks. Versions of the `focus` are named by their letters, and `client` is the
+    /// one that would get a stale key.
+    pub fn of(run: &SharedRun, view: &View, focus: Option<&Key>, client: ClientId) -> Damage {
+        let survey = Survey::of(run, view);
+        let mut problems = stale::handoffs(view, &survey);
+        problems.extend(stale::replicas(run, view, &survey, focus, client));
+        problems.extend(leftovers::all(run, view, &survey, focus));
+        Damage { problems, repairs: survey.unhinted().len(), is_converged: survey.is_converged() }
+    }
+}
+
+/// The state of the cluster at a glance.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Status {
+    /// What is wrong, the most important first.
+    pub problems: Vec<Problem>,
+    /// Whether "Recover all" is offered, because no single remedy is enough.
+    pub offers_recovery: bool,
+    is_converged: bool,
+}
+
+/// The circumstances of a status.
+#[derive(Clone, Copy)]
+pub struct Situation<'a> {
+    /// The run in which the next click applies.
+    pub run: &'a SharedRun,
+    /// The cluster at that click.
+    pub in_turn: &'a View,
+    /// The cluster in the picture.
+    pub on_screen: &'a View,
+    /// Whether time passes.
+    pub is_playing: bool,
+    /// Whether repairs may be offered. They could solve an exercise.
+    pub has_shortcuts: bool,
+}
+
+impl Status {
+    /// Combines the faults of a situation with the last known damage.
+    pub fn of(situation: Situation<'_>, damage: &Damage) -> Status {
+        let Situation { run, in_turn, on_screen, is_playing, has_shortcuts } = situation;
+        let mut problems = faults::all(run, in_turn);
+        let clicks = damage.repairs + problems.iter().map(|it| it.remedies.len()).sum::<usize>();
+        problems.extend(membership::change(run, in_turn, on_screen));
+        problems.extend(faults::settings(in_turn));
+        for mut problem in damage.problems.iter().cloned() {
+            problem.remedies.retain(|it| has_shortcuts && can_repair(run, in_turn, &it.command));
+            problems.push(problem);
+        }
+        let problems: Vec<Problem> = problems.into_iter().in_order(|it| it.concern).collect();
+        let needs_time = problems.first().is_some_and(|first| {
+            !is_playing && first.concern <= Concern::Stale && first.remedies.is_empty()
+        });
+        let offers_recovery = has_shortcuts && (clicks > 1 || needs_time);
+        Status { problems, offers_recovery, is_converged: damage.is_converged }
+    }
+
+    /// Whether nothing is broken and no replica is left behind.
+    pub fn is_healthy(&self) -> bool {
+        self.problems.iter().all(|problem| problem.concern == Concern::Leftover)
+    }
+
+    /// The most important sentence, and the next one, which may be empty.
+    pub fn summary(&self) -> [&str; 2] {
+        let health = if self.is_converged {
+            "All nodes are up, and replicas agree."
+        } else {
+            "All nodes are up."
+        };
+        match &self.problems[..] {
+            [] => [health, ""],
+            [only] if self.is_healthy() => {
+                [&only.headline, if self.is_converged { "Replicas agree." } else { "" }]
+            }
+            [first, second, ..] if second.concern < Concern::Leftover || self.is_healthy() => {
+                [&first.headline, &second.headline]
+            }
+            [first, ..] => [&first.headline, &first.detail],
+        }
+    }
+}
+
+/// The damage can be older than the last click, which may have crashed its node.
+fn can_repair(run: &SharedRun, view: &View, command: &Command) -> bool {
+    let node = match command {
+        Command::Operation(get) => get.via,
+        Command::Repair(node) => Some(*node),
+        _ => None,
+    };
+    node.is_some_and(|node| {
+        is_running(view, node) && run.refusal(view.moment, &[Command::Repair(node)]).is_none()
+    })
+}
+
+/// Nodes in a sentence: `n2 and n3`, `5 nodes`.
+fn named(view: &View, nodes: &[NodeId]) -> String {
+    let nodes = distinct(nodes.to_vec());
+    if nodes.len() > MOST_NAMED {
+        return format!("{} nodes", nodes.len());
+    }
+    listed(&nodes.iter().map(|node| view.name(*node)).collect::<Vec<_>>())
+}
+
+fn distinct(nodes: Vec<NodeId>) -> Vec<NodeId> {
+    let mut nodes = dynamo_core::collections::sorted(nodes);
+    nodes.dedup();
+    nodes
+}
+
+/// A key in a sentence.
+fn quoted(key: &Key) -> String {
+    format!("“{}”", dynamo_scene::words::shortened(key.as_str(), 20))
+}

@@ -1,0 +1,60 @@
+//! What no repair undoes: lost writes, resurrected values and conflicts.
+
+use dynamo_check::audit::Anomaly;
+use dynamo_core::{Key, RequestId};
+use dynamo_scene::replicas::merged;
+use dynamo_scene::steps::versions;
+use dynamo_sim::View;
+use dynamo_sim::trace::Ended;
+
+use super::survey::Survey;
+use super::{Concern, Problem, quoted};
+use crate::trace::shared::SharedRun;
+
+pub(super) fn all(
+    run: &SharedRun,
+    view: &View,
+    survey: &Survey<'_>,
+    focus: Option<&Key>,
+) -> Vec<Problem> {
+    let is_acknowledged = |put: &RequestId| {
+        view.requests.get(put).is_some_and(|it| matches!(it.ended, Some((_, Ended::Stored, _))))
+    };
+    let mut lost: Vec<RequestId> =
+        survey.stranded.iter().copied().filter(is_acknowledged).collect();
+    let (mut back, events) = (survey.resurrected.clone(), run.events_at(view.moment));
+    for flag in run.audit().flags().iter().filter(|flag| flag.applies_after(events)) {
+        match flag.anomaly {
+            Anomaly::LostWrite => lost.push(flag.write),
+            Anomaly::Resurrected(put)
+                if !back.contains(&put) && merged(view, &flag.key).dot_of(put).is_some() =>
+            {
+                back.push(put)
+            }
+            _ => {}
+        }
+    }
+    let sentence = |puts: &[RequestId], noun: &str, state: &str| {
+        let key = &view.requests.get(puts.first()?)?.started.key;
+        Some(match puts.len() {
+            1 if Some(key) == focus => {
+                format!("The {noun} {} is {state}.", versions(view, key, &mut puts.iter().copied()))
+            }
+            1 => format!("A {noun} of {} is {state}.", quoted(key)),
+            count => format!("{count} {noun}s are {state}."),
+        })
+    };
+    let conflicts = match survey.conflicts[..] {
+        [] => None,
+        [key] => Some(format!("{} has a conflict.", quoted(key))),
+        _ => Some(format!("{} keys have conflicts.", survey.conflicts.len())),
+    };
+    let all = [
+        (sentence(&lost, "write", "lost"), "No repair brings back what no member stores."),
+        (sentence(&back, "deleted value", "back"), "A client has to get it and delete it again."),
+        (conflicts, "A client has to get the siblings and merge them."),
+    ];
+    all.into_iter()
+        .filter_map(|(headline, detail)| Some(Problem::new(Concern::Leftover, headline?, detail)))
+        .collect()
+}

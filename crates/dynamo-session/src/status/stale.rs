@@ -1,0 +1,138 @@
+//! The hints that wait, and the replicas that stay out of date, with their causes.
+
+use dynamo_core::{ClientId, Key, NodeId, RequestId, Store};
+use dynamo_scene::steps::versions;
+use dynamo_sim::trace::DiskFault;
+use dynamo_sim::{Command, Moment, TraceEvent, View};
+use dynamo_words as say;
+
+use super::survey::{Gap, Survey};
+use super::{Concern, Problem, Remedy, distinct, named, quoted};
+use crate::trace::cluster::{are_connected, is_running};
+use crate::trace::hold::get_through;
+use crate::trace::shared::SharedRun;
+
+/// The data that nodes hand over by themselves, once they can.
+pub(super) fn handoffs(view: &View, survey: &Survey<'_>) -> Vec<Problem> {
+    let (mut owners, mut holders, mut problems) = (Vec::new(), Vec::new(), Vec::new());
+    for hint in &survey.hints {
+        if let Store::Hints(owner) = hint.slot.store {
+            owners.push(owner);
+            holders.push(hint.node);
+        }
+    }
+    if !owners.is_empty() {
+        let (owners, holders) = (named(view, &owners), named(view, &holders));
+        let headline = match survey.hints.len() {
+            1 => format!("A hint for {owners} waits on {holders}."),
+            count => format!("{count} hints for {owners} wait on {holders}."),
+        };
+        problems.push(Problem::new(Concern::Handoff, headline, ""));
+    }
+    if !survey.misplaced.is_empty() {
+        let headline = format!("Keys have yet to move from {}.", named(view, &survey.misplaced));
+        problems.push(Problem::new(Concern::Handoff, headline, ""));
+    }
+    problems
+}
+
+/// A problem for each running node that no hint is about to bring up to date.
+pub(super) fn replicas(
+    run: &SharedRun,
+    view: &View,
+    survey: &Survey<'_>,
+    focus: Option<&Key>,
+    client: ClientId,
+) -> Vec<Problem> {
+    let stays = |gap: &&Gap<'_>| {
+        is_running(view, gap.node)
+            && gap.hint.is_none_or(|holder| !are_connected(view, gap.node, holder))
+    };
+    let gaps = || survey.gaps.iter().filter(stays);
+    let problem = |node: NodeId| {
+        let own: Vec<&Gap<'_>> = gaps().filter(|gap| gap.node == node).collect();
+        let gap = own.iter().find(|gap| Some(gap.key) == focus).unwrap_or(&own[0]);
+        let (name, key) = (view.name(node), quoted(gap.key));
+        let mut remedies = Vec::new();
+        if gap.has_source {
+            let get = get_through(client, gap.key, node);
+            remedies.push(Remedy::new(format!("Get {key} to repair {name}"), get).labelled("Get"));
+        }
+        if own.iter().any(|gap| gap.has_source) {
+            let repair = Remedy::new(format!("Anti-entropy on {name}"), Command::Repair(node));
+            remedies.push(repair.labelled("Anti-entropy"));
+        }
+        let headline = format!("{name} {}.", lack(run, view, gap, own.len(), focus));
+        Problem { concern: Concern::Stale, headline, detail: cause(view, gap), remedies }
+    };
+    distinct(gaps().map(|gap| gap.node).collect()).into_iter().map(problem).collect()
+}
+
+/// What a node lacks, given one of its stale keys and their number: `missed B`.
+fn lack(run: &SharedRun, view: &View, gap: &Gap<'_>, keys: usize, focus: Option<&Key>) -> String {
+    // Only "lost B" claims that the node had stored the put, which is slow to find out.
+    let fault = |put: &RequestId| {
+        let (_, fault) = disk_faults(run, view, gap.node, *put)
+            .into_iter()
+            .find(|(moment, _)| keys > 1 || had_stored(run, *moment, gap, *put))?;
+        Some(fault)
+    };
+    let faults: Vec<Option<DiskFault>> = gap.puts.iter().map(fault).collect();
+    let first = faults.iter().flatten().next().copied();
+    let event = first.map(|fault| match fault {
+        DiskFault::Wiped => "the wipe",
+        DiskFault::BufferLost => "the crash",
+        DiskFault::Restored => "the restore",
+        _ => "a disk fault",
+    });
+    if keys > 1 {
+        let after = event.map(|event| format!(" after {event}")).unwrap_or_default();
+        return format!("is behind on {}{after}", say::number::keys(keys));
+    }
+    let what = if Some(gap.key) == focus && !gap.puts.is_empty() {
+        let alike = gap.puts.iter().zip(faults).filter(|(_, fault)| *fault == first);
+        versions(view, gap.key, &mut alike.map(|(put, _)| *put))
+    } else {
+        format!("a write to {}", quoted(gap.key))
+    };
+    match event {
+        Some(event) => format!("lost {what} in {event}"),
+        None => format!("missed {what}"),
+    }
+}
+
+/// Why hinted handoff does not close a gap.
+fn cause(view: &View, gap: &Gap<'_>) -> String {
+    match gap.hint {
+        Some(holder) if view.nodes[&holder].is_up() => {
+            format!("It cannot reach its hint on {}.", view.name(holder))
+        }
+        Some(holder) => format!("Its hint is on {}, which is down.", view.name(holder)),
+        None => "No hint will repair that.".into(),
+    }
+}
+
+/// The faults that have changed a node's replica since a put began, the latest first.
+fn disk_faults(
+    shared: &SharedRun,
+    view: &View,
+    node: NodeId,
+    put: RequestId,
+) -> Vec<(Moment, DiskFault)> {
+    let (run, Some(request)) = (shared.get(), view.requests.get(&put)) else { return Vec::new() };
+    // Every disk fault has a cue, and there are far fewer cues than records.
+    let past = shared.index().steps.cues().iter().rev().filter(|cue| cue.moment <= view.moment);
+    let faults = past.take_while(|cue| cue.moment.time >= request.at).filter_map(|cue| {
+        let record = run.trace().get(cue.record)?;
+        let TraceEvent::DiskChanged { node: of, fault, slots } = &record.event else { return None };
+        slots.iter().find(|(slot, _)| *of == node && slot.key == request.started.key)?;
+        Some((record.moment, *fault))
+    });
+    faults.collect()
+}
+
+fn had_stored(run: &SharedRun, before: Moment, gap: &Gap<'_>, put: RequestId) -> bool {
+    let run = run.get();
+    let view = run.view_at(run.previous_moment(before).unwrap_or_default());
+    view.nodes.get(&gap.node).and_then(|node| node.replica(gap.key)?.dot_of(put)).is_some()
+}

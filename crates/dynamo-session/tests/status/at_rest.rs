@@ -1,0 +1,114 @@
+//! What the stage and the line below its caption say at rest.
+
+use dynamo_scene::layout::Size;
+use dynamo_session::commands::presets::Preset;
+use dynamo_session::selection::Mode;
+use dynamo_session::session::{Action, Navigate, Playback, Select, Session};
+use dynamo_session::shown::Shown;
+use dynamo_session::shown::health::Report;
+use dynamo_session::shown::sight::{Frame, Sight};
+
+use super::{PUT, TRAFFIC, healed, status};
+use crate::integration::driver::{
+    after, after_all, aimed, clicked, command, script, shown, waited,
+};
+
+pub const PHONE: Size = Size::new(390.0, 270.0);
+
+fn on_page(session: &Session) -> Shown {
+    let (status, report) = (Some(status(session)), Report::of(session, None));
+    Shown { status, report, ..shown(session, session.playhead()) }
+}
+
+/// The texts of the items with this in their IDs.
+pub fn texts(session: &Session, size: Size, id: &str) -> Vec<String> {
+    let sight =
+        Sight { hidden: on_page(session).hidden_nodes(), ..Sight::of(session, session.playhead()) };
+    let items = sight.items(Frame { size, has_power: true });
+    items
+        .iter()
+        .filter(|it| it.id.contains(id))
+        .filter_map(|it| it.shape.text().map(String::from))
+        .collect()
+}
+
+#[test]
+fn a_tile_says_that_it_lacks_a_sibling_or_is_slow() {
+    let (healed, slow) = (healed(), waited(&clicked(&[TRAFFIC, "slow n3 10"]), 500));
+    assert_eq!(texts(&slow, Size::new(250.0, 176.0), "condition.node.n3"), ["slow"]);
+    for size in [PHONE, Size::default()] {
+        assert_eq!(texts(&healed, size, "lacks"), ["lacks C"]);
+    }
+    for size in [Size::new(390.0, 190.0), PHONE, Size::new(730.0, 300.0), Size::default()] {
+        for mode in Mode::ALL {
+            let texts = texts(&slow.reduce(Select::Mode(mode)), size, "node.n3");
+            assert!(
+                texts.iter().any(|text| text.starts_with("slow")),
+                "{size:?} {mode:?} {texts:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_node_that_has_left_gives_its_room_back() {
+    let joined = clicked(&[PUT, "join n6"]);
+    for lines in [&["leave n6"][..], &["crash n6", "remove n6"]] {
+        let left = after_all(&joined, lines);
+        assert!(texts(&left, PHONE, "node.n6").is_empty());
+        assert_eq!(texts(&left, PHONE, "node.n2"), texts(&clicked(&[PUT]), PHONE, "node.n2"));
+        assert!(
+            !texts(&left.reduce(Playback::Seek(joined.playhead())), PHONE, "node.n6").is_empty()
+        );
+        let all_keys = left.reduce(Select::Mode(Mode::Keys));
+        assert!(!texts(&all_keys, PHONE, "node.n6").is_empty());
+        assert!(texts(&after_all(&all_keys, &[PUT]), PHONE, "node.n6").is_empty());
+    }
+}
+
+#[test]
+fn stopped_traffic_gives_the_room_of_its_chart_back() {
+    let running = waited(&clicked(&[TRAFFIC]), 1_000);
+    let stopped = waited(&running, 500).reduce(command("workload off"));
+    let back = stopped.reduce(Playback::Seek(running.playhead()));
+    assert_eq!(
+        [running, stopped, back].map(|it| on_page(&it).open_chart().is_some()),
+        [true, false, true]
+    );
+}
+
+#[test]
+fn an_accidental_race_is_one_click_from_the_script_of_a_patient_user() {
+    let start = clicked(&[PUT]);
+    for action in [command(PUT), command("c1 get basket"), Action::in_turn(Preset::Conflict)] {
+        let patient = after(&start, action.clone());
+        let meant = after(&patient, command("crash n1"));
+        let raced = waited(&start.reduce(action), 300).reduce(aimed("crash n1"));
+        assert_ne!(script(&raced.at_result()), script(&meant));
+        for state in [raced.at_result(), raced] {
+            assert!(state.race_offer().is_some());
+            assert_eq!(state.reduce(command("crash n2")).race_offer(), None);
+            let corrected = after(&state, Action::AvoidRace);
+            assert_eq!((script(&corrected), corrected.race_offer()), (script(&meant), None));
+            assert_eq!(script(&corrected.reduce(Action::Undo)), script(&patient));
+        }
+    }
+    for deliberate in [start.reduce(command(PUT)).reduce(Playback::Pause), start] {
+        assert_eq!(deliberate.reduce(aimed("crash n1")).race_offer(), None);
+    }
+}
+
+#[test]
+fn one_line_names_a_branch_and_what_is_undone() {
+    let line =
+        |session: &Session| session.notice.clone().filter(|it| it.is_brief).expect("a line").text;
+    let session = clicked(&[PUT, "crash n3", PUT]);
+    let undone = session.reduce(Action::Undo);
+    assert_eq!(line(&undone), "Undone: put.");
+    assert_eq!(line(&undone.reduce(Action::Undo)), "Undone: crash n3.");
+    assert_eq!(line(&undone.reduce(Action::Redo)), "Redone: put.");
+    assert_eq!(line(&session.reduce(Navigate::Reset).reduce(Action::Undo)), "Undone: new cluster.");
+    let branched = session.reduce(Playback::GoTo(0)).reduce(command("crash n2"));
+    assert!(line(&branched).contains("branch"));
+    assert!(line(&branched.reduce(Action::Undo)).contains("n2"));
+}

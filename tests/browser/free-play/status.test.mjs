@@ -1,0 +1,60 @@
+// The status on the real page. `status.rs` in the session's tests has its texts and rules.
+import assert from "node:assert/strict";
+import { expect } from "../helpers/expect.mjs";
+import { holdFrames, playFor } from "../helpers/frame-clock.mjs";
+import { journey } from "../helpers/journey.mjs";
+import { button, cleanInBothThemes, notice, onRing, seek, text } from "../helpers/page.mjs";
+import { FREE, mode, perform } from "../helpers/views.mjs";
+
+const PHONE = { ...FREE, viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
+const LAPTOP = { ...FREE, viewport: { width: 1366, height: 641 } };
+const status = (page) => page.getByRole("group", { name: "Status" });
+
+for (const [name, screen] of [["a laptop", LAPTOP], ["a phone", PHONE]]) {
+  journey(`on ${name} the status keeps its place, lists every problem, and leads back`, screen, async ({ page }) => {
+    const place = await status(page).boundingBox();
+    for (const action of ["Put", "Crash a replica", "Put"]) await perform(page, action);
+    await expect(status(page)).toContainText("n3 is down. A hint for n3 waits on n4.");
+    await page.evaluate(() => ["pause n2", "fill n5"].forEach((line) => dynamo.act(line)));
+    await button(page, "Status details, +2").press("Enter");
+    await expect(status(page).getByRole("listitem")).toHaveText([/Restart n3/, /Resume n2/, /Free up n5/, /A hint/]);
+    assert.deepEqual(await status(page).boundingBox(), place);
+    await cleanInBothThemes(page, "the open status", { part: ".status" });
+    await page.keyboard.press("Escape");
+    await expect(status(page).getByRole("list")).toHaveCount(0);
+    for (const name of ["All keys", "Merkle", "Gossip"]) {
+      await mode(page, name);
+      for (const remedy of ["Restart n3", "Recover all"]) await expect(button(status(page), remedy)).toBeInViewport({ ratio: 1 });
+    }
+    await perform(page, "Recover all");
+    await expect(status(page)).toHaveText("All nodes are up, and replicas agree.");
+  });
+}
+
+journey("an accidental race is one click from what was meant, and Undo covers no caption", { ...LAPTOP, frame: 100 }, async ({ page }) => {
+  await holdFrames(page);
+  await button(page, "Put").click();
+  await playFor(page, 300);
+  await page.locator('[data-id="power.n3"]').click();
+  await button(page, "Crash it after the put instead").click();
+  await playFor(page, 4_000);
+  assert.equal((await text(page)).match(/crash n3/g).length, 1);
+  await expect(page.locator(".ring-summary")).toHaveAccessibleName(/n3 down.*n3 has A/);
+  await button(page, "Undo").click();
+  await expect(notice(page)).toHaveText("Undone: crash n3.");
+  assert.ok(await page.locator(".caption").isVisible());
+});
+
+journey("stopped traffic and a departed node give their room back", LAPTOP, async ({ page }) => {
+  await page.evaluate(() => dynamo.act("leave n5"));
+  await seek(page, 5_000_000);
+  await expect(onRing(page, "n5")).toHaveCount(0);
+  await page.getByRole("switch", { name: "Traffic" }).click();
+  await seek(page, 7_000_000);
+  await page.getByRole("switch", { name: "Traffic" }).click();
+  await expect(page.locator(".health")).toHaveCount(0);
+  await seek(page, 6_000_000);
+  await expect(page.locator(".health")).toBeVisible();
+  await seek(page, 1_000);
+  await expect(onRing(page, "n5")).toBeVisible();
+});
