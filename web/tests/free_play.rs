@@ -18,7 +18,7 @@ fn no_event_of_a_put_renders_the_quorum_or_the_faults_again() {
     let (healthy, parts) = (Session::default(), [Part::All, Part::Faults, Part::Rest]);
     let faulty = after(&healthy, command("crash n3"));
     let at_rest = |session: &Session, part| groups(session, session.playhead(), part);
-    assert!(at_rest(&healthy, Part::All) != at_rest(&faulty, Part::All));
+    assert!(at_rest(&healthy, Part::Faults) != at_rest(&faulty, Part::Faults));
     for before in [healthy, faulty] {
         let after = after(&before, command("c1 put basket milk"));
         let moments: Vec<_> = (after.document.run.get().trace().iter())

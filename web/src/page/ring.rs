@@ -86,10 +86,13 @@ pub fn RingArea(props: &RingProps) -> Html {
         }
     });
     let dispatch = use_dispatch();
-    let race = session.race_offer().filter(|_| session.notice.is_none()).map(|label| {
-        let button = tag::button("link", label, dispatch.callback::<MouseEvent>(Action::AvoidRace));
-        html! { <p class="aside" data-say="text">{ button }</p> }
-    });
+    let race = session.race_offer().filter(|_| props.is_editable && session.notice.is_none()).map(
+        |label| {
+            let button =
+                tag::button("link", label, dispatch.callback::<MouseEvent>(Action::AvoidRace));
+            html! { <p class="aside" data-say="text">{ button }</p> }
+        },
+    );
     let class = classes!(
         "stage-room",
         session.selection.cutting.then_some("is-cutting"),
