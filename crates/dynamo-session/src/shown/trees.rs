@@ -31,15 +31,19 @@ impl Scope {
         let acts = &sight.run.index().acts;
         let (past, later) =
             acts.split_at(acts.partition_point(|id| (id.0 as usize) < sight.events));
-        let since = |command: Option<&EventId>| last.filter(|repair| command < Some(&repair.id));
         match self {
             Scope::Cluster => {
                 // Whoever reads the repaired key still wants to see how it was found.
                 let command = past.iter().rfind(|id| !is_get(sight, **id));
-                command.and_then(|id| manual(sight, *id, later.first())).or(since(command))
+                // Of one node's searches in a row, playback gives its time to the first.
+                let recent = past_repairs(sight).iter().rev().take_while(|repair| {
+                    command < Some(&repair.id)
+                        && last.is_some_and(|last| last.nodes[0] == repair.nodes[0])
+                });
+                command.and_then(|id| manual(sight, *id, later.first())).or(recent.last().copied())
             }
             Scope::Key if focused_pair(sight).is_some_and(|(_, differs)| differs) => {
-                since(past.last())
+                last.filter(|repair| past.last() < Some(&repair.id))
             }
             Scope::Key | Scope::BeforeRepair => last,
         }

@@ -3,6 +3,7 @@
 use dynamo_core::{Message, NodeId};
 use dynamo_scene::Layer;
 use dynamo_scene::stage::Trail;
+use dynamo_session::commands::merkle::MerkleStep;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
 use dynamo_session::selection::tab::Tab;
@@ -107,6 +108,12 @@ fn what_a_mode_does_not_draw_takes_no_time_and_gives_the_same_run() {
         let (rest, in_one_key) = (first.recording.rest, unwatched(&[line]));
         assert_eq!(rest.playhead(), in_one_key.playhead(), "{}", script(&rest));
     }
+}
+
+#[test]
+fn a_missed_write_keeps_the_limits_of_any_action() {
+    let before = unwatched(&[PUT]).reduce(Select::View(Tab::Merkle));
+    watch_twice(&before, &Action::InTurn(Input::Merkle(MerkleStep::MissWrite)), [15_000, 6_000]);
 }
 
 #[test]
