@@ -62,7 +62,7 @@ export const CLAIMS = {
   ],
   stale: [
     {
-      "A network partition has cut off n3 and n4.": [/n1, n2 and n5 on one side, n3 and n4 on the other/],
+      "A network partition has cut off n3 and n4, but c1 reaches both sides.": [/both sides/, /n1, n2 and n5 on one side, n3 and n4 on the other/],
       "Both sides of the partition have a replica with milk.": [/version A; Side 1/, /version A; Side 2/],
     },
     {},

@@ -4,7 +4,7 @@ import { FAST } from "../helpers/frame-clock.mjs";
 import { journey } from "../helpers/journey.mjs";
 import { answer, ask, button, clean, fits, more, notice, onRing, rested, seek, text } from "../helpers/page.mjs";
 import { opened } from "../helpers/support.mjs";
-import { FREE, mode, openAt, rendered, rows } from "../helpers/views.mjs";
+import { FREE, mode, openAt, rendered } from "../helpers/views.mjs";
 
 const STILL = { reducedMotion: "reduce" };
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
@@ -71,7 +71,7 @@ journey("scaling is direct: keys, tokens, a weight and a removal", { hash: "#fre
   await later(page, 8);
   await caption(page, /^n2 left\. \d+ replicas went to n1, n3, n4 and n5\./);
   assert.equal(await page.locator(".stage .arrow.move:not(.head)").count(), 4);
-  assert.match((await rows(page))[1], /^n2 \d+ → 0 0%$/);
+  assert.deepEqual(await page.locator(".key-counts button").allTextContents(), ["n1", "n3", "n4", "n5"]);
 });
 
 journey("an outage counts the keys at risk for the selected client, and leads to one", { hash: "#free&mode=keys", frame: FAST }, async ({ page }) => {

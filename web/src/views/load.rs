@@ -71,8 +71,7 @@ pub fn Load(LoadProps { shown, is_free }: &LoadProps) -> Html {
             { summary(sentences(view, &placement)) }
             { outage(view, &placement, &dispatch) }
             if has_shares { <Shares ring={view.ring.clone()} can_rehash={dispatch.session().document.can_rehash(&view.ring)} /> }
-            if !has_shares || keys > 0 { { loads(view, &placement, &dispatch) } }
-            if has_shares && keys > 0 { { tag::hint(format!("A sample of {} follows the shares only roughly.", number::keys(keys))) } }
+            if !has_shares { { loads(view, &placement, &dispatch) } } else if keys > 0 { { sample(view, &placement, &dispatch) } }
             { moves }
             <p class="hint no-print">{ "Select a key to follow its versions, or a node to see its keys." }</p>
         </>
@@ -100,6 +99,24 @@ fn sentences(view: &View, placement: &Placement) -> String {
     let [least, most] =
         loads.fold([u32::MAX, 0], |[least, most], it| [least.min(it), most.max(it)]);
     format!("Of {keys}, a node stores at least {least} and at most {most}.")
+}
+
+/// The key counts without bars, which would seem to contradict the shares above them.
+fn sample(view: &View, placement: &Placement, dispatch: &Dispatch) -> Html {
+    let (inventory, n) = (&placement.inventory, view.ring.replicas(view.founding.n()));
+    let count = |id: &NodeId| {
+        let keys = inventory.load(*id).keys;
+        (keys > 0 || view.ring.member(*id).is_some())
+            .then(|| html! { <li>{ node(dispatch, *id) }{ " " }<b>{ keys }</b></li> })
+    };
+    let copies = if n > 1 { ", and the next nodes also store copies" } else { "" };
+    html! {
+        <div class="key-counts">
+            <p><b>{ format!("Your {} × {}", number::keys(inventory.spokes.len()), counted(n.into(), "replica")) }</b></p>
+            <ul class="plain">{ for view.nodes.keys().filter_map(count) }</ul>
+            { tag::hint(format!("Counts differ from shares: the sample is small{copies}.")) }
+        </div>
+    }
 }
 
 /// A row for each node. While the stage shows a change, it has the count before that, too.

@@ -25,7 +25,7 @@ pub struct Rebalance {
     /// Whether it is in progress, or no command has followed it.
     pub is_latest: bool,
     /// Whether a node has left and joins again, to change its weight.
-    pub(super) is_rejoin: bool,
+    pub(crate) is_rejoin: bool,
     /// How many replicas each sender has given each receiver.
     pub flows: Map<(NodeId, NodeId), u32>,
     /// The number of the record that sent the last of them.

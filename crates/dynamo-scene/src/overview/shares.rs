@@ -59,10 +59,10 @@ pub(crate) enum Shares<'a> {
 }
 
 impl<'a> Shares<'a> {
-    /// Nothing for other changes, and until all nodes know of it.
+    /// Nothing for other changes, and until it is in effect.
     pub(crate) fn after(rebalance: &'a Rebalance) -> Option<Self> {
         match &rebalance.change {
-            _ if !rebalance.is_agreed => None,
+            _ if !rebalance.is_done => None,
             Change::Join(member) if member.weight > 1 || rebalance.is_rejoin => {
                 Some(Shares::Of(member))
             }

@@ -2,7 +2,9 @@
 
 use dynamo_core::collections::Map;
 use dynamo_core::merkle::FAN_OUT;
-use dynamo_core::{ClientId, Key, MessageKind, NodeId, Partition, RequestId, Strategy, Value};
+use dynamo_core::{
+    ClientId, Key, MessageKind, NodeId, Partition, RequestId, Strategy, Strictness, Value,
+};
 use dynamo_scene::network::reaches;
 use dynamo_scene::overview::{Spoke, State};
 use dynamo_sim::script::{
@@ -22,7 +24,7 @@ const KEYS: usize = 300;
 pub enum MerkleStep {
     /// Tops up the keys.
     AddKeys,
-    /// Puts a key, and drops the messages that would bring it to one replica.
+    /// Puts a key, and drops the message that would bring it to one replica.
     MissWrite,
     /// Restarts that replica with an empty disk.
     Wipe,
@@ -96,15 +98,14 @@ impl<'a> Experiment<'a> {
         }
     }
 
-    /// Dropped messages leave nothing to restore, so the user's own faults stay as they are.
+    /// A dropped message leaves nothing to restore, so the user's own faults stay as they are.
     pub(crate) fn missed_write(&self) -> Result<Vec<Command>, String> {
         let (view, Pair { key, behind, ahead }) = (self.view, self.pair()?);
         let client = writer(view, key);
         let operation = self.run.get().script().next_operation(client);
         let request = RequestId { client, operation };
-        let list = view.ring.preference(key, view.founding.n());
         let is_reached = |node: &&NodeId| are_connected(view, *ahead, **node);
-        let remaining = list.primaries().iter().filter(is_reached).count() as u8 - 1;
+        let remaining = view.primaries(key).iter().filter(is_reached).count() as u8 - 1;
         let [value, _] = conflicting_values(view, key);
         let put = Command::Operation(OperationCommand {
             request,
@@ -115,16 +116,12 @@ impl<'a> Experiment<'a> {
             key: key.clone(),
             via: Some(*ahead),
             needed: (remaining < view.quorum().w()).then_some(remaining),
-            strictness: None,
+            // A fallback would keep a hint, and hand it off before any tree is compared.
+            strictness: Some(Strictness::Strict),
         });
-        // A fallback would keep a hint, and hand it off before any tree is compared.
-        let receivers = list.others().iter().filter(is_reached).chain([behind]);
-        let drops = receivers.map(|node| {
-            let (from, to) = ((*ahead).into(), (*node).into());
-            let write = MessageRef { kind: MessageKind::Write, request, from, to };
-            Command::Message(write, MessageFault::Lose)
-        });
-        Ok([put].into_iter().chain(drops).collect())
+        let (from, to) = ((*ahead).into(), (*behind).into());
+        let write = MessageRef { kind: MessageKind::Write, request, from, to };
+        Ok(vec![put, Command::Message(write, MessageFault::Lose)])
     }
 
     pub(crate) fn wipe(&self) -> Result<Vec<Command>, String> {

@@ -76,6 +76,10 @@ impl Session {
             return Ok(());
         }
         self.submit_all(stages)?;
+        if let Preset::Weight(node, _) = preset {
+            let name = self.view().name(node);
+            self.say_briefly(format!("To change its weight, {name} leaves and joins again."));
+        }
         if preset == Preset::Partition {
             partition::warning(&self.view(), &key).into_iter().for_each(|it| self.say(it, false));
         }

@@ -72,8 +72,8 @@ impl Session {
             MerkleStep::Compare => experiment.comparison()?,
         };
         self.submit_all(vec![commands])?;
-        // Until its pings are answered, the coordinator suspects every fallback, and would leave
-        // no hint for the user's next put either.
+        // Until its ping is answered, the coordinator suspects the replica, and the user's next
+        // request would avoid it.
         if let (MerkleStep::MissWrite, Some(stop)) = (step, self.player.stop().cloned()) {
             let timeout = Moment::end_of(stop.end.time + view.settings.config.answer_within);
             let end = self.look_ahead(|run| Stop::unfinished(run, timeout)).end;

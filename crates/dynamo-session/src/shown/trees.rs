@@ -90,7 +90,7 @@ pub fn caption(session: &Session, shown: &Shown) -> Option<String> {
             let has_hint = hints.any(|(owner, of, _)| owner == pair.behind && of == key);
             (pair.key == *key && !has_hint).then(|| {
                 format!(
-                    "{} missed a write. No fallback got it, so no hint will bring it.",
+                    "{} missed a write, and no fallback has a hint for it.",
                     view.name(pair.behind)
                 )
             })

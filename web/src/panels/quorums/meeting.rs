@@ -104,10 +104,11 @@ impl Meeting {
         });
         let is_certain = answers.is_some_and(|it| it.quorums.staleness() == Staleness::Never);
         let has_happened = self.get.request.is_some();
-        let is_stored = rows(view, key)
-            .iter()
-            .flat_map(|row| &row.versions)
-            .any(|it| Some(it.put) == self.put.request);
+        let mut holders = rows(view, key);
+        holders.retain(|row| row.versions.iter().any(|it| Some(it.put) == self.put.request));
+        let is_stored = !holders.is_empty();
+        let readers_with_put =
+            names(&|it| self.get.has(it.node) && holders.iter().any(|row| row.node == it.node));
         let rest = match (r + w > n, shared.is_empty()) {
             _ if self.get.has_failed => " but the get failed, so it returned nothing.".into(),
 _ if self.put.has_failed && is_stored => " but the put was not confirmed. It is not rolled back, so a get may or may not see it.".into(),
@@ -120,6 +121,10 @@ _ if self.put.has_failed => " but the put failed, and no disk has it.".into(),
 }
             (false, false) => {
                 format!(" so the get can miss the put. This time the two met in {shared}.")
+            }
+            // The drawing has the disks as they are now, which may be after read repair.
+            (false, true) if self.has_missed(view, key) && !readers_with_put.is_empty() => {
+                format!(" so the get can miss the put. It reached {readers_with_put} too late.")
             }
             (false, true) => " so the get can miss the put.".into(),
             (true, true) if fallbacks.is_empty() => " but these two have no node in common.".into(),

@@ -102,6 +102,8 @@ fn shown_share(placement: &Placement, node: NodeId) -> Option<String> {
 pub(in crate::stage) fn arrows(scene: &Scene<'_>, placement: &Placement) -> Vec<Arrow> {
     let moves =
         placement.shown_rebalance().filter(|it| it.flows.len() < scene.view.nodes.len() + 2);
+    // While a node returns with another weight, the arrows would still be those of its departure.
+    let moves = moves.filter(|change| change.is_done || !change.is_rejoin);
     let arrow = |(&(from, to), &count): (&(NodeId, NodeId), &u32)| {
         let ([giver, taker], keys) =
             ([from, to].map(|it| scene.view.name(it)), number::keys(count));
