@@ -41,7 +41,9 @@ pub fn watch_twice(before: &Session, action: &Action, limits: [usize; 2]) -> [Vi
         let lines = recording.lines();
         assert!(recording.millis() <= limit, "{action:?}: {lines:#?}");
         for line in lines.iter().rev().skip(1) {
-            let needed = (word * line.text.split(' ').count()).max(400);
+            let needed = (word
+                * line.text.split(' ').filter(|word| word.contains(char::is_alphanumeric)).count())
+            .max(400);
             assert!(line.millis + TICK >= needed, "{action:?}: {lines:#?}");
         }
     }
