@@ -94,10 +94,11 @@ pub fn Views(ViewsProps { shown, view, is_staged, has_modes, totals }: &ViewsPro
             </section>
         };
     }
+    // The key keeps a view from opening at the scroll position of the previous one.
     html! {
         <section class={classes!("views", is_staged.then_some("is-staged"))} aria-label={say::views::NAME}>
             <div class="views-head"><Tabs {selected} {mode} {has_traffic} {has_latency} {has_modes} />{ size_button(&dispatch, *is_staged) }</div>
-            <div class="pane"><div id="view" class="pane-body view" role="tabpanel" tabindex="0" aria-labelledby={id(selected)} aria-describedby={summary::ID}>{ body }</div></div>
+            <div class="pane"><div key={selected.label()} id="view" class="pane-body view" role="tabpanel" tabindex="0" aria-labelledby={id(selected)} aria-describedby={summary::ID}>{ body }</div></div>
         </section>
     }
 }

@@ -177,4 +177,7 @@ journey("Versions follows the newest version in a low window", { ...FREE, viewpo
     await expect(newest).toContainText(new RegExp(`^${letter}`));
     await expect(newest).toBeInViewport({ ratio: 1 });
   }
+  // Replicas has to scroll too in this window.
+  await page.setViewportSize({ width: 1366, height: 400 });
+  await expect(await view(page, "Replicas")).toHaveJSProperty("scrollTop", 0);
 });
