@@ -249,8 +249,13 @@ impl Audit {
             }
             Ended::Found { siblings } => {
                 let Some(read) = self.oracle.read(siblings) else { return };
-                let last = LastRead { due: read.acks.len(), returned: writers(siblings) };
-                self.reads.insert((request.client, key.clone()), last);
+                let reader = (request.client, key.clone());
+                let last = LastRead::after(
+                    self.reads.get(&reader).cloned(),
+                    read.acks.len(),
+                    writers(siblings),
+                );
+                self.reads.insert(reader, last);
                 let stale = read.stale();
                 let resurrected = read.resurrected().into_iter().next();
                 let anomaly = resurrected

@@ -1,6 +1,7 @@
 //! Confirms the cause and the remedy of a check's result: replays run the same check and look for the
 //! same breach.
 
+use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::Node;
@@ -10,7 +11,7 @@ use crate::causes::{BUDGET, Causes, Evidence, Observer, PATIENCE, Source, occurs
 use crate::check::Breach;
 use crate::checks::Checks;
 use crate::known::Known;
-use crate::reasons::{Candidates, Remedy, with_settings};
+use crate::reasons::{Candidates, Remedy, longer_timeouts, with_settings};
 use crate::running::Citation;
 
 /// The results of one run whose causes have been tested.
@@ -21,6 +22,18 @@ impl Citations {
     /// What each check finds. A cause that has not been tested is called possible.
     pub(crate) fn findings(&self, checks: &Checks, now: Time) -> Vec<Finding> {
         checks.checks.iter().map(|it| it.finding(now, &checks.known, &self.0)).collect()
+    }
+
+    /// The longer timeouts that a replay has confirmed as the remedy for one of the results.
+    pub(crate) fn timeouts(&self, checks: &Checks, now: Time) -> Option<String> {
+        let known = &checks.known;
+        self.0.iter().rev().find_map(|citation| {
+            let Remedy::Confirmed(settings) = &citation.remedy else { return None };
+            let mut breaches = checks.checks.iter().filter_map(|check| check.breach(now, known));
+            let applies = *settings == longer_timeouts(citation.evidence.source, known)
+                && breaches.any(|breach| citation.is_for(&breach, known));
+            applies.then(|| settings.clone())
+        })
     }
 
     /// Tests the cause and the remedy of one more result. `None` if none is left.

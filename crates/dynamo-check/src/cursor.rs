@@ -1,6 +1,7 @@
 //! All checks at one moment of a run, moving along with it. They keep checkpoints, so that going
 //! back does not begin at the first event.
 
+use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
 
@@ -53,6 +54,12 @@ impl CheckCursor {
         self.approach(run, at, usize::MAX);
         // Nothing is missing after the end of a run that was stopped at its limits.
         self.citations.findings(&self.now.checks, at.time.min(run.known_until()).min(MAX_TIME))
+    }
+
+    /// The longer timeouts that the last `findings`, at this moment, recommend.
+    #[doc(hidden)]
+    pub fn confirmed_timeouts(&self, run: &Run, at: Moment) -> Option<String> {
+        self.citations.timeouts(&self.now.checks, at.time.min(run.known_until()).min(MAX_TIME))
     }
 
     /// Tests the cause of one result at this moment by replay, for later calls of `findings`.

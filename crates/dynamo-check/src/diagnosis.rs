@@ -20,7 +20,7 @@ use dynamo_sim::explain::{Question, Step, explain};
 use dynamo_sim::{EventId, Run, View};
 use dynamo_words::root_cause as say;
 
-use crate::audit::Audit;
+use crate::audit::{Audit, Flag};
 use crate::causes::{Causes, Source, source_of};
 use crate::known::Known;
 #[doc(hidden)]
@@ -79,6 +79,20 @@ pub fn grounds(run: &Run, audit: &Audit, state: (&View, &Known), id: EventId) ->
     let mut inquiry = Inquiry::new(run, audit, state, &|_| String::new(), EventId(id.0 + 1));
     inquiry.event(id);
     inquiry.grounds
+}
+
+/// The notes of [`diagnose`] on a flag, given the state after its event. This needs no replays.
+#[doc(hidden)]
+pub fn notes(
+    run: &Run,
+    audit: &Audit,
+    state: (&View, &Known),
+    flag: &Flag,
+    version: &dyn Fn(RequestId) -> String,
+) -> Vec<String> {
+    let mut inquiry = Inquiry::new(run, audit, state, version, EventId(flag.event.0 + 1));
+    inquiry.flagged(flag);
+    inquiry.notes
 }
 
 /// A diagnosis in progress.
@@ -210,10 +224,7 @@ impl<'a> Inquiry<'a> {
             Some(primary) => say::fallback_for(self.view.name(it.node), self.view.name(primary)),
             None => self.view.name(it.node),
         };
-        let mut names: Vec<String> = sorted(replicas.to_vec()).into_iter().map(name).collect();
-        match names.pop() {
-            Some(last) if !names.is_empty() => dynamo_words::common::and(names.join(", "), last),
-            last => last.unwrap_or_default(),
-        }
+        let names: Vec<String> = sorted(replicas.to_vec()).into_iter().map(name).collect();
+        dynamo_words::listed(&names)
     }
 }

@@ -99,9 +99,9 @@ use alloc::vec::Vec;
 use core::fmt::Write;
 
 use dynamo_core::Node;
-use dynamo_sim::script::{Expectation, MAX_TIME, nearest};
+use dynamo_sim::script::{Expectation, MAX_TIME, nearest, stopped_clocks};
 use dynamo_sim::settings::Settings;
-use dynamo_sim::trace::timeouts::{RoundTrips, adopt_remedy};
+use dynamo_sim::trace::timeouts::RoundTrips;
 use dynamo_sim::transcript::write_transcript;
 use dynamo_sim::{Finding, Moment, Run, Script};
 
@@ -117,13 +117,13 @@ pub use summary::Summary;
 /// It replays nothing, so it calls a command a "possible cause" and a setting a "possible remedy".
 /// [`report`] tests both.
 pub fn findings(run: &Run) -> Vec<Finding> {
-    findings_at_horizon(&checked(run), run, false)
+    findings_at_horizon(&checked(run), run, false).findings
 }
 
 /// The same, with each cause and remedy tested by replay.
 #[doc(hidden)]
 pub fn confirmed_findings(run: &Run) -> Vec<Finding> {
-    findings_at_horizon(&checked(run), run, true)
+    findings_at_horizon(&checked(run), run, true).findings
 }
 
 fn checked(run: &Run) -> Checks {
@@ -134,7 +134,13 @@ fn checked(run: &Run) -> Checks {
     checks
 }
 
-fn findings_at_horizon(checks: &Checks, run: &Run, confirms: bool) -> Vec<Finding> {
+/// The findings of a run, and the timeouts that one of them recommends.
+struct Results {
+    findings: Vec<Finding>,
+    timeouts: Option<String>,
+}
+
+fn findings_at_horizon(checks: &Checks, run: &Run, confirms: bool) -> Results {
     let now = run.script().horizon().min(run.known_until()).min(MAX_TIME);
     let mut citations = citations::Citations::default();
     while confirms && citations.test_next(run, checks, now).is_some() {}
@@ -142,7 +148,7 @@ fn findings_at_horizon(checks: &Checks, run: &Run, confirms: bool) -> Vec<Findin
     if let Some(truncation) = run.truncation() {
         truncation.qualify(&mut findings);
     }
-    findings
+    Results { findings, timeouts: citations.timeouts(checks, now) }
 }
 
 /// All that `dynamo check` concludes from a trace.
@@ -156,8 +162,10 @@ pub struct Review {
     pub summary: Summary,
     /// The first writes that last write wins discarded, a line for each.
     pub discards: Vec<String>,
-    /// Timeouts, local quorums and a hint window that do not fit the run.
+    /// Timeouts, local quorums, clocks and a hint window that do not fit the run.
     pub warnings: Vec<String>,
+    /// Longer timeouts that a replay has confirmed as a remedy, as in a setup line.
+    pub timeouts: Option<String>,
 }
 
 impl Review {
@@ -179,14 +187,18 @@ impl Review {
             });
             seen = run.trace().len();
         }
-        let mut warnings = trips.all_warnings(run.script(), run.trace(), horizon);
+        let Results { findings, timeouts } = findings_at_horizon(&checks, &run, true);
+        let mut warnings =
+            trips.all_warnings(run.script(), run.trace(), horizon).sentences(timeouts.as_deref());
         warnings.extend(hint_window::warning(&run));
-        let findings = findings_at_horizon(&checks, &run, true);
-        for result in findings.iter().filter_map(|finding| finding.detail.as_ref()) {
-            adopt_remedy(&mut warnings, result);
-        }
-        let review =
-            Review { findings, discards: tally.discards(), summary: tally.summary(), warnings };
+        warnings.extend(stopped_clocks(run.script()));
+        let review = Review {
+            findings,
+            discards: tally.discards(),
+            summary: tally.summary(),
+            warnings,
+            timeouts,
+        };
         (run, review)
     }
 }
@@ -194,21 +206,21 @@ impl Review {
 /// The transcript of a run up to its horizon, what all checks find there, and what clients
 /// experienced.
 pub fn report(run: &Run) -> String {
-    report_with(run, &confirmed_findings(run))
-}
-
-/// The same with findings that are already known.
-#[doc(hidden)]
-pub fn report_with(run: &Run, findings: &[Finding]) -> String {
+    let Results { findings, timeouts } = findings_at_horizon(&checked(run), run, true);
     let mut text = String::new();
-    let _ = write_report(run, findings, &mut text);
+    let _ = write_report(run, &findings, timeouts.as_deref(), &mut text);
     text
 }
 
 /// Writes it row by row.
 #[doc(hidden)]
-pub fn write_report(run: &Run, findings: &[Finding], text: &mut dyn Write) -> core::fmt::Result {
-    write_transcript(run.script(), run.trace(), run.script().horizon(), findings, text)?;
+pub fn write_report(
+    run: &Run,
+    findings: &[Finding],
+    timeouts: Option<&str>,
+    text: &mut dyn Write,
+) -> core::fmt::Result {
+    write_transcript(run.script(), run.trace(), run.script().horizon(), timeouts, text)?;
     if let Some(truncation) = run.truncation() {
         writeln!(text, "{truncation}")?;
     }

@@ -18,7 +18,34 @@ use crate::check::{Breach, Grounds};
 use crate::known::Known;
 use crate::severity::Fault;
 pub(crate) use exempt::cite;
-pub(crate) use remedies::{Candidates, Remedy, with_settings};
+pub(crate) use remedies::{Candidates, Remedy, longer_timeouts, with_settings};
+
+/// The two parts of [`Finding::detail`]. Its semicolon is a released format, in which custom checks
+/// give their remedies too.
+pub(crate) struct Detail {
+    pub statement: String,
+    pub remedy: Option<String>,
+}
+
+impl Detail {
+    const SEPARATOR: &str = "; ";
+
+    pub(crate) fn of(text: &str) -> Self {
+        match text.rsplit_once(Self::SEPARATOR) {
+            Some((statement, remedy)) => {
+                Detail { statement: statement.into(), remedy: Some(remedy.into()) }
+            }
+            None => Detail { statement: text.into(), remedy: None },
+        }
+    }
+
+    pub(crate) fn text(self) -> String {
+        match self.remedy {
+            Some(remedy) => self.statement + Self::SEPARATOR + &remedy,
+            None => self.statement,
+        }
+    }
+}
 
 /// The finding of a breach, with its cause and remedy.
 pub(crate) fn explained(Breach { found, grounds, at, .. }: Breach, known: &Known) -> Finding {
@@ -52,21 +79,12 @@ pub(crate) fn sentence(found: &Finding, skipped: u32, known: &Known) -> Option<S
         Status::NotYetDue(Wait::Quiet(more)) => {
             Some(reason::quiet(Duration::micros(more.as_micros().next_multiple_of(100_000))))
         }
-        Status::Violated => texts(found.check).map(|(violation, _)| violation.into()),
-        _ => texts(found.check).map(|(violation, _)| verdict::no_guarantee(violation)),
+        Status::Violated => texts_of(found, known).map(|(violation, _)| violation.into()),
+        _ => texts_of(found, known).map(|(violation, _)| verdict::no_guarantee(violation)),
     });
     // A custom check need not have a text.
     let clause = clause.unwrap_or_else(|| verdict::BROKEN.into());
-    // A late message or a restored backup can bring a lost write back.
-    let is_back = found.check == "durability"
-        && found
-            .key
-            .iter()
-            .zip(found.request)
-            .any(|(key, put)| !known.oracle.lost(key).contains(&put));
-    let clause =
-        if is_back { clause.replace("is on no disk", "was on no disk for a time") } else { clause };
-    let needs_remedy = found.status == Status::Violated && !clause.contains("; ");
+    let needs_remedy = found.status == Status::Violated && Detail::of(&clause).remedy.is_none();
     let clause = with_names(found, clause, known);
     Some(match &known.activity {
         _ if !needs_remedy || texts(found.check).is_none() => clause,
@@ -115,7 +133,7 @@ fn names(text: &str, name: &str) -> bool {
 
 /// Says that the request of a breach broke the property of its check, and why.
 fn because(breach: &Finding, cause: &str, known: &Known) -> String {
-    let predicate = texts(breach.check).and_then(|(_, predicate)| predicate);
+    let predicate = texts_of(breach, known).and_then(|(_, predicate)| predicate);
     verdict::because(subject(breach, known), predicate.unwrap_or(predicate::BROKEN), cause)
 }
 
@@ -143,6 +161,17 @@ fn disk_fault(fault: DiskFault, node: Option<NodeId>, known: &Known) -> String {
         DiskFault::Wiped => cause::wiped(node),
         DiskFault::Rotten | DiskFault::Outdated => cause::damaged(node),
         DiskFault::Restored => cause::restored(node),
+    }
+}
+
+/// The texts for a finding. A late message or a restored backup can bring a lost write back.
+fn texts_of(found: &Finding, known: &Known) -> Option<(&'static str, Option<&'static str>)> {
+    match (found.check, &found.key, found.request) {
+        ("durability", Some(key), Some(put)) if !known.oracle.lost(key).contains(&put) => Some((
+            "an acknowledged write was on no disk for a time",
+            Some("was acknowledged but was on no disk for a time"),
+        )),
+        _ => texts(found.check),
     }
 }
 

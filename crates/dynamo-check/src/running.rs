@@ -9,7 +9,7 @@ use crate::check::property::{self, Property, Verdict};
 use crate::check::{Breach, Breaches, Check, Grounds, Step};
 use crate::clients::ClientHistory;
 use crate::known::Known;
-use crate::reasons::{self, Candidates, Remedy};
+use crate::reasons::{self, Candidates, Detail, Remedy};
 
 impl<P: Property + Clone + 'static> Check for P {
     fn name(&self) -> &'static str {
@@ -73,10 +73,14 @@ impl Running {
         found.detail = reasons::sentence(&found, self.breaches.skipped, known);
         if let (Some(sentence), Some(Evidence { source, .. })) = (&mut found.detail, evidence) {
             let untested = Causes::untested(source, known);
-            reasons::cite(sentence, source, citation.map_or(&untested, |it| &it.causes), known);
-            if let Some(candidates) = candidates {
-                candidates.recommend(citation.map_or(&Remedy::Untested, |it| &it.remedy), sentence);
+            let mut detail = Detail::of(sentence);
+            detail.statement +=
+                &reasons::cite(source, citation.map_or(&untested, |it| &it.causes), known);
+            if let (Some(candidates), Some(remedy)) = (candidates, &mut detail.remedy) {
+                *remedy = candidates
+                    .recommend(citation.map_or(&Remedy::Untested, |it| &it.remedy), remedy);
             }
+            *sentence = detail.text();
         }
         found
     }

@@ -1,10 +1,15 @@
 //! `dynamo explain`: a run as the page tells it, in one line for each step.
 
-mod requests;
+mod effects;
+mod flags;
+mod reading;
+mod sentences;
 mod story;
 
+use std::collections::BTreeSet;
+
 use dynamo_check::Review;
-use dynamo_core::{Endpoint, Key, Strictness};
+use dynamo_core::{Endpoint, Key, Strictness, Versioning};
 use dynamo_scene::words::Names;
 use dynamo_sim::trace::idle::idle;
 use dynamo_sim::trace::loads::has_workload;
@@ -24,10 +29,12 @@ pub fn explain(source: &Source) -> Outcome<Verdict> {
     let keys = keys(&script);
     let mut lines: Vec<String> = script.title().map(String::from).into_iter().collect();
     lines.extend([cluster(&script, &keys), String::new()]);
-    lines.extend(table(&story::rows(&mut run, keys.len() > 1 || has_workload(&script))));
+    let story = story::tell(&mut run, &keys);
+    lines.extend(table(&story.rows));
     lines.push(String::new());
     if has_workload(&script) {
         lines.push(review.summary.to_string());
+        lines.extend(sentences::totals(&story.background));
     }
     lines.push(checks(&review.findings));
     // A title or a key must not break its line, or send commands to the terminal.
@@ -42,10 +49,10 @@ pub fn explain(source: &Source) -> Outcome<Verdict> {
 
 /// The keys of the script's own requests.
 fn keys(script: &Script) -> Vec<&Key> {
-    let mut keys = Vec::new();
+    let (mut keys, mut seen) = (Vec::new(), BTreeSet::new());
     for line in &script.lines {
         if let Command::Operation(request) = &line.command
-            && !keys.contains(&&request.key)
+            && seen.insert(&request.key)
         {
             keys.push(&request.key);
         }
@@ -54,20 +61,27 @@ fn keys(script: &Script) -> Vec<&Key> {
 }
 
 /// What a reader of the page sees on the ring before the first step.
-fn cluster(Script { setup, .. }: &Script, keys: &[&Key]) -> String {
+fn cluster(Script { setup, lines, .. }: &Script, keys: &[&Key]) -> String {
     let (n, r, w) = setup.quorum.into();
     let mode = match setup.strictness {
         Strictness::Sloppy if !setup.config.hinted_handoff => "no hinted handoff".into(),
         mode @ (Strictness::Sloppy | Strictness::Strict) => format!("{mode} quorum"),
         mode => format!("mode={mode}"),
     };
-    let mut text = format!("{}, N={n} R={r} W={w}, {mode}.", number::nodes(setup.nodes));
+    let versions = match setup.config.versions {
+        Versioning::Dotted => "",
+        Versioning::Clocks => ", plain vector clocks",
+        Versioning::Newest => ", last write wins",
+    };
+    let can_move = lines.iter().any(|line| matches!(line.command, Command::Membership { .. }));
+    let belongs = if can_move { "first belongs" } else { "belongs" };
+    let mut text = format!("{}, N={n} R={r} W={w}, {mode}{versions}.", number::nodes(setup.nodes));
     if keys.len() <= MOST_KEYS {
         let ring = setup.ring();
         for key in keys {
             let replicas: Vec<Endpoint> =
                 ring.preference(key, n).primaries().iter().map(|node| (*node).into()).collect();
-            text += &format!(" Key {key} belongs on {}.", Names::of_setup(setup).list(&replicas));
+            text += &format!(" Key {key} {belongs} on {}.", Names::of_setup(setup).list(&replicas));
         }
     }
     text
@@ -81,7 +95,7 @@ fn table(rows: &[Row]) -> Vec<String> {
     let name_width = rows.iter().map(|row| row.name.chars().count()).max().unwrap_or_default();
     let mut lines = Vec::new();
     for row in rows {
-        let Row { name, text, note, .. } = row;
+        let (Row { name, note, .. }, text) = (row, row.sentences.join(" "));
         if !note.is_empty() {
             lines.push(format!("  # {note}"));
         }

@@ -18,7 +18,9 @@ pub fn run(arguments: &RunArguments) -> Outcome<Verdict> {
     if arguments.json {
         print_json(&run, &review)?;
     } else {
-        print(&fmt::from_fn(|text| write_report(&run, &review.findings, text)))?;
+        print(&fmt::from_fn(|text| {
+            write_report(&run, &review.findings, review.timeouts.as_deref(), text)
+        }))?;
     }
     // Within a long transcript, they are easy to miss.
     for rejected in rejected_lines(&run) {
@@ -78,7 +80,7 @@ fn rejected_lines(run: &Run) -> Vec<String> {
         }
         if let TraceEvent::CommandRefused { line, .. } = record.event {
             rejected.entry(line).or_insert_with(|| {
-                let line = script.setup.print_line(script.lines.get(line as usize)?);
+                let line = script.setup.quote_line(script.lines.get(line as usize)?);
                 lookup.tidy();
                 Some(format!("“{line}” was {}.", row(&lookup, &names, id)?.note))
             });

@@ -1,6 +1,8 @@
 //! What a person or a script gets from each command: output and exit code.
 #![allow(clippy::disallowed_methods, reason = "starts the program")]
 
+#[path = "commands/effects.rs"]
+mod effects;
 #[path = "commands/explain.rs"]
 mod explain;
 #[path = "commands/files.rs"]

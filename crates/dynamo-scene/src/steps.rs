@@ -10,9 +10,15 @@ mod forwarding;
 mod handoff;
 mod membership;
 mod messages;
+#[doc(hidden)]
+pub mod naming;
 mod narrator;
 pub mod notes;
+#[doc(hidden)]
+pub mod obstacles;
 mod outage;
+#[doc(hidden)]
+pub mod outcome;
 mod passages;
 mod placement;
 mod quorum;
@@ -21,19 +27,25 @@ mod requests;
 pub(crate) mod sentences;
 mod subject;
 mod timeline;
+#[doc(hidden)]
+pub mod writes;
 
+use alloc::format;
 use alloc::string::String;
 
 use dynamo_check::audit::Audit;
-use dynamo_core::Duration;
+use dynamo_core::{Duration, Key};
 use dynamo_sim::trace::Record;
-use dynamo_sim::{EventId, Moment, Run, Trace, TraceEvent, View};
+use dynamo_sim::{Command, EventId, Moment, Run, Trace, TraceEvent, View};
 
 use crate::letters::Letters;
 use crate::phrases::Names;
 pub use crate::wait::Wait;
+#[doc(hidden)]
+pub use forwarding::is_takeover;
 pub(crate) use handoff::is_handoff;
 pub use messages::purpose;
+use naming::{Naming, Style};
 pub(crate) use narrator::Narrator;
 pub use narrator::{noted, versions};
 pub use passages::{Passage, Plot, Recovery};
@@ -249,39 +261,76 @@ impl Steps {
         view: &View,
         held: Option<EventId>,
     ) -> Option<Caption> {
-        let (trace, names) = (run.trace(), Names::of(view));
+        self.caption_beside(run, audit, view, held, None)
+    }
+
+    /// The caption beside a picture of the key in `focus`. It names the key of any other version.
+    #[doc(hidden)]
+    pub fn caption_beside(
+        &self,
+        run: &Run,
+        audit: &Audit,
+        view: &View,
+        held: Option<EventId>,
+        focus: Option<&Key>,
+    ) -> Option<Caption> {
+        let (trace, naming) = (run.trace(), Naming { view, style: Style::Letters, focus });
         held.into_iter().chain(self.recent(view.moment, trace.count_until(view.moment))).find_map(
             |id| {
                 trace.get(id).filter(|it| it.moment <= view.moment)?;
                 if let Some(passage) = self.passages().iter().rfind(|it| it.record == id) {
-                    return self.passage_caption(run, view, passage);
+                    return self.passage_caption(run, naming, passage);
                 }
                 let step = self.step_of(id);
                 let noted = step.map(|it| notes::Note::of(run, self.all(), it).text);
                 if let Some(text) = noted.filter(|it| !it.is_empty()) {
                     return Some(Caption { id, text, is_narrated: true });
                 }
-                let (engine, letters) = (view.engine, &|key: &_| Letters::of(view, Some(key)));
-                let (view, audit) = (Some(view), Some(audit));
-                let narrator = Narrator { trace, id, names, engine, letters, view, audit, step };
-                let text = requests::captions::with_conflict(&narrator, narrator.sentence()?);
-                let text = faults::timed(text, step, view);
+                let mut text = sentence(trace, audit, naming, step, id)?;
+                if let TraceEvent::CommandApplied { command: Command::Workload(workload), .. } =
+                    &trace.get(id)?.event
+                    && let Some(note) = obstacles::one_sided(&run.script().setup, view, workload)
+                {
+                    text = format!("{text} {note}");
+                }
                 Some(Caption { id, text, is_narrated: false })
             },
         )
     }
 
     /// An author's caption stays for its whole step, and so through the passages in it.
-    fn passage_caption(&self, run: &Run, view: &View, passage: &Passage) -> Option<Caption> {
+    fn passage_caption(&self, run: &Run, naming: Naming<'_>, passage: &Passage) -> Option<Caption> {
         let (id, now) = (passage.record, Moment::end_of(passage.start.time));
         let steps = &self.all()[self.current(now)?..];
         let playing = steps.iter().take_while(|step| step.start <= now);
         let mut notes = playing.map(|step| notes::Note::of(run, self.all(), step).text);
         Some(match notes.find(|text| !text.is_empty()) {
             Some(text) => Caption { id, text, is_narrated: true },
-            None => Caption { id, text: passage.caption(run.trace(), view)?, is_narrated: false },
+            None => Caption { id, text: passage.caption(run.trace(), naming)?, is_narrated: false },
         })
     }
+}
+
+/// The run's own caption of a record in a step. It searches no other steps.
+#[doc(hidden)]
+pub fn sentence(
+    trace: &Trace,
+    audit: &Audit,
+    Naming { view, focus, style }: Naming<'_>,
+    step: Option<&Step>,
+    id: EventId,
+) -> Option<String> {
+    let (names, engine) = (Names::of(view), view.engine);
+    let letters = &|key: &_| Letters::of(view, Some(key));
+    let (view, audit) = (Some(view), Some(audit));
+    let narrator = Narrator { trace, id, names, engine, letters, view, audit, step, focus };
+    let text = narrator.sentence()?;
+    // Without a picture, the line of the put stays in view, and has told its conflict.
+    Some(if style == Style::Values {
+        text
+    } else {
+        requests::captions::with_conflict(&narrator, text)
+    })
 }
 
 /// The lines of the script that gave a step's commands.

@@ -62,7 +62,7 @@ fn keys_and_values_that_look_like_node_ids_are_not_renamed() {
         "setup nodes=3 names=\"Sx Sy Sz\"\nat 0s rot Sy n1\nat 0s c1 put n1 \"via n2\" via Sx\n\
          at 1s clog Sx from Sy Sz\nuntil 2s\n",
         &[
-            "“rot Sy n1” was rejected. This command requires engine=log.",
+            "“corrupt Sy n1” was rejected. This command requires engine=log.",
             "Sx stores version A of n1 on disk: “via n2”.",
             "Sz stores version A of n1 on disk.",
             "c1 writes n1 = “via n2”: version A.",

@@ -27,7 +27,7 @@ fn question(session: &Session, request: &str) -> Question {
 }
 
 /// The heading, texts and captions of "Why?".
-fn explanation(session: &Session, request: &str) -> String {
+pub fn explanation(session: &Session, request: &str) -> String {
     let why = why::find(&session.document.run, &session.selection, &question(session, request));
     let steps = why.reasons.iter().flat_map(|step| step.text.iter().chain(&step.caption));
     let heading = why.told.last().map(|outcome| &outcome.text);
@@ -35,7 +35,7 @@ fn explanation(session: &Session, request: &str) -> String {
 }
 
 #[track_caller]
-fn assert_says(text: &str, part: &str) {
+pub fn assert_says(text: &str, part: &str) {
     assert!(text.contains(part), "“{part}” is not in “{text}”");
 }
 
@@ -202,6 +202,7 @@ fn all_keys_says_where_a_key_lands_while_its_put_plays() {
             None,
             None,
             run.playing_caption(view.moment),
+            None,
         ));
     }
     captions.dedup();

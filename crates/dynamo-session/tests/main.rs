@@ -26,6 +26,7 @@ mod predictions;
 mod presses;
 mod races;
 mod released;
+mod sentences;
 mod session;
 mod status;
 mod steps;

@@ -79,7 +79,7 @@ pub(crate) use source::is_space;
 #[doc(hidden)]
 pub use suggest::closest_events;
 #[doc(hidden)]
-pub use unused::unused_settings;
+pub use unused::{stopped_clocks, unused_settings};
 pub use values::node;
 pub(crate) use values::{moment, named_node};
 pub(crate) use words::Words;

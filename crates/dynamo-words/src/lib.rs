@@ -61,3 +61,13 @@ macro_rules! texts {
 mod english;
 
 pub use english::*;
+
+/// A list for a sentence: `a`, `a and b`, `a, b and c`.
+#[doc(hidden)]
+#[must_use]
+pub fn listed(parts: &[alloc::string::String]) -> alloc::string::String {
+    match parts {
+        [others @ .., last] if !others.is_empty() => common::and(others.join(", "), last),
+        _ => parts.concat(),
+    }
+}

@@ -35,18 +35,18 @@ const TERMS: [(&str, &str); 27] = [
 fn violations(source: &str) -> Vec<String> {
     let code: Vec<&str> = source.lines().filter(|line| !line.trim().starts_with("//")).collect();
     let code = code.join(" ").replace("\\\"", "").to_lowercase();
-    let mut found = Vec::new();
-    for literal in code.split('"').skip(1).step_by(2) {
-        // A placeholder keeps its brace, so its name never matches.
-        let words = literal.split(|c: char| !c.is_alphanumeric() && !matches!(c, '{' | '_'));
-        let text = format!(" {} ", words.filter(|it| !it.is_empty()).collect::<Vec<_>>().join(" "));
-        for (phrase, term) in TERMS {
-            if text.contains(&format!(" {phrase} ")) {
-                found.push(format!("write “{term}” instead of “{phrase}” in: {literal}"));
-            }
-        }
-    }
+    code.split('"').skip(1).step_by(2).flat_map(violations_in).collect()
+}
+
+/// The nonstandard phrases in a text in lower case.
+fn violations_in(literal: &str) -> Vec<String> {
+    // A placeholder keeps its brace, so its name never matches.
+    let words = literal.split(|c: char| !c.is_alphanumeric() && !matches!(c, '{' | '_'));
+    let text = format!(" {} ", words.filter(|it| !it.is_empty()).collect::<Vec<_>>().join(" "));
+    let found = TERMS.iter().filter(|(phrase, _)| text.contains(&format!(" {phrase} ")));
     found
+        .map(|(phrase, term)| format!("write “{term}” instead of “{phrase}” in: {literal}"))
+        .collect()
 }
 
 #[test]
@@ -56,6 +56,15 @@ fn all_texts_use_standard_terms() {
         let path = file.expect("a file").path();
         let found = violations(&std::fs::read_to_string(&path).expect("UTF-8"));
         assert!(found.is_empty(), "{path:?}: {found:#?}");
+    }
+    // The snapshots have the texts that other crates put together.
+    for snapshot in
+        ["crates/dynamo-session/tests/tour.txt", "web/tests/statements/first_clicks.txt"]
+    {
+        let path = format!("{}/../../{snapshot}", env!("CARGO_MANIFEST_DIR"));
+        let text = std::fs::read_to_string(path).expect(snapshot).to_lowercase();
+        let found: Vec<String> = text.lines().flat_map(violations_in).collect();
+        assert!(found.is_empty(), "{snapshot}: {found:#?}");
     }
 }
 

@@ -26,6 +26,7 @@ fn deprecated_items_still_work() {
     assert!(dynamo_words::root_cause::without_ring("n2").starts_with("n2 was wiped"));
     assert!(dynamo_words::mismatch::client_timeout(1, 2, 3).ends_with("client-timeout=3."));
     assert_eq!(dynamo_words::document::LANGUAGE, "en");
+    assert_eq!(dynamo_words::play::stored("8 ms"), "Put succeeded in 8 ms.");
     let labelled = dynamo_lab::shrink::label(run.script().clone(), "quorum", "Title".into());
     assert_eq!(labelled.title(), Some("Title"));
 

@@ -1,6 +1,6 @@
 //! The result of the latest request, and whether it was right.
 
-use dynamo_check::audit::{Anomaly, Flag, Unseen};
+use dynamo_check::audit::{Anomaly, Concurrent, Flag, Unseen};
 use dynamo_core::collections::sorted;
 use dynamo_core::{ClientId, NodeId, Refusal, RequestId};
 use dynamo_scene::words::{Tone, ended_after_named, instant, tone};
@@ -166,23 +166,21 @@ fn answer(
     let failure = account.failure(shown.run.get().trace(), &shown.view);
     let took = &length(at.since(asked.at));
     let is_deletion = matches!(asked.started.access, Access::Put { value: None, .. });
-    let said = match ended {
-        Ended::Stored if is_deletion => say::play::deleted(took),
-        Ended::Stored => say::play::stored(took),
-        Ended::Found { siblings } => match siblings.as_slice() {
-            [] => ended_after_named(ended, None, shown.names()),
-            [one] if one.text().is_none() => say::play::found_deleted(took),
-            [_] => say::play::found(took),
-            more => say::play::in_conflict(more.len(), took),
-        },
-        Ended::Failed(_) | Ended::Unknown(_) => ended_after_named(ended, None, shown.names()),
-    };
     // A low card needs the room of the duration for the siblings.
-    let said = match said.rsplit_once(&format!(" in {took}")) {
-        Some((start, end)) => {
-            html! { <>{ start }<span class="took">{ format!(" in {took}") }</span>{ end }</> }
-        }
-        None => said.into(),
+    let timed = |start: &str, end: &str| {
+        html! { <>{ start }<span class="took">{ format!(" in {took}") }</span>{ end }</> }
+    };
+    let said = match ended {
+        Ended::Stored if is_deletion => timed("Delete succeeded", "."),
+        Ended::Stored => timed("Put succeeded", "."),
+        Ended::Found { siblings } if !siblings.is_empty() => match siblings.as_slice() {
+            [one] if one.text().is_none() => {
+                timed("Get returned a tombstone", ": the key was deleted.")
+            }
+            [_] => timed("Get succeeded", "."),
+            more => timed(&format!("Get returned {} siblings", more.len()), "."),
+        },
+        _ => ended_after_named(ended, None, shown.names()).into(),
     };
     let class = match tone(ended) {
         Tone::Good => "is-ok",
@@ -362,7 +360,11 @@ fn concurrent(shown: &Shown, put: &RequestView) -> Html {
         .concurrent(request)
         .chunk_by(|one, other| one.reason == other.reason && one.reason != Unseen::MissedByRead);
     let lines = groups.map(|group| {
-        let versions = group.iter().map(|it| version(shown, &put.started.key, it.with)).collect();
+        let named = |other: &Concurrent| {
+            let stale = other.replaced_by.map(|_| "stale ");
+            html! { <>{ for stale }{ version(shown, &put.started.key, other.with) }</> }
+        };
+        let versions = group.iter().map(named).collect();
         let reason = group[0].reason.describe(request);
         let line =
             woven([list(versions)], |[versions]| result_card::concurrent_with(versions, reason));

@@ -7,8 +7,8 @@ use dynamo_session::trace::findings::Findings;
 use dynamo_session::trace::problems;
 use dynamo_sim::EventId;
 use dynamo_sim::explain::Question;
-use dynamo_sim::script::unused_settings;
-use dynamo_sim::trace::timeouts;
+use dynamo_sim::script::stopped_clocks;
+use dynamo_sim::trace::timeouts::Warnings;
 use dynamo_words as say;
 
 use crate::kit::prelude::*;
@@ -33,6 +33,8 @@ pub fn Checks(props: &PanelProps) -> Html {
     let again = use_force_update();
     let rows = findings.borrow_mut().at(&shown.run, shown.view.moment);
     let reads = rows.is_none();
+    let timeouts =
+        rows.as_ref().and_then(|_| findings.borrow().confirmed_timeouts(shown.view.moment));
     let store = dispatch.clone();
     use_effect_with(reads, move |&reads| {
         let parts = Interval::new(if reads { 0 } else { CONFIRM_EVERY }, move || {
@@ -47,14 +49,12 @@ pub fn Checks(props: &PanelProps) -> Html {
     let warnings = use_memo((shown.run.clone(), now.as_micros() / 1_000_000), |(run, _)| {
         let run = run.get();
         match run.script().setup.zones.is_empty() {
-            true => unused_settings(run.script(), &[]),
-            false => timeouts::warnings(run.script(), run.trace(), now),
+            true => Warnings::of_script(run.script()),
+            false => Warnings::of(run.script(), run.trace(), now),
         }
     });
-    let mut warnings = warnings.to_vec();
-    for row in rows.iter().flatten() {
-        timeouts::adopt_remedy(&mut warnings, &row.sentence);
-    }
+    let mut warnings = warnings.sentences(timeouts.as_deref());
+    warnings.extend(stopped_clocks(shown.run.get().script()));
     html! {
         <>
             { for warnings.iter().map(|text| html! { <p class="error">{ text }</p> }) }

@@ -65,7 +65,14 @@ pub fn Captions(
 fn sentence(shown: &Shown, held: Option<EventId>) -> Option<String> {
     let explained = shown.reason().and_then(|it| it.caption.clone());
     explained.or_else(|| {
-        shown.run.caption_in(shown.mode, &shown.view, shown.pick.as_ref(), shown.client, held)
+        shown.run.caption_in(
+            shown.mode,
+            &shown.view,
+            shown.pick.as_ref(),
+            shown.client,
+            held,
+            shown.focus.as_ref(),
+        )
     })
 }
 
@@ -90,7 +97,9 @@ pub fn narration(session: &Session, shown: &Shown, is_busy: bool) -> Html {
     let rests = steps.current(view.moment) == count.checked_sub(1) || held.is_some();
     let told = match session.player.is_playing() {
         _ if is_busy || session.is_text_only() => None,
-        true => last.and_then(|it| run.caption(view, Some(it.record))).map(|it| it.text),
+        true => last
+            .and_then(|it| run.caption_beside(view, Some(it.record), shown.focus.as_ref()))
+            .map(|it| it.text),
         false if let Some(text) = trees::caption(session, shown) => Some(text),
         false if rests || shown.mode != Mode::Key || shown.why.is_some() => sentence(shown, held),
         false => {

@@ -50,7 +50,8 @@ fn page(
         let before = before.map(|it| run.view_at(it.moment));
         Events::read(source, scope, before.as_ref(), start..(records / PART + 2) * PART)
     });
-    let flag = &|it| sight.run.audit().flag(it, events).map(|it| flags::label(&sight.run, it));
+    let flag =
+        &|it| sight.run.audit().flag(it, events).map(|it| flags::brief_label(&sight.run, it));
     let context = Context { source, names: Names::of(view), view: Some(view), key, events, flag };
     read.page(&context, records, size)
 }
@@ -115,7 +116,7 @@ pub fn Messages(PanelProps { shown }: &PanelProps) -> Html {
         }
     });
     let results =
-        items.iter().filter(|it| it.class.contains("span")).filter_map(|it| it.shape.text());
+        items.iter().filter(|it| it.id.starts_with("span.")).filter_map(|it| it.shape.text());
     let label = format!("{} messages. {}", arrows.len(), results.collect::<Vec<_>>().join("; "));
     let hint =
         if arrows.is_empty() { "No messages yet." } else { "Select an arrow to hold or drop it." };

@@ -206,6 +206,10 @@ fn judge_reason(
                 && !returned.contains(&other)
         });
         ("card: read missed", is_true)
+    } else if reason.contains("a stale get had replaced") {
+        let mut reads = history.iter().rev().filter_map(|get| facts.returned(*get));
+        let is_missed = reads.next().is_some_and(|last| !last.contains(&other));
+        ("card: read missed", is_missed && reads.any(|earlier| earlier.contains(&other)))
     } else if reason.contains("without a context") {
         ("card: blind", facts.bases(put).is_empty())
     } else if reason.contains("outdated context") {

@@ -111,7 +111,7 @@ const CASES: &[Case] = &[
         "!": "imed out",
     ),
     case!("why-does-not-deny-a-returned-tombstone",
-        "caption": "c2 gets A and B, although A had been deleted.",
+        "caption": "c2 gets A and tombstone B, although A had been deleted.",
     ),
     case!("why-names-the-hint-after-two-fallbacks",
         "why": "n5 stores B as a hint for n3",

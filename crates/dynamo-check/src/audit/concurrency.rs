@@ -1,5 +1,6 @@
 //! Which existing versions a put is concurrent with, and why its client had not seen them.
 
+use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 use dynamo_sim::EventId;
@@ -15,6 +16,8 @@ use crate::oracle::Oracle;
 
 /// Only this many of the newest versions are compared, since a key can have hundreds of siblings.
 const MOST: usize = 4;
+/// How many versions are remembered from a client's earlier reads of a key.
+const MOST_REMEMBERED: usize = 16;
 
 /// Why a put's context did not cover an existing version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,6 +35,8 @@ pub enum Unseen {
     OlderContext,
     /// The client's last read began after the version was acknowledged, and did not return it.
     MissedByRead,
+    /// The client had read the version, but its last read did not return it.
+    ContextReplaced,
 }
 
 impl Unseen {
@@ -44,6 +49,7 @@ impl Unseen {
             Unseen::NeverRead => say::never_read(put.client),
             Unseen::OlderContext => say::older_context(put.client),
             Unseen::MissedByRead => say::missed_by_read(put.client),
+            Unseen::ContextReplaced => format!("a stale get had replaced {}’s context", put.client),
         }
     }
 }
@@ -56,6 +62,8 @@ pub struct Concurrent {
     pub with: RequestId,
     /// Why the put did not replace it.
     pub reason: Unseen,
+    /// The put that has replaced the version, of which only a stale copy is left.
+    pub replaced_by: Option<RequestId>,
 }
 
 /// A client's last read of a key.
@@ -64,6 +72,20 @@ pub(super) struct LastRead {
     /// How many writes were acknowledged before it began.
     pub due: usize,
     pub returned: Set<RequestId>,
+    /// The latest of the versions that one read returned and the next did not.
+    earlier: Vec<RequestId>,
+}
+
+impl LastRead {
+    pub fn after(previous: Option<LastRead>, due: usize, returned: Set<RequestId>) -> Self {
+        let mut earlier = Vec::new();
+        if let Some(previous) = previous {
+            earlier = previous.earlier;
+            earlier.extend(previous.returned.difference(&returned));
+            earlier.drain(..earlier.len().saturating_sub(MOST_REMEMBERED));
+        }
+        LastRead { due, returned, earlier }
+    }
 }
 
 /// How things stood when a put began.
@@ -96,11 +118,13 @@ pub(super) fn of(
     let others = existing.iter().filter(|it| !covers(put, **it) && !covers(**it, put));
     let others = sorted(others.map(|it| (puts.began(*it), *it)).collect());
     let newest = &others[others.len().saturating_sub(MOST)..];
+    let successor = |old: RequestId| {
+        newest.iter().map(|(_, new)| *new).rfind(|new| *new != old && covers(*new, old))
+    };
     // A superseded version matters only where it has become a sibling of this put.
     let is_relevant = |other: RequestId| {
         let mut held = oracle.holdings(key).map(|(_, held)| held);
-        !newest.iter().any(|(_, it)| *it != other && covers(*it, other))
-            || held.any(|it| it.contains(&put) && it.contains(&other))
+        successor(other).is_none() || held.any(|it| it.contains(&put) && it.contains(&other))
     };
     let is_cut_off = |node: &NodeId| {
         let (here, there) = (Endpoint::Node(coordinator), Endpoint::Node(*node));
@@ -126,8 +150,14 @@ pub(super) fn of(
                 && !read.returned.iter().any(|it| covers(*it, other))
         })
     };
+    let was_forgotten = |other| {
+        before.read.as_ref().is_some_and(|read| {
+            read.earlier.contains(&other) && !read.returned.iter().any(|new| covers(*new, other))
+        })
+    };
     let reason = |other| match context {
         ContextChoice::None => Unseen::BlindWrite,
+        ContextChoice::Held if was_forgotten(other) => Unseen::ContextReplaced,
         _ if before.is_split && !cuts.is_empty() && is_partitioned(other) => Unseen::Partitioned,
         _ if is_overlapping(other) => Unseen::Overlapping,
         ContextChoice::Held if was_missed(other) => Unseen::MissedByRead,
@@ -135,5 +165,7 @@ pub(super) fn of(
         _ => Unseen::OlderContext,
     };
     let relevant = newest.iter().map(|(_, it)| *it).filter(|it| is_relevant(*it));
-    relevant.map(|with| Concurrent { with, reason: reason(with) }).collect()
+    relevant
+        .map(|with| Concurrent { with, reason: reason(with), replaced_by: successor(with) })
+        .collect()
 }

@@ -5,11 +5,12 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::{Key, RequestId};
-use dynamo_sim::EventId;
 use dynamo_sim::trace::Access;
+use dynamo_sim::{EventId, View};
 
+use super::Audit;
 use crate::by_request::ByRequest;
-use crate::oracle::{Cause, Change, Oracle};
+use crate::oracle::{Cause, Change, Oracle, Overruled};
 
 /// An acknowledged write that lost by timestamp.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,6 +35,22 @@ impl Discard {
             name(self.write),
             name(self.winner)
         )
+    }
+
+    /// The sentence about a wrong clock, if that let the earlier write win.
+    pub fn skew(&self, audit: &Audit, view: &View) -> Option<String> {
+        let Overruled::Skew { by, ahead, behind, .. } = audit.oracle.puts.overruled(self.write)?
+        else {
+            return None;
+        };
+        (by == self.winner).then(|| match ahead == behind {
+            true => format!("The clock of {} stood still or went back.", view.name(behind)),
+            false => format!(
+                "The clock of {} was behind that of {}.",
+                view.name(behind),
+                view.name(ahead)
+            ),
+        })
     }
 }
 

@@ -107,7 +107,7 @@ impl Overlap {
         let mut missed = puts.missing_from(found, &get.key);
         missed.retain(|put| puts.acknowledged(*put).is_some_and(|it| it < began));
         let (promised, skipped): (Vec<_>, Vec<_>) = missed.into_iter().partition(is_promised);
-        let breach = |put, why, step: &Step| Finding {
+        let breach = |put, why: &str, step: &Step| Finding {
             missed_by: Some(get.request),
             detail: Some(say::write(get.request, put, &get.key, why)),
             ..step.breach_of(put)
@@ -118,7 +118,7 @@ impl Overlap {
                 let why = match evidence {
                     Some(_) => "",
                     // This check also discounts removals that the put has outlived.
-                    None if had_removal(put) => say::REMOVAL,
+                    None if had_removal(put) => &alloc::format!("because {}", say::REMOVAL),
                     None => "for no known reason",
                 };
                 self.skipped = Some((0, step.note(evidence, breach(put, why, step))));

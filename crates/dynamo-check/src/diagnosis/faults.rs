@@ -34,13 +34,20 @@ impl Inquiry<'_> {
         fault.zip(self.causes.as_ref()).is_some_and(|(fault, causes)| !causes.contains(fault))
     }
 
+    /// False once the replays have shown that no membership change is a cause.
+    pub(super) fn may_blame_ring(&self) -> bool {
+        let Some(causes) = &self.causes else { return true };
+        self.known.faults.all.iter().any(|fault| {
+            matches!(fault.command, Command::Membership { .. }) && causes.contains(fault.origin)
+        })
+    }
+
     pub(super) fn conclude(mut self, mut steps: Vec<Step>) -> Diagnosis {
         steps.retain(|it| it.role == Role::Outcome || !self.is_harmless(self.source(it.id)));
         let (all, causes) = (&self.known.faults.all, self.causes.unwrap_or_default());
-        let (mut faults, mut possible, mut has_moved) = (Vec::new(), Vec::new(), false);
+        let (mut faults, mut possible) = (Vec::new(), Vec::new());
         for (index, fault) in all.iter().enumerate().filter(|(_, it)| causes.contains(it.origin)) {
             let is_possible = causes.possible.contains(&fault.origin);
-            has_moved |= matches!(fault.command, Command::Membership { .. });
             // A command is shown by its last effect, and a crash by all of them.
             let is_crash = matches!(fault.command, Command::Crash(_) | Command::CrashZone(_));
             let is_last = all.get(index + 1).is_none_or(|it| it.origin != fault.origin);
@@ -52,7 +59,6 @@ impl Inquiry<'_> {
                 self.notes.insert(0, format!("{doubt}{}", say::random_loss(rate)));
             }
         }
-        self.notes.retain(|it| has_moved || it != say::REPLICAS_CHANGED);
         for id in sorted(faults.iter().copied().chain(self.events).collect()) {
             if let Err(at) = steps.binary_search_by_key(&id, |step| step.id) {
                 steps.insert(at, Step { id, role: Role::Cause, messages: Vec::new() });

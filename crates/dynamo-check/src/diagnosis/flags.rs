@@ -1,6 +1,8 @@
 //! The root causes of wrong results: missed, lost and resurrected writes.
 
-use dynamo_core::{Fact, Key, NodeId, Operation, Outcome, Replica, RequestId, Versioning};
+use alloc::format;
+
+use dynamo_core::{Fact, Key, NodeId, Operation, Outcome, Replica, RequestId, Store, Versioning};
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::{EventId, Moment, TraceEvent};
 
@@ -61,14 +63,20 @@ impl Inquiry<'_> {
             != self.view.primaries(&flag.key)
         {
             self.blame(ring_change(&flag.key, since, known));
-            self.state(Ground::RingChanged);
+            if self.may_blame_ring() {
+                self.state(Ground::RingChanged);
+            }
         }
         let evidence = Evidence::missed(put, get, known);
         self.blame(evidence.map(|it| it.source));
         let Some(shared) = shared else {
             return match evidence.map(|it| it.reason()) {
                 Some(Reason::Overruled(_) | Reason::Replaced(_)) => self.overwritten(put),
-                _ => _ = self.cite(put, evidence),
+                _ => {
+                    if self.cite(put, evidence) {
+                        self.lost_hint(flag);
+                    }
+                }
             };
         };
         // The quorums did overlap, so what matters is why this node no longer had the put.
@@ -85,6 +93,28 @@ impl Inquiry<'_> {
             };
             self.cite(put, evidence.filter(|it| !is_about_overlap(it)));
         }
+    }
+
+    /// Adds to the last note that a fault destroyed the hint for a replica that the read used.
+    fn lost_hint(&mut self, flag: &Flag) -> Option<()> {
+        let (readers, contacts) = (self.responders(flag.request), self.contacts(flag.write));
+        let losses = self.known.losses.taken(flag.write, &self.known.oracle);
+        let (holder, owner) = losses.iter().find_map(|(_, loss)| {
+            let owner = contacts.iter().find(|contact| contact.node == loss.node)?.hint()?;
+            let TraceEvent::DiskChanged { slots, .. } = &self.run.trace().get(loss.at)?.event
+            else {
+                return None;
+            };
+            let is_lost = slots
+                .iter()
+                .any(|(slot, _)| slot.store == Store::Hints(owner) && slot.key == flag.key);
+            (is_lost && readers.iter().any(|reader| reader.node == owner))
+                .then_some((loss.node, owner))
+        })?;
+        let [holder, owner] = [holder, owner].map(|node| self.view.name(node));
+        *self.notes.last_mut()? +=
+            &format!(" The hint for {owner} was lost from the disk of {holder}.");
+        Some(())
     }
 
     /// The record in which a fallback deleted the hint that held a missed write.

@@ -51,7 +51,8 @@ impl<'a> Inquiry<'a> {
     pub(super) fn discarded(&mut self, test: &dyn Fn(&Discard) -> bool) -> bool {
         let all = self.audit.discards(self.end.0 as usize);
         for discard in all.iter().filter(|it| test(it)).take(MOST_PUTS) {
-            self.note(discard.describe(self.version));
+            let skew = discard.skew(self.audit, self.view).map(|skew| format!(" {skew}"));
+            self.note(discard.describe(self.version) + &skew.unwrap_or_default());
         }
         all.iter().any(test)
     }
@@ -66,7 +67,9 @@ impl<'a> Inquiry<'a> {
                 continue;
             }
             let mut reason = other.reason.describe(put);
-            if other.reason == Unseen::MissedByRead && other.with.client == put.client {
+            if matches!(other.reason, Unseen::MissedByRead | Unseen::ContextReplaced)
+                && other.with.client == put.client
+            {
                 reason = format!(
                     "{} wrote both, but in between a stale get replaced its context",
                     put.client
@@ -90,6 +93,12 @@ impl<'a> Inquiry<'a> {
                 }
             }
             self.note(say::concurrent((self.version)(put), (self.version)(other.with), reason));
+            if let Some(successor) = other.replaced_by {
+                let [stale, successor] = [other.with, successor].map(self.version);
+                self.note(format!(
+                    "Version {stale} is a stale copy that {successor} has replaced."
+                ));
+            }
         }
     }
 

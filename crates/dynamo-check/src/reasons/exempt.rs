@@ -13,8 +13,8 @@ use crate::causes::{Causes, Evidence, Gap, Known, Reason, Repeat, Revival, Sourc
 use crate::model::Loss;
 use crate::oracle::Overruled;
 
-/// Adds the commands and settings that caused a result to its sentence, before the remedy.
-pub(crate) fn cite(sentence: &mut String, source: Source, causes: &Causes, known: &Known) {
+/// The commands and settings that caused a result, as an addition to its statement.
+pub(crate) fn cite(source: Source, causes: &Causes, known: &Known) -> String {
     let list = |faults: &[usize], word: &str| {
         let mut text = String::new();
         for (place, fault) in faults.iter().map(|it| &known.faults.all[*it]).enumerate() {
@@ -29,15 +29,14 @@ pub(crate) fn cite(sentence: &mut String, source: Source, causes: &Causes, known
         }
         text
     };
-    let citation = match source {
+    match source {
         _ if !causes.confirmed.is_empty() => format!(" (see {})", list(&causes.confirmed, " and ")),
         _ if !causes.possible.is_empty() => {
             format!(" (possible cause: {})", list(&causes.possible, " or "))
         }
         Source::Delay(delay) => format!(" (after a delay of {delay})"),
-        _ => return,
-    };
-    sentence.insert_str(sentence.rfind("; ").unwrap_or(sentence.len()), &citation);
+        _ => String::new(),
+    }
 }
 
 impl Evidence {
@@ -112,12 +111,13 @@ impl Evidence {
                 return local_quorum::failed(request, key, needed, zone, replicas);
             }
         };
-        let cause = cause.strip_prefix("because ").unwrap_or(&cause);
         match &breach.detail {
             // The texts for missed writes end where their cause belongs.
-            Some(what) if what.ends_with(' ') => format!("{what}because {cause}"),
+            Some(what) if matches!(breach.check, "overlap" | "sessions") => {
+                format!("{what}because {cause}")
+            }
             Some(what) => format!("{what}, because {cause}"),
-            None => because(breach, cause, known),
+            None => because(breach, &cause, known),
         }
     }
 }

@@ -113,23 +113,20 @@ impl Candidates {
         Some(Candidates { settings, advice })
     }
 
-    /// Rewrites the remedy of a sentence, which follows its last semicolon.
-    pub(crate) fn recommend(self, remedy: &Remedy, sentence: &mut String) {
-        let Some(start) = sentence.rfind("; ").map(|at| at + 2) else { return };
-        let text = match (remedy, self.advice) {
-            (Remedy::Untested, _) => return sentence.insert_str(start, "possible remedy: "),
+    /// What to recommend after the replays, in place of the `general` remedy for the cause.
+    pub(crate) fn recommend(self, remedy: &Remedy, general: &str) -> String {
+        match (remedy, self.advice) {
+            (Remedy::Untested, _) => format!("possible remedy: {general}"),
             (Remedy::Confirmed(settings), None) => format!("use {settings}"),
             (Remedy::Confirmed(settings), Some(advice)) => format!("{advice}, or use {settings}"),
             (Remedy::Refuted, Some(advice)) => advice,
             (Remedy::Refuted, None) => "replays found no setting that prevents it".into(),
-        };
-        sentence.truncate(start);
-        sentence.push_str(&text);
+        }
     }
 }
 
 /// All three timeouts in their present proportions, long enough for four such delays.
-fn longer_timeouts(source: Source, known: &Known) -> String {
+pub(crate) fn longer_timeouts(source: Source, known: &Known) -> String {
     let setup = known.cluster.setup();
     let timeouts = [setup.config.answer_within, setup.config.deadline, setup.client_timeout];
     let delay = if let Source::Delay(delay) = source { delay.as_micros() } else { 0 };

@@ -1,237 +1,324 @@
-//! The page's steps and captions, with what only its picture shows.
+//! The page's steps as rows, with what only its picture shows.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::slice;
 
-use dynamo_check::audit::{Anomaly, Audit};
-use dynamo_core::{Endpoint, Fact, RequestId};
+use dynamo_check::audit::Audit;
+use dynamo_core::{Duration, Endpoint, Fact, Key, NodeId, RequestId};
+use dynamo_scene::steps::naming::{Naming, Style};
 use dynamo_scene::steps::notes::Note;
-use dynamo_scene::steps::{Kind, Step, Steps, Subject};
+use dynamo_scene::steps::obstacles::{Stall, one_sided};
+use dynamo_scene::steps::outcome::Report;
+use dynamo_scene::steps::writes::Fate;
+use dynamo_scene::steps::{Kind, Step, Subject, noted, sentence};
 use dynamo_scene::words::{Names, refused_named};
-use dynamo_sim::trace::loads::Loads;
-use dynamo_sim::trace::{Access, Ended, Started};
+use dynamo_sim::trace::loads::has_workload;
+use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::{EventId, Moment, Run, TraceEvent, View};
 
-use super::requests::{Requests, shortened};
+use super::effects::{Action, Effect};
+use super::flags::{self, Causes};
+use super::reading::Reading;
+use super::sentences;
 
-/// After this many records, those that were unpacked for a lookup are freed.
-const TIDY_EVERY: u32 = 4_096;
 /// The most characters of a key in the name of a step.
 const KEY_SHOWN: usize = 20;
+/// More requests in a batch, or keys in a script, are not told one by one.
+const MOST_LISTED: usize = 6;
+/// Effects of one kind that follow each other this closely share a row.
+const TOGETHER: Duration = Duration::millis(100);
+const HOW_TO_PLACE: &str =
+    "To use both sides, name clients in the partition, as in `partition c1 n1 from c2 n2`.";
 
 /// One line of the story.
 pub struct Row {
     /// When its command is given, or else when its caption has come true.
     pub moment: Moment,
     pub name: String,
-    pub text: String,
+    pub sentences: Vec<String>,
     /// The author's caption, if any.
     pub note: String,
     /// Whether something failed, was wrong or was rejected.
     pub is_flagged: bool,
 }
 
-/// What is known of a whole run.
-pub struct Story {
-    steps: Steps,
-    pub audit: Audit,
-    pub started: BTreeMap<RequestId, Started>,
-    pub ended: BTreeMap<RequestId, EventId>,
-    /// The records of the hints that have reached their owners.
-    deliveries: Vec<EventId>,
+impl Row {
+    pub fn new(moment: Moment, name: &str) -> Self {
+        Row {
+            moment,
+            name: name.into(),
+            sentences: Vec::new(),
+            note: String::new(),
+            is_flagged: false,
+        }
+    }
+
+    /// Adds the sentences that it does not have yet.
+    pub fn add(&mut self, sentences: impl IntoIterator<Item = String>) {
+        for sentence in sentences {
+            if !self.sentences.contains(&sentence) {
+                self.sentences.push(sentence);
+            }
+        }
+    }
+
+    fn name_key(&mut self, key: &Key) {
+        let shown: String = key.as_str().chars().take(KEY_SHOWN).collect();
+        let mark = if shown.len() < key.as_str().len() { "…" } else { "" };
+        self.name += &format!(" {shown}{mark}");
+    }
+
+    fn add_effects(&mut self, view: &View, focus: Option<&Key>, effects: &[Effect]) {
+        self.sentences.extend(sentences::of(view, focus, effects));
+        self.is_flagged |= effects.iter().any(|effect| match effect.action {
+            Action::Handoff(fate) | Action::Transfer(fate) | Action::ReadRepair(Some(fate)) => {
+                matches!(fate, Fate::DiskFull | Fate::Lost)
+            }
+            _ => false,
+        });
+    }
 }
 
-/// The rows in the order of time. With several keys, a version needs the name of its key.
-pub fn rows(run: &mut Run, has_several_keys: bool) -> Vec<Row> {
-    let story = Story::of(run);
-    let steps = story.steps.all();
-    let notes: Vec<String> = steps.iter().map(|step| Note::of(run, steps, step).text).collect();
-    // An author's caption would replace the one that says what happened.
-    run.annotate(&run.script().without_comments());
-    let (mut rows, mut cursor) = (Vec::new(), run.cursor());
-    for (step, note) in steps.iter().zip(notes) {
+/// A whole run.
+pub struct Story {
+    /// In the order of time.
+    pub rows: Vec<Row>,
+    /// The effects of workloads that no row tells.
+    pub background: Vec<Effect>,
+}
+
+/// Tells a run whose script names these keys.
+pub fn tell(run: &mut Run, keys: &[&Key]) -> Story {
+    let script = run.script();
+    let own: BTreeSet<RequestId> =
+        script.lines.iter().filter_map(|line| line.command.request()).collect();
+    let has_several_keys = keys.len() > 1 || has_workload(script);
+    let comments = script.lines.iter().flat_map(|line| &line.comments);
+    let noted_kinds: Vec<Kind> = comments
+        .filter_map(|comment| Note::parse(comment))
+        .filter_map(|(target, _)| target)
+        .map(|(kind, _)| kind)
+        .collect();
+    let (reading, mut audit) = (Reading::of(run, &own), Audit::new(&script.setup));
+    audit.follow(run.trace());
+    let causes = flags::causes(run, &audit, &own);
+
+    let (steps, mut rows, mut cursor) = (reading.steps.all(), Vec::new(), run.cursor());
+    let mut ring = ToldRing::new(cursor.view(), keys);
+    for (index, step) in steps.iter().enumerate() {
         cursor.seek(run, step.end);
-        rows.push(Row { note, ..story.row(run, cursor.view(), step, has_several_keys) });
+        let view = cursor.view();
+        let teller = Teller {
+            run,
+            view,
+            audit: &audit,
+            reading: &reading,
+            causes: &causes,
+            has_several_keys,
+        };
+        let mut told = teller.step(step, reading.in_steps.get(&index).map_or(&[], Vec::as_slice));
+        if let Some(row) = told.first_mut() {
+            // Only the note on an automatic step needs a search through the earlier ones.
+            let needs_search = step.commands.is_empty() && noted_kinds.contains(&step.kind);
+            row.note =
+                Note::of(run, if needs_search { steps } else { slice::from_ref(step) }, step).text;
+            ring.follow(view, step, steps.get(index + 1), row);
+            if row.sentences.is_empty() && !row.note.is_empty() {
+                row.add(teller.caption(step, step.record));
+            }
+        }
+        rows.extend(told.into_iter().filter(|row| !row.sentences.is_empty()));
         run.tidy();
     }
+
     cursor.seek(run, Moment::end_of(run.known_until()));
-    rows.extend(story.losses(run, cursor.view()));
+    let is_together = |one: &Effect, next: &Effect| {
+        row_name(one.action) == row_name(next.action)
+            && next.moment.time <= one.moment.time + TOGETHER
+            && reading.steps.over(one.moment) == reading.steps.over(next.moment)
+    };
+    for effects in reading.between_steps.chunk_by(is_together) {
+        let last = &effects[effects.len() - 1];
+        let mut row = Row::new(last.moment, row_name(last.action));
+        row.add_effects(cursor.view(), (!has_several_keys).then_some(&last.key), effects);
+        rows.push(row);
+    }
+    rows.extend(flags::losses(run, &audit, cursor.view(), &own, &causes));
     rows.sort_by_key(|row| row.moment);
-    rows
+    Story { rows, background: reading.background }
 }
 
-impl Story {
-    fn of(run: &Run) -> Story {
-        let (setup, trace) = (&run.script().setup, run.trace());
-        let mut story = Story {
-            steps: Steps::default(),
-            audit: Audit::new(setup),
-            started: BTreeMap::new(),
-            ended: BTreeMap::new(),
-            deliveries: Vec::new(),
-        };
-        story.audit.follow(trace);
-        let (mut loads, mut lookup) = (Loads::default(), trace.clone());
-        trace.show(0, trace.len(), |id, record| {
-            loads.see(record);
-            let is_loaded = loads.at(record.moment).is_some();
-            story.steps.see(&lookup, Names::of_setup(setup), (id, record), is_loaded);
-            match &record.event {
-                TraceEvent::OperationStarted(started) => {
-                    story.started.insert(started.request, started.clone());
-                }
-                TraceEvent::OperationEnded { request, .. } => {
-                    story.ended.insert(*request, id);
-                }
-                TraceEvent::Noted { fact: Fact::HintDelivered { .. }, .. } => {
-                    story.deliveries.push(id)
-                }
-                _ => {}
-            }
-            if id.0.is_multiple_of(TIDY_EVERY) {
-                lookup.tidy();
-            }
-        });
-        story
+fn row_name(action: Action) -> &'static str {
+    match action {
+        Action::LatePut => "late put",
+        Action::Hint => "hint",
+        Action::Handoff(_) | Action::HintDeleted | Action::HintRerouted => "handoff",
+        Action::ReadRepair(_) => "read repair",
+        Action::AntiEntropy => "anti-entropy",
+        Action::Transfer(_) => "keys move",
     }
+}
 
-    fn row(&self, run: &Run, view: &View, step: &Step, has_several_keys: bool) -> Row {
-        let caption = self.steps.caption(run, &self.audit, view, Some(step.record));
-        let mut row = Row {
-            moment: if step.commands.is_empty() { step.end } else { step.start },
-            name: step.name(run.trace()).into(),
-            text: caption.map(|caption| caption.text).unwrap_or_default(),
-            note: String::new(),
-            is_flagged: step.failures > 0,
-        };
-        let mut nodes: Vec<Endpoint> = step.nodes.iter().map(|node| (*node).into()).collect();
-        nodes.sort();
-        let (count, nodes) = (nodes.len(), Names::of(view).list(&nodes));
-        let hints =
-            || self.deliveries.iter().filter(|id| (step.id..=step.record).contains(id)).count();
-        let mut needs_key = has_several_keys;
-        match step.kind {
-            Kind::Request => {
-                Requests { story: self, run, view }.tell(&step.requests, &mut row);
-                needs_key = step.requests.len() == 1;
-            }
-            Kind::Fault
-                if step.subject == Subject::Wipe && count > 1 && count == step.commands.len() =>
-            {
-                row.text = format!("{nodes} are down, and their disks are wiped.");
-            }
-            Kind::Fault | Kind::Command | Kind::Hint => {
-                self.tell_each_part(run, view, step, &mut row)
-            }
-            // Its caption is about the last hint only.
-            Kind::Handoff if count > 0 && hints() > 1 => {
-                row.text = format!("Hinted handoff delivers {} hints to {nodes}.", hints());
-                needs_key = false;
-            }
-            Kind::Handoff => {}
-            _ => needs_key = false,
-        }
-        if let Some(key) = step.key.as_ref().filter(|_| needs_key) {
-            row.name = format!("{} {}", row.name, shortened(key.as_str(), KEY_SHOWN));
-        }
-        row
-    }
+fn list(view: &View, nodes: &[NodeId]) -> String {
+    Names::of(view).list(&nodes.iter().map(|node| Endpoint::from(*node)).collect::<Vec<_>>())
+}
 
-    /// One step can have several commands or hints, and its last caption names only one.
-    fn tell_each_part(&self, run: &Run, view: &View, step: &Step, row: &mut Row) {
-        let cues =
-            self.steps.cues().iter().filter(|cue| cue.step == step.id && cue.moment <= step.end);
-        let records: BTreeSet<EventId> = cues.map(|cue| cue.record).chain([step.record]).collect();
-        let (names, mut sentences) = (Names::of(view), Vec::<String>::new());
-        for id in records {
-            let sentence = match run.trace().get(id).map(|record| &record.event) {
-                Some(TraceEvent::CommandRefused { command, why, .. }) => {
-                    row.is_flagged = true;
-                    format!(
-                        "`{}` is rejected. {}",
-                        names.command(command),
-                        refused_named(why, names)
-                    )
-                }
-                _ => match self.steps.caption(run, &self.audit, view, Some(id)) {
-                    Some(caption) if caption.id == id => caption.text,
-                    _ => continue,
-                },
-            };
-            if !sentences.contains(&sentence) {
-                sentences.push(sentence);
-            }
-        }
-        if let Some(text) = sentences.into_iter().reduce(joined) {
-            row.text = text;
+/// What the reader has been told of the ring.
+struct ToldRing<'a> {
+    primaries: BTreeMap<&'a Key, Vec<NodeId>>,
+    stall: Option<Stall>,
+}
+
+impl<'a> ToldRing<'a> {
+    fn new(view: &View, keys: &[&'a Key]) -> Self {
+        let keys = if keys.len() <= MOST_LISTED { keys } else { &[] };
+        ToldRing {
+            primaries: keys.iter().map(|key| (*key, view.primaries(key))).collect(),
+            stall: None,
         }
     }
 
-    /// The script's own writes that were lost or discarded. That is no step, and can happen at any time.
-    fn losses(&self, run: &Run, view: &View) -> Vec<Row> {
-        let own: BTreeSet<RequestId> =
-            run.script().lines.iter().filter_map(|line| line.command.request()).collect();
-        let requests = Requests { story: self, run, view };
-        let mut rows = Vec::new();
-        let mut add = |name: &str, event: EventId, put: RequestId, fate: &str| {
-            if own.contains(&put)
-                && let Some(record) = run.trace().get(event)
-            {
-                let text = format!(
-                    "{}’s write of {} to {} {fate}.",
-                    put.client,
-                    requests.version(put),
-                    self.started[&put].key
-                );
-                rows.push(Row {
-                    moment: record.moment,
-                    name: name.into(),
-                    text,
-                    note: String::new(),
-                    is_flagged: true,
-                });
-            }
-        };
-        let discards = self.audit.discards(usize::MAX);
-        for discard in discards {
-            let fate =
-                format!("loses to {} under last write wins", requests.version(discard.winner));
-            add("discarded", discard.event, discard.write, &fate);
-        }
-        let lost = self.audit.flags().iter().filter(|flag| flag.anomaly == Anomaly::LostWrite);
-        // A write that a lost one had replaced is not worth a line.
-        let mut covered: BTreeSet<RequestId> =
-            discards.iter().map(|discard| discard.write).collect();
-        for flag in lost.clone() {
-            if let Access::Put { replaces, .. } = &self.started[&flag.write].access {
-                covered.extend(replaces);
-            }
-        }
-        for flag in lost {
-            if !covered.contains(&flag.write) {
-                add("lost write", flag.event, flag.write, "was acknowledged, but is on no disk");
-                if let Some(event) = flag.recovered {
-                    add("recovered", event, flag.write, "is on a disk again");
+    /// Adds what has changed to the row of a step.
+    fn follow(&mut self, view: &View, step: &Step, next: Option<&Step>, row: &mut Row) {
+        if step.kind == Kind::Rebalance {
+            for (key, told) in &mut self.primaries {
+                let now = view.primaries(key);
+                if now != *told {
+                    row.add([format!("Key {key} now belongs on {}.", list(view, &now))]);
+                    *told = now;
                 }
             }
+        }
+        let is_spreading =
+            next.is_some_and(|next| matches!(next.kind, Kind::Gossip | Kind::Rebalance));
+        if step.kind == Kind::Rebalance || !is_spreading {
+            let stall = Stall::of(view);
+            if stall != self.stall {
+                row.add(stall.as_ref().map(|stall| stall.sentence(view)));
+                self.stall = stall;
+            }
+        }
+    }
+}
+
+/// Words the step that ends in a view.
+struct Teller<'a> {
+    run: &'a Run,
+    view: &'a View,
+    audit: &'a Audit,
+    reading: &'a Reading,
+    causes: &'a Causes,
+    has_several_keys: bool,
+}
+
+impl Teller<'_> {
+    fn step(&self, step: &Step, effects: &[Effect]) -> Vec<Row> {
+        if step.kind == Kind::Request && step.requests.len() <= MOST_LISTED {
+            return step
+                .requests
+                .iter()
+                .filter_map(|request| self.request(*request, effects))
+                .collect();
+        }
+        let (view, trace) = (self.view, self.run.trace());
+        let moment = if step.commands.is_empty() { step.end } else { step.start };
+        let mut row = Row { is_flagged: step.failures > 0, ..Row::new(moment, step.name(trace)) };
+        let key = step.key.as_ref().filter(|key| effects.iter().all(|effect| effect.key == **key));
+        let has_letters = !matches!(step.kind, Kind::Comparison | Kind::Repair | Kind::Collection);
+        if let Some(key) = key
+            && self.has_several_keys
+            && has_letters
+        {
+            row.name_key(key);
+        }
+        row.add_effects(view, key, effects);
+        let count = step.nodes.len();
+        match (step.kind, trace.get(step.record).and_then(noted)) {
+            // Their captions are about the last of their effects.
+            (Kind::Handoff | Kind::ReadRepair, _)
+            | (_, Some((_, Fact::HintKept { .. } | Fact::KeyRepaired { .. }))) => {}
+            _ if step.subject == Subject::Wipe && count > 1 && count == step.commands.len() => {
+                let nodes = list(view, &dynamo_core::collections::sorted(step.nodes.clone()));
+                row.add([format!("{nodes} are down, and their disks are wiped.")]);
+            }
+            (Kind::Fault | Kind::Command, _) => self.commands(step, &mut row),
+            _ => row.add(self.caption(step, step.record)),
+        }
+        if matches!(step.subject, Subject::Traffic | Subject::Partition)
+            && let Some(workload) = self.reading.loads.at(step.start)
+            && let Some(note) =
+                one_sided(&self.run.script().setup, &self.run.view_at(step.start), &workload)
+        {
+            row.add([note, HOW_TO_PLACE.into()]);
+        }
+        let mut rows = vec![row];
+        if step.kind == Kind::Request {
+            let wrong =
+                step.requests.iter().filter(|id| self.audit.flag(**id, usize::MAX).is_some());
+            rows.extend(wrong.filter_map(|id| self.request(*id, &[])).filter(|row| row.is_flagged));
         }
         rows
     }
 
-    /// The response to a request, if it has one.
-    pub fn response<'r>(&self, run: &'r Run, request: RequestId) -> Option<&'r Ended> {
-        match &run.trace().get(*self.ended.get(&request)?)?.event {
-            TraceEvent::OperationEnded { ended, .. } => Some(ended),
-            _ => None,
+    fn request(&self, id: RequestId, effects: &[Effect]) -> Option<Row> {
+        let (request, trace) = (self.view.requests.get(&id)?, self.run.trace());
+        let (key, naming) = (&request.started.key, Naming::new(self.view, Style::Values));
+        let tries = || format!("tries to write {}", naming.name(key, &[id]));
+        let (verb, attempt) = match request.started.access {
+            Access::Get { .. } => ("get", format!("reads {key}")),
+            Access::Put { value: None, .. } => ("delete", tries()),
+            Access::Put { .. } => ("put", tries()),
+        };
+        let mut row = Row::new(trace.get(request.event)?.moment, verb);
+        row.name_key(key);
+        row.is_flagged =
+            matches!(request.ended, Some((_, Ended::Failed(_) | Ended::Unknown(_), _)));
+        match Report::of(trace, self.audit, naming, id) {
+            None => {
+                row.add([format!("{} {attempt}. The run ends before the response.", id.client)])
+            }
+            Some(report) => {
+                row.add([report.in_full()]);
+                if let Some(flag) = report.flag() {
+                    row.is_flagged = true;
+                    row.add(self.causes.get(&(id, flag.event)).into_iter().flatten().cloned());
+                }
+            }
+        }
+        let own: Vec<Effect> =
+            effects.iter().filter(|effect| effect.request == Some(id)).cloned().collect();
+        row.add_effects(self.view, Some(key), &own);
+        Some(row)
+    }
+
+    /// One step can have several commands, and its last caption names only one.
+    fn commands(&self, step: &Step, row: &mut Row) {
+        let cues = self.reading.cues.get(&step.id).into_iter().flatten().copied();
+        let names = Names::of(self.view);
+        for id in cues.chain([step.record]).collect::<BTreeSet<_>>() {
+            let Some(record) = self.run.trace().get(id) else { continue };
+            match &record.event {
+                TraceEvent::CommandRefused { command, why, .. } => {
+                    row.is_flagged = true;
+                    row.add([format!(
+                        "`{}` is rejected. {}",
+                        names.command(command),
+                        refused_named(why, names)
+                    )]);
+                }
+                _ if record.moment <= step.end => row.add(self.caption(step, id)),
+                _ => {}
+            }
         }
     }
-}
 
-/// Appends a sentence, without repeating an opening such as "Sloppy quorum:".
-fn joined(text: String, next: String) -> String {
-    match next.split_once(": ") {
-        Some((opening, rest)) if text.starts_with(opening) && !text.contains(". ") => {
-            format!("{}; {rest}", text.trim_end_matches('.'))
-        }
-        _ => format!("{text} {next}"),
+    fn caption(&self, step: &Step, record: EventId) -> Option<String> {
+        sentence(
+            self.run.trace(),
+            self.audit,
+            Naming::new(self.view, Style::Values),
+            Some(step),
+            record,
+        )
     }
 }

@@ -54,7 +54,8 @@ fn two_sides_conflict_only_with_two_clients() {
         script,
         &[
             "B replaces A “milk”, which was in c1’s context.",
-            "2 hints to n1 and n2",
+            "Handoff complete",
+            "Handoff complete",
             "gets B “eggs”.",
         ],
     );
@@ -64,16 +65,16 @@ fn two_sides_conflict_only_with_two_clients() {
 
 #[test]
 fn every_command_value_and_loss_is_told() {
-    assert_tells("set r=1 w=3", &["R = 1; W = 3."]);
+    assert_tells("set r=1 w=3", &["R = 1.", "W = 3."]);
     assert_tells(
         "restart n1 n2 / get k r=4",
         &["`restart n1` is rejected", "`restart n2`", "r=4` is rejected"],
     );
-    assert_tells("at 0s put a 1 / at 0s put b 2", &["“1” to a", "“2” to b"]);
+    assert_tells("at 0s put a 1 / at 0s put b 2", &["put a", "A “1”", "put b", "A “2”"]);
     assert_tells("put k a / delete k / get k", &["writes tombstone B", "gets tombstone B"]);
     assert_tells(
         "put k a / c2 put k b / c3 put k c / c4 put k d / get k",
-        &["gets 4", "C “c” and D “d”"],
+        &["gets A “a”", "C “c” and D “d”"],
     );
     assert_tells(
         "put basket a / wipe n1 n2 n3",
@@ -85,6 +86,82 @@ fn every_command_value_and_loss_is_told() {
         "# Title / setup textbook / # Write it / put k v",
         &["Title\n", "# Write it\n", "Put succeeded"],
     );
+}
+
+fn assert_textbook(script: &str, parts: &[&str]) {
+    assert_tells(&format!("setup textbook {script}"), parts);
+}
+
+#[test]
+fn a_request_has_all_its_clauses() {
+    assert_textbook(
+        "/ put cart milk / crash n3 n4 / c2 put cart eggs",
+        &[
+            "B conflicts with A “milk”. Fallback n5",
+            "n2 and n5 acknowledged B",
+            "hint for n3. n1",
+            "hint for n4",
+        ],
+    );
+    assert_textbook(
+        "/ isolate n3 n4 / put cart a via n2 / c2 put cart b via n3 / heal / get cart",
+        &["siblings", "n3 and n4 responded", "n1 updates n2 with A and B."],
+    );
+    assert_textbook(
+        "/ put k a / c2 get k / delete k / c2 put k eggs / c3 get k",
+        &["c3 gets tombstone B and C “eggs”"],
+    );
+    assert_tells(
+        "setup names=\"A B C D E\" / put k a / c2 put k b / c3 put k c / c4 put k d / get k / put k e",
+        &["version 5 replaces versions 1 “a”, 2 “b”, 3 “c” and 4 “d” on every replica."],
+    );
+}
+
+#[test]
+fn a_wrong_result_has_its_cause() {
+    assert_textbook(
+        "/ crash n3 / put cart milk / wipe n5 / restart all / get cart r=1 via n3",
+        &["n3 responded (R = 1)", "hint for n3 was lost from the disk of n5", "updates itself"],
+    );
+    assert_textbook(
+        "versions=lww / clock n2 -5s / put cart milk via n3 / put cart eggs via n2",
+        &["last write wins. Key", "loses to A", "clock of n2 was behind"],
+    );
+    assert_textbook(
+        "versions=clocks / put cart milk via n2 / c2 put cart eggs via n2",
+        &["B overwrites A", "lost write", "Plain vector clocks cannot"],
+    );
+}
+
+#[test]
+fn an_attempt_is_no_result() {
+    assert_textbook(
+        "/ fill n3 / put cart milk / get cart via n3",
+        &["n5 cannot hand off A", "tries to write A to itself, but n3’s disk is full"],
+    );
+    assert_textbook(
+        "/ pause n2 / put cart jam via n2 / resume n2",
+        &["times out", "n2 stores A “jam” after all"],
+    );
+    assert_textbook(
+        "/ put basket tea / join n6",
+        &["first belongs", "n3 transfers basket to n6", "now belongs on n6, n1 and n2"],
+    );
+    let stalled = story("setup textbook / join n6 / crash n3 / join n7");
+    for part in ["now uses", "n7 waits for n3, which is down"] {
+        assert_eq!(stalled.matches(part).count(), 1, "{stalled}");
+    }
+}
+
+#[test]
+fn a_command_that_does_less_than_it_seems_says_so() {
+    assert_textbook("/ corrupt n4 cart", &["`corrupt n4 cart` is rejected"]);
+    let split = |sides| story(&format!("partition {sides} / workload rate=10 length=1s"));
+    assert!(split("n1 n2 from n3 n4 n5").contains("sends all clients to n3, n4 and n5"));
+    assert!(!split("c1 n1 n2 from n3 n4 n5").contains("sends all clients"));
+    let warning =
+        |time| dynamo(&["explain", "-"], &format!("setup versions=lww\nat {time} clock n2 -3s")).2;
+    assert!(warning("1s").contains("stands at zero for 2s") && warning("3s").is_empty());
 }
 
 #[test]

@@ -171,7 +171,7 @@ impl HealthChart<'_> {
         &self,
         lane: usize,
         (title, scale): (&str, &Scale),
-        legend: &[(&str, String)],
+        (symbol, legend): (Symbol, &[(&str, String)]),
         items: &mut Vec<Item>,
     ) -> f64 {
         let floor = self.top(lane + 1);
@@ -188,9 +188,9 @@ impl HealthChart<'_> {
             } else if end > label_from {
                 scale.ticks[1].1.clear();
             }
-            let d = match class.starts_with("health-bar") {
-                true => rectangle(x + 3.0, y - 4.5, 9.0, 9.0),
-                false => format!("M{}h12", place(Point::new(x, y))),
+            let d = match symbol {
+                Symbol::Bar => rectangle(x + 3.0, y - 4.5, 9.0, 9.0),
+                Symbol::Line => format!("M{}h12", place(Point::new(x, y))),
             };
             add(items, class, Shape::Path { d });
             write(items, "chart-text", (x + 15.0, y), name, Anchor::Start);
@@ -224,7 +224,7 @@ impl HealthChart<'_> {
             false => [say::failed_share(failed), say::stale_share(stale)],
         };
         let legend = [(classes[2], failed), (classes[1], stale), (classes[0], say::OK.into())];
-        self.paint_frame(lane, (title, scale), &legend, items);
+        self.paint_frame(lane, (title, scale), (Symbol::Bar, &legend), items);
     }
 
     fn paint_curves(
@@ -242,7 +242,7 @@ impl HealthChart<'_> {
         legend.extend(
             self.runs.get(1).map(|(name, _)| ("health-line slowest other", say::faint(name))),
         );
-        let floor = self.paint_frame(lane, (title, &scale), &legend, items);
+        let floor = self.paint_frame(lane, (title, &scale), (Symbol::Line, &legend), items);
         for ((_, run), other) in self.runs.iter().zip(["", " other"]).rev() {
             for (class, (.., value)) in classes.iter().zip(curves) {
                 let (mut d, mut is_drawing) = (String::new(), false);
@@ -316,4 +316,11 @@ pub fn attributes(classes: &str, paint: &dyn Fn(&str) -> String) -> Vec<(&'stati
     let mut all = Vec::from([(if is_line { "stroke" } else { "fill" }, colour)]);
     all.extend(optional.iter().filter(|it| it.0).map(|(_, name, it)| (*name, it.to_string())));
     all
+}
+
+/// What a legend draws before each name.
+#[derive(Clone, Copy)]
+enum Symbol {
+    Bar,
+    Line,
 }

@@ -56,10 +56,7 @@ impl<'a> Painter<'a> {
             let ends = [0.0, frame.step * frame.lanes.len() as f64]
                 .map(|it| frame.point(along, frame.side + it));
             let (class, text) = match command {
-                Command::Cut(_) => (
-                    "fault",
-                    shortened(&names.command(command).replacen("cut", "partition", 1), 40),
-                ),
+                Command::Cut(_) => ("fault", shortened(&names.command(command), 40)),
                 _ => ("tag", shortened(&names.command(command), 24)),
             };
             self.canvas.line(&format!("command {class}"), ends[0], ends[1]);
@@ -134,7 +131,7 @@ impl<'a> Painter<'a> {
             (class, result) = match (ended, (context.flag)(started.request)) {
                 (Ended::Failed(_), _) => (" fault", " ✗ failed".into()),
                 (Ended::Unknown(_), _) => (" unequal", " ? unknown".into()),
-                (_, Some(flag)) => (" unequal", format!(" ⚠\u{fe0e} {}", flag.split(':').next()?)),
+                (_, Some(flag)) => (" unequal", format!(" ⚠\u{fe0e} {flag}")),
                 _ => ("", format!(" ✓ {}", length(self.events[last].time.since(it.time)))),
             };
             if let Ended::Found { siblings } = ended {
@@ -168,6 +165,7 @@ impl<'a> Painter<'a> {
         let pick = Pick::Request(started.request);
         let class = format!("span{class}{}", self.picked(&pick));
         let ends = [from, to].map(|it| frame.point(it, lane));
+        let first = self.canvas.items.len();
         if frame.is_across {
             let text = what + &found + &result;
             self.plate(&class, span.at_least((label_width(&text), 0.0)), 12.0, &text);
@@ -177,6 +175,9 @@ impl<'a> Painter<'a> {
             if !result.is_empty() {
                 self.pill(&class, ends[1], (found + &result).trim_start());
             }
+        }
+        for item in &mut self.canvas.items[first..] {
+            item.id.insert_str(0, "span.");
         }
         let events =
             [Some(it), self.events.get(last)].into_iter().flatten().map(|it| it.id).collect();

@@ -236,12 +236,9 @@ impl Painter<'_> {
             if !class.is_empty() {
                 self.canvas
                     .add(&format!("period {class}"), frame.band(from, to, lane, 24.0).shape(6.0));
+                let is_fault = matches!(it.kind, Kind::Down(_) | Kind::Slow(_));
                 let beside = lane
-                    + if frame.is_across && (class == "fault" || to - from < 120.0) {
-                        22.0
-                    } else {
-                        0.0
-                    };
+                    + if frame.is_across && (is_fault || to - from < 120.0) { 22.0 } else { 0.0 };
                 self.labels.push((class, label, [from, to].map(|it| frame.point(it, beside))));
             }
             if let Kind::Store(_, versions) = &it.kind {

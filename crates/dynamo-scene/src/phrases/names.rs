@@ -35,11 +35,11 @@ impl<'a> Names<'a> {
     /// by a letter.
     #[doc(hidden)]
     pub fn version(self, index: usize) -> String {
-        let is_letter = |name: &String| name.len() == 1;
-        match self.0.is_some_and(|layout| layout.names.iter().any(is_letter)) {
-            true => (index + 1).to_string(),
-            false => letter(index),
-        }
+        if self.has_numbered_versions() { (index + 1).to_string() } else { letter(index) }
+    }
+
+    pub(crate) fn has_numbered_versions(self) -> bool {
+        self.0.is_some_and(|layout| layout.names.iter().any(|name| name.len() == 1))
     }
 
     /// The name of a node or client.
@@ -59,6 +59,6 @@ impl<'a> Names<'a> {
     /// A command in script syntax: `crash B`.
     pub fn command(self, command: &Command) -> String {
         let layout = self.0.cloned().unwrap_or_default();
-        Setup { layout, ..Setup::default() }.print_command(command)
+        Setup { layout, ..Setup::default() }.quote_command(command)
     }
 }

@@ -31,11 +31,7 @@ pub fn shortened(text: &str, most: usize) -> String {
 /// Names in a row: `n1`, `n1 and n2`, `n1, n2 and n3`.
 pub fn listed<T: ToString>(names: &[T]) -> String {
     let names: Vec<String> = names.iter().map(ToString::to_string).collect();
-    match names.split_last() {
-        None => say::common::NONE.into(),
-        Some((only, [])) => only.clone(),
-        Some((last, others)) => say::common::and(others.join(", "), last),
-    }
+    if names.is_empty() { say::common::NONE.into() } else { say::listed(&names) }
 }
 
 /// When something happened, to the millisecond: `104 ms`, `1.004 s`, `5.2 s`.

@@ -181,18 +181,30 @@ pub(super) fn see(line: &mut Timeline, at: &At<'_>, open: Option<(RequestId, boo
     line.cue(at);
 }
 
-/// The caption of a fault that struck during a request says so.
-pub(super) fn timed(text: String, step: Option<&Step>, view: Option<&View>) -> String {
-    let Some(request) = step.and_then(|it| view?.requests.get(&it.during?)) else { return text };
+/// When a fault struck, if a request was in flight: `during c1’s put`.
+fn during(narrator: &Narrator<'_>) -> Option<String> {
+    let request = narrator.view?.requests.get(&narrator.step?.during?)?;
     let verb = match request.started.access {
         Access::Get { .. } => "get",
         Access::Put { value: None, .. } => "delete",
         Access::Put { .. } => "put",
     };
-    let during = format!("during {}’s {verb}.", request.started.request.client);
-    match text.strip_suffix('.').filter(|it| !it.contains([':', ',', '.'])) {
-        Some(clause) => format!("{clause} {during}"),
-        None => format!("{text} This happens {during}"),
+    Some(format!("during {}’s {verb}", request.started.request.client))
+}
+
+/// Ends a short clause about a fault, with the request that it struck.
+fn timed(narrator: &Narrator<'_>, clause: String) -> String {
+    match during(narrator) {
+        Some(during) => format!("{clause} {during}."),
+        None => clause + ".",
+    }
+}
+
+/// Adds that request to a whole sentence about a fault.
+pub(super) fn with_time(narrator: &Narrator<'_>, sentence: String) -> String {
+    match during(narrator) {
+        Some(during) => format!("{sentence} This happens {during}."),
+        None => sentence,
     }
 }
 
@@ -201,10 +213,11 @@ pub(super) fn up_or_down(it: &Narrator<'_>, own: NodeId, is_up: bool) -> String 
     let [one, many] = if is_up { ["starts", "start"] } else { ["crashes", "crash"] };
     let step = it.step.map_or(&[][..], |it| &it.nodes);
     let all: Vec<NodeId> = step.iter().copied().filter(|node| it.is_up(*node) == is_up).collect();
-    match all.len() {
-        ..=1 => format!("{} {one}.", it.names.node(own)),
-        _ => format!("{} {many}.", nodes(it.names, &all)),
-    }
+    let clause = match all.len() {
+        ..=1 => format!("{} {one}", it.names.node(own)),
+        _ => format!("{} {many}", nodes(it.names, &all)),
+    };
+    timed(it, clause)
 }
 
 /// A caption does not quote the script, which the user may never have seen.

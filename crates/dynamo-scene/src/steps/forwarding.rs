@@ -3,10 +3,11 @@
 use alloc::format;
 use alloc::string::String;
 
-use dynamo_core::{Endpoint, NodeId};
+use dynamo_core::{Endpoint, Fact, NodeId, Timer};
 use dynamo_sim::account::{Account, Claim, Forwarding};
+use dynamo_sim::{EventId, Trace, TraceEvent};
 
-use super::narrator::Narrator;
+use super::narrator::{Narrator, noted};
 
 /// A node forwards a request.
 pub(super) fn forward(it: &Narrator<'_>) -> Option<String> {
@@ -26,6 +27,20 @@ pub(super) fn forward(it: &Narrator<'_>) -> Option<String> {
         _ => None,
     };
     account.words(view).forwards(&forward, fault.as_slice())
+}
+
+/// Whether a node begins to coordinate a request in this record, because its forward timed out.
+pub fn is_takeover(trace: &Trace, id: EventId) -> bool {
+    let Some(record) = trace.get(id) else { return false };
+    let cause = || Some(&trace.get(record.cause?)?.event);
+    matches!(noted(record), Some((_, Fact::Coordinates { .. })))
+        && matches!(cause(), Some(TraceEvent::TimerFired { timer: Timer::Handover(_), .. }))
+}
+
+/// The caption of such a record.
+pub(super) fn takeover(it: &Narrator<'_>, by: &str) -> Option<String> {
+    (it.view.is_some() && is_takeover(it.trace, it.id))
+        .then(|| format!("The forward timed out, so {by} coordinates."))
 }
 
 /// A coordinator that is no primary stores a put as a hint, before it has asked any replica.

@@ -5,7 +5,9 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::message::Write;
-use dynamo_core::{Endpoint, Fact, Key, Message, NodeId, Operation, Outcome, Strictness, TaskKind};
+use dynamo_core::{
+    Endpoint, Fact, Key, Message, MessageName, NodeId, Operation, Outcome, Strictness, TaskKind,
+};
 use dynamo_sim::account::{Account, Words};
 use dynamo_sim::trace::Record;
 use dynamo_sim::{EventId, Trace, TraceEvent};
@@ -13,6 +15,7 @@ use dynamo_sim::{EventId, Trace, TraceEvent};
 use super::narrator::{MOST_READ, Narrator};
 use super::subject::{Kind, Subject};
 use super::timeline::{At, Timeline};
+use super::writes::Fate;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Handoff {
@@ -147,9 +150,16 @@ pub(super) fn stored(
     format!("{reason}{} {stores}.", it.names.endpoint(by))
 }
 
-pub(super) fn delivery(it: &Narrator<'_>, [from, to]: &[String; 2], write: &Write) -> String {
+pub(super) fn delivery(it: &Narrator<'_>, name: &MessageName, write: &Write) -> String {
     let sent = it.data(&write.slot.key, Some(&write.versions));
-    format!("Hinted handoff: {from} delivers {sent} to {to}.")
+    let [from, to] = [name.from, name.to].map(|end| it.names.endpoint(end));
+    match it.fate(&name.subject, name.to) {
+        Some(Fate::Stored | Fate::Redundant) => {
+            format!("Hinted handoff: {from} delivers {sent} to {to}.")
+        }
+        Some(Fate::DiskFull) => format!("{from} cannot hand off {sent}: {to}’s disk is full."),
+        Some(Fate::Lost) | None => format!("Hinted handoff: {from} sends {sent} to {to}."),
+    }
 }
 
 pub(super) fn complete(it: &Narrator<'_>, by: &str, owner: NodeId, key: &Key) -> Option<String> {

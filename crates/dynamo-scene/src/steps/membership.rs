@@ -4,13 +4,15 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::{Change, Fact, Key, Message, MessageName, NodeId, Operation, TaskKind};
+use dynamo_core::{Change, Endpoint, Fact, Key, Message, MessageName, NodeId, Operation, TaskKind};
 use dynamo_sim::reach::{are_connected, is_running};
 use dynamo_sim::{TraceEvent, View};
 
 use super::narrator::{Narrator, named};
+use super::obstacles::Stall;
 use super::subject::{Kind, Subject};
 use super::timeline::{At, Timeline};
+use super::writes::Fate;
 use crate::gossip::{self, Spread};
 use crate::overview::shares::Shares;
 use crate::overview::{Hop, Rebalance, Telling};
@@ -97,7 +99,14 @@ pub(super) fn transfer(narrator: &Narrator<'_>, name: &MessageName, key: &Key) -
     let owners = ring.preference(key, view.founding.n());
     let keeps_key = owners.primaries().iter().any(|node| name.from == (*node).into());
     let [from, to] = [name.from, name.to].map(|end| narrator.names.endpoint(end));
+    let fate = narrator.fate(&name.subject, name.to);
     Some(match keeps_key {
+        _ if fate == Some(Fate::DiskFull) => {
+            format!("{from} cannot transfer {}: {to}’s disk is full.", key_words(key))
+        }
+        _ if matches!(fate, Some(Fate::Lost) | None) => {
+            format!("{from} sends {} to {to}.", key_words(key))
+        }
         true => format!("{from} copies {} to its new replica {to}.", key_words(key)),
         false => format!("{to} takes over {} from {from}.", key_words(key)),
     })
@@ -115,7 +124,8 @@ pub(super) fn heard(it: &Narrator<'_>, by: &str, change: &Change) -> String {
     }
 }
 
-pub(super) fn in_effect(it: &Narrator<'_>, by: &str, change: &Change) -> String {
+pub(super) fn in_effect(it: &Narrator<'_>, actor: Endpoint, change: &Change) -> String {
+    let by = it.names.endpoint(actor);
     let name = |node: &NodeId| it.names.node(*node);
     let ring = match change {
         Change::Join(member) => format!("the ring with {}", name(&member.node)),
@@ -127,6 +137,12 @@ pub(super) fn in_effect(it: &Narrator<'_>, by: &str, change: &Change) -> String 
         Change::Strategy(_) => "the new tokens".into(),
     };
     let Some(view) = it.view else { return format!("{by} now uses {ring}.") };
+    // A node that joins first catches up with the changes before its own.
+    let is_member = view.ring.members().iter().any(|member| actor == member.node.into());
+    if !is_member && change.node().map(Endpoint::from) != Some(actor) {
+        return Stall::of(view)
+            .map_or_else(|| format!("{by} learns of {ring}."), |stall| stall.sentence(view));
+    }
     match view.ring.members().iter().all(|it| view.membership(it.node).age() == view.age) {
         true => format!("Every node now uses {ring}."),
         false => format!("Nodes switch to {ring}, one by one."),

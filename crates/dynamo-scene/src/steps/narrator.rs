@@ -1,23 +1,25 @@
 //! What the mechanisms word a caption from.
 
+use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_check::audit::Audit;
 use dynamo_core::{Endpoint, EngineKind, Fact, Key, NodeId, Replica, RequestId, Versions};
 use dynamo_sim::account::Account;
-use dynamo_sim::trace::{Access, Record};
+use dynamo_sim::trace::Record;
 use dynamo_sim::view::{NodeView, RequestView};
 use dynamo_sim::{EventId, Trace, TraceEvent, View};
 use dynamo_words as say;
 
+use super::naming::{Naming, Style};
 use super::timeline::Step;
 use crate::letters::Letters;
-use crate::phrases::{Names, key_words, listed};
+use crate::phrases::{Names, isolated, key_words, listed};
 
 /// How many records are searched for the other events of a request.
 pub(super) const MOST_READ: usize = 2_000;
-/// More nodes or versions than this are counted instead of named.
+/// More nodes than this are counted instead of named.
 const MOST_NAMED: usize = 3;
 
 /// A record, and what is known when it is worded.
@@ -31,12 +33,28 @@ pub(crate) struct Narrator<'a> {
     pub view: Option<&'a View>,
     pub audit: Option<&'a Audit>,
     pub step: Option<&'a Step>,
+    /// The key whose versions the picture shows.
+    pub focus: Option<&'a Key>,
 }
 
 impl<'a> Narrator<'a> {
     pub fn new(trace: &'a Trace, id: EventId, names: Names<'a>) -> Self {
         let (engine, letters) = (EngineKind::Memory, &|_: &Key| Letters::default());
-        Narrator { trace, id, names, engine, letters, view: None, audit: None, step: None }
+        Narrator {
+            trace,
+            id,
+            names,
+            engine,
+            letters,
+            view: None,
+            audit: None,
+            step: None,
+            focus: None,
+        }
+    }
+
+    pub(super) fn naming(&self, style: Style) -> Option<Naming<'a>> {
+        Some(Naming { view: self.view?, style, focus: self.focus })
     }
 
     /// The records before it, the latest first.
@@ -55,8 +73,11 @@ impl<'a> Narrator<'a> {
 
     /// Versions by name if the view has them, or else their key.
     pub(super) fn data(&self, key: &Key, stored: Option<&Versions>) -> String {
-        match self.view.zip(stored) {
-            Some((view, it)) => versions(view, key, &mut it.siblings().map(|(_, it)| it.request)),
+        match self.naming(Style::Letters).zip(stored) {
+            Some((naming, stored)) => {
+                let puts: Vec<RequestId> = stored.siblings().map(|(_, it)| it.request).collect();
+                naming.name(key, &puts)
+            }
             None => key_words(key),
         }
     }
@@ -100,15 +121,7 @@ pub(super) fn few(names: &[String]) -> String {
 
 /// The versions of a key that these puts wrote, for a sentence: `B and C`, `version 2`.
 pub fn versions(view: &View, key: &Key, puts: &mut dyn Iterator<Item = RequestId>) -> String {
-    let numbers = Letters::of(view, Some(key)).numbers(puts);
-    let names: Vec<String> = numbers.iter().map(|it| Names::of(view).version(*it)).collect();
-    match names.first() {
-        None => "nothing".into(),
-        _ if names.len() > MOST_NAMED => say::number::versions(names.len()),
-        Some(first) if first.parse::<usize>().is_err() => listed(&names),
-        Some(only) if names.len() == 1 => say::why::version(only),
-        _ => say::why::versions(listed(&names)),
-    }
+    Naming::new(view, Style::Letters).name(key, &puts.collect::<Vec<_>>())
 }
 
 /// The same for one put.
@@ -117,12 +130,8 @@ pub(super) fn version(view: &View, key: &Key, put: RequestId) -> String {
 }
 
 /// What a put or a delete has written: `B`, `tombstone B`.
-pub(super) fn written(view: &View, put: &RequestView) -> String {
-    let name = version(view, &put.started.key, put.started.request);
-    match put.started.access {
-        Access::Put { value: None, .. } => alloc::format!("tombstone {name}"),
-        _ => name,
-    }
+pub(super) fn written(naming: Naming<'_>, put: &RequestView) -> String {
+    Naming { style: Style::Tombstones, ..naming }.name(&put.started.key, &[put.started.request])
 }
 
 /// A set of nodes in All keys or Gossip, whose captions have room for one more name.
@@ -135,4 +144,10 @@ pub(super) fn named(view: &View, nodes: impl Iterator<Item = NodeId>) -> String 
         }
         count => say::number::nodes(count),
     }
+}
+
+/// A short value after a punctuation mark. A long one is left to the ring, which has its own excerpt.
+pub(super) fn quoted(mark: &str, value: &str) -> String {
+    let is_short = value.chars().count() <= 30 && !value.contains(char::is_control);
+    if is_short { format!("{mark} “{}”", isolated(value)) } else { String::new() }
 }

@@ -11,8 +11,9 @@ use alloc::vec::Vec;
 
 use dynamo_core::{Duration, NodeId, RequestId};
 use dynamo_sim::trace::Record;
-use dynamo_sim::{EventId, Moment, Time, Trace, TraceEvent, View};
+use dynamo_sim::{EventId, Moment, Time, Trace, TraceEvent};
 
+use super::naming::Naming;
 use super::timeline::{At, Timeline};
 use crate::wait::Wait;
 
@@ -103,19 +104,20 @@ impl Passages {
 }
 
 impl Passage {
-    pub(super) fn caption(&self, trace: &Trace, view: &View) -> Option<String> {
+    pub(super) fn caption(&self, trace: &Trace, naming: Naming<'_>) -> Option<String> {
+        let view = naming.view;
         match &self.plot {
             Plot::Unanswered { wait, succeeded } => Some(timeouts::waiting(view, wait, *succeeded)),
             Plot::Fallback { wait, request, fallbacks } => {
-                timeouts::fallback(trace, view, wait, *request, fallbacks)
+                timeouts::fallback(trace, naming, wait, *request, fallbacks)
             }
             Plot::GivesUp { wait, request } => timeouts::giving_up(view, wait, *request),
             Plot::HintWaits { wait, recovery } => {
                 Some(hints::waiting(view, wait, recovery.as_ref()))
             }
-            Plot::BothRead { gets, found } => conflicts::reading(view, *gets, found),
+            Plot::BothRead { gets, found } => conflicts::reading(naming, *gets, found),
             Plot::BothWrite { .. } => Some(conflicts::WRITING.into()),
-            Plot::BothKept { puts } => conflicts::keeping(view, *puts),
+            Plot::BothKept { puts } => conflicts::keeping(naming, *puts),
         }
     }
 }

@@ -7,6 +7,7 @@ use dynamo_core::{Endpoint, Fact, Message, RequestId, Subject};
 use dynamo_sim::TraceEvent;
 use dynamo_sim::trace::Access;
 
+use super::forwarding::is_takeover;
 use super::narrator::{Narrator, noted};
 use super::subject::Kind;
 use super::timeline::{At, Timeline};
@@ -27,7 +28,9 @@ impl Quorum {
                 self.awaited = Some(*request);
                 let is_outsider = matches!(by, Endpoint::Node(node)
                     if replicas.iter().all(|replica| replica.node != node));
-                if is_reading && is_outsider && !self.has_told_of_outsider {
+                if is_takeover(at.trace, at.id) {
+                    self.cue(line, at);
+                } else if is_reading && is_outsider && !self.has_told_of_outsider {
                     self.has_told_of_outsider = self.cue(line, at);
                 }
             }

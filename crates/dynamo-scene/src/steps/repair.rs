@@ -6,7 +6,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::message::Found;
-use dynamo_core::{Duration, Endpoint, Fact, Key, Message, NodeId};
+use dynamo_core::{Duration, Endpoint, Fact, Key, Message, NodeId, RequestId};
 use dynamo_sim::trace::Record;
 use dynamo_sim::{EventId, Moment, TraceEvent};
 use dynamo_words::{self as say, number};
@@ -14,6 +14,7 @@ use dynamo_words::{self as say, number};
 use super::narrator::{Narrator, nodes, noted};
 use super::subject::{Kind, Subject};
 use super::timeline::{At, Step, Timeline};
+use super::writes::Fate;
 use crate::phrases::{key_words, length};
 
 /// The children of a node in a Merkle tree.
@@ -145,17 +146,30 @@ fn affected(it: &Narrator<'_>, own: Endpoint) -> (String, usize) {
     }
 }
 
-pub(super) fn read_repair(it: &Narrator<'_>, by: &str, node: NodeId) -> String {
+pub(super) fn read_repair(
+    it: &Narrator<'_>,
+    actor: Endpoint,
+    request: RequestId,
+    node: NodeId,
+) -> String {
+    let by = it.names.endpoint(actor);
     let get = it.step.and_then(|step| it.view?.requests.get(step.requests.first()?));
     let owner = get.and_then(|get| get.replicas.iter().find(|asked| asked.node == node)?.hint());
     let stale = it.step.map_or(core::slice::from_ref(&node), |step| &step.nodes);
+    let fate = |node: &NodeId| it.fate(&request.into(), (*node).into());
+    if let Some(full) = stale.iter().find(|node| fate(node) == Some(Fate::DiskFull)) {
+        return format!("Read repair cannot update {}: its disk is full.", it.names.node(*full));
+    }
+    let is_stored =
+        stale.iter().all(|node| matches!(fate(node), Some(Fate::Stored | Fate::Redundant)));
+    let updates = if is_stored { "updates" } else { "tries to update" };
     match (nodes(it.names, stale), stale.len()) {
-        (all, 2..) => format!("Read repair: {all} were stale, so {by} updates them."),
+        (all, 2..) => format!("Read repair: {all} were stale, so {by} {updates} them."),
         (fallback, _) if let Some(owner) = owner => {
             format!("Read repair: fallback {fallback} is sent a copy for {}.", it.names.node(owner))
         }
-        (own, _) if own == by => format!("Read repair: {by} updates its own stale replica."),
-        (node, _) => format!("Read repair: {node}’s reply was stale, so {by} updates it."),
+        _ if actor == node.into() => format!("Read repair: {by} {updates} its own stale replica."),
+        (node, _) => format!("Read repair: {node}’s reply was stale, so {by} {updates} it."),
     }
 }
 
@@ -206,7 +220,13 @@ pub(super) fn cost(it: &Narrator<'_>, by: Endpoint, with: NodeId, counts: [u32; 
 pub(super) fn collected(it: &Narrator<'_>, by: Endpoint, key: &Key) -> String {
     let cause = match it.view.map(|it| it.settings.config.gc_grace) {
         Some(Some(grace)) => {
-            format!("The grace period of {} expired, so", length(grace).replace(".00", ""))
+            let grace = match grace.as_micros() {
+                micros @ 1.. if micros.is_multiple_of(1_000_000) => {
+                    say::duration::whole_seconds(micros / 1_000_000)
+                }
+                _ => length(grace),
+            };
+            format!("The grace period of {grace} expired, so")
         }
         Some(None) => "No node has an older version, so".into(),
         None => "Garbage collection:".into(),

@@ -5,7 +5,7 @@ pub(super) mod captions;
 
 use alloc::vec::Vec;
 
-use dynamo_core::{Duration, Fact, Message, NodeId, RequestId};
+use dynamo_core::{Duration, Fact, Message, NodeId, Operation, Outcome, RequestId};
 use dynamo_sim::trace::{Access, Ended, Loss, Started};
 use dynamo_sim::{Command, EventId, Time, TraceEvent};
 
@@ -115,6 +115,16 @@ impl Requests {
         {
             line.steps[step].record = at.id;
             line.cue(at);
+        }
+        // A put can be stored long after its client has given up.
+        if let TraceEvent::DiskCompleted { asked, outcome: Outcome::Updated { .. }, .. } =
+            &at.record.event
+            && let Some(Operation::Update { request, .. }) = at.trace.operation(*asked)
+            && self.followed.iter().any(|own| own.id == *request && own.phase == Phase::Ended)
+            && let Some(step) = line.find(&is_of(Kind::Request, *request))
+            && line.steps[step].subject == Subject::PutTimedOut
+        {
+            line.cue_in(line.steps.len() - 1, at);
         }
         let Some(id) = request_of(at) else { return };
         let Some(index) = self.followed.iter().position(|it| it.id == id) else {

@@ -54,7 +54,7 @@ impl Narrator<'_> {
                     None if messages::is_restored_at_once(self.trace, self.id) => {
                         "The message to drop or delay is no longer sent at this time.".into()
                     }
-                    None => command_words(command, names)?,
+                    None => faults::with_time(self, command_words(command, names)?),
                 }
             }
             TraceEvent::CommandRefused { command, why, .. } => faults::rejected(self, command, why),
@@ -80,7 +80,7 @@ impl Narrator<'_> {
                 requests::write(self, *node, *asked, outcome)?
             }
             TraceEvent::DiskChanged { node, fault, slots } => {
-                disk_fault_named(*node, *fault, slots.len(), names)
+                faults::with_time(self, disk_fault_named(*node, *fault, slots.len(), names))
             }
             TraceEvent::DiskRecovered { node, found } => {
                 recovery::found(names.node(*node), recovery_found(found)?)
@@ -116,7 +116,7 @@ fn message(it: &Narrator<'_>, sent: EventId) -> Option<String> {
         _ if is_sent && membership::is_transfer(message) => {
             membership::transfer(it, name, &write.slot.key)
         }
-        _ if handoff::is_handoff(message) => Some(handoff::delivery(it, ends, write)),
+        _ if handoff::is_handoff(message) => Some(handoff::delivery(it, name, write)),
         Subject::Request(put) if is_sent => requests::replication(it, put, &ends[0]),
         _ => (!is_sent && write.slot.store == Store::Main && hint_owner(message).is_some())
             .then(|| caption::key_transferred(&ends[0], key_words(&write.slot.key), &ends[1])),
@@ -127,6 +127,7 @@ pub(crate) fn decision(it: &Narrator<'_>, actor: Endpoint, fact: &Fact) -> Optio
     let (names, by) = (it.names, &it.names.endpoint(actor));
     let name = |node: &NodeId| names.node(*node);
     Some(match fact {
+        Fact::Coordinates { .. } if let Some(text) = forwarding::takeover(it, by) => text,
         Fact::Coordinates { request, .. }
             if let Some(text) = quorum::outsider(it, *request, by) =>
         {
@@ -176,7 +177,7 @@ pub(crate) fn decision(it: &Narrator<'_>, actor: Endpoint, fact: &Fact) -> Optio
         Fact::HintForgotten { owner, key } => handoff::complete(it, by, *owner, key)?,
         Fact::HintGrew { owner, key } => say::hint_grew(key_words(key), name(owner), by),
         Fact::Conflict { request, siblings } => say::conflict(by, siblings, request.client),
-        Fact::ReadRepair { node, .. } => repair::read_repair(it, by, *node),
+        Fact::ReadRepair { request, node, .. } => repair::read_repair(it, actor, *request, *node),
         Fact::AsksDurably { request, node } => say::asks_durably(name(node), request.client),
         Fact::BufferFlushed { entries } => say::buffer_flushed(by, number::keys(*entries)),
         Fact::ClockTruncated { node, counter, .. } => say::clock_truncated(by, name(node), counter),
@@ -206,7 +207,7 @@ pub(crate) fn decision(it: &Narrator<'_>, actor: Endpoint, fact: &Fact) -> Optio
         }
         Fact::ChangeHeard { change } => membership::heard(it, by, change),
         Fact::ChangeAgreed { change } => say::change_agreed(by, change_named(change, names)),
-        Fact::ChangeInEffect { change, .. } => membership::in_effect(it, by, change),
+        Fact::ChangeInEffect { change, .. } => membership::in_effect(it, actor, change),
         Fact::ChangeRefused { change, why } => {
             say::change_refused(by, change_named(change, names), bad_change_named(*why, names))
         }

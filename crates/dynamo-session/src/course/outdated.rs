@@ -49,9 +49,7 @@ pub fn of_markdown(text: &str) -> Option<String> {
     Some(notice(&match &numbers.collect::<Vec<_>>()[..] {
         [] => return None,
         [only] => format!("Step {only} no longer matches the run"),
-        [most @ .., last] => {
-            format!("Steps {} and {last} no longer match the run", most.join(", "))
-        }
+        all => format!("Steps {} no longer match the run", dynamo_words::listed(all)),
     }))
 }
 

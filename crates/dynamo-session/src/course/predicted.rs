@@ -2,7 +2,12 @@
 //! author can tell whether the ticked answer is still right.
 
 use dynamo_core::collections::sorted;
-use dynamo_core::wire;
+use dynamo_core::{Sibling, wire};
+use dynamo_scene::steps::naming::{Naming, Style};
+use dynamo_scene::steps::outcome::Report;
+use dynamo_scene::steps::{Kind, Step};
+use dynamo_sim::View;
+use dynamo_sim::trace::{Access, Ended};
 
 use super::outline::{Outline, Role};
 use crate::selection::look::Look;
@@ -17,6 +22,8 @@ pub struct Predicted {
     /// The run's own caption of it.
     pub caption: String,
     pub(crate) outcome: Outcome,
+    /// The hash of its caption that version 0.2.2 stored, unless that may have been reworded.
+    pub(crate) caption_hash: Option<u64>,
 }
 
 /// A question and the result of its step, as hashes that do not depend on where the step is.
@@ -58,8 +65,11 @@ impl Predicted {
                 let nodes: Vec<_> = sorted(step.nodes.clone());
                 let result =
                     nodes.iter().fold(caption.clone(), |text, node| format!("{text} {node}"));
-                let outcome = Outcome { question, result: wire::hash(result.as_str()).0 };
-                all.push(Predicted { step: index, caption, outcome });
+                let caption_hash =
+                    keeps_wording(run, step, &view).then(|| wire::hash(result.as_str()).0);
+                let outcome =
+                    Outcome { question, result: wire::hash(facts(run, step, &view).as_str()).0 };
+                all.push(Predicted { step: index, caption, outcome, caption_hash });
             }
         }
         all
@@ -71,5 +81,52 @@ impl Predicted {
             "Step {} now has another result. Check the answer of its prediction.",
             self.step + 1
         )
+    }
+}
+
+/// The result of a step, in no words that can change. Its hash is stored, and so is a step's label.
+fn facts(run: &SharedRun, step: &Step, view: &View) -> String {
+    let (played, audit) = (run.get(), run.audit());
+    let value = |sibling: &Sibling| sibling.text().map_or("-".into(), |text| format!("={text}"));
+    let mut facts = vec![step.label.clone(), step.failures.to_string()];
+    for node in &step.nodes {
+        facts.push(node.to_string());
+        let disk = view.nodes.get(node).into_iter().flat_map(|state| state.disk.iter());
+        for (_, stored) in disk.filter(|(slot, _)| Some(&slot.key) == step.key.as_ref()) {
+            facts.extend(stored.siblings().map(|(_, sibling)| format!("{node}{}", value(sibling))));
+        }
+    }
+    if let [id] = step.requests[..]
+        && let Some(report) =
+            Report::of(played.trace(), &audit, Naming::new(view, Style::Letters), id)
+    {
+        facts.push(format!("{} {}", report.flag().is_some(), audit.concurrent(id).len()));
+        match view.requests.get(&id).and_then(|request| request.ended.as_ref()) {
+            Some((_, Ended::Found { siblings }, _)) => facts.extend(siblings.iter().map(value)),
+            Some((_, Ended::Stored, end)) => {
+                facts.extend(report.fallbacks().iter().map(ToString::to_string));
+                let discards = audit.discards(end.0 as usize + 1).iter();
+                let own = discards.filter(|discard| [discard.write, discard.winner].contains(&id));
+                facts.extend(own.map(|discard| (discard.winner == id).to_string()));
+            }
+            _ => {}
+        }
+    }
+    sorted(facts).join("\n")
+}
+
+/// Whether version 0.2.2 certainly had the same caption. It worded conflicts, tombstones, failed
+/// repairs and membership changes differently.
+fn keeps_wording(run: &SharedRun, step: &Step, view: &View) -> bool {
+    let has_delete = view
+        .requests
+        .values()
+        .any(|request| matches!(request.started.access, Access::Put { value: None, .. }));
+    match step.kind {
+        Kind::Request | Kind::Hint => {
+            !has_delete && step.requests.iter().all(|id| run.audit().concurrent(*id).is_empty())
+        }
+        Kind::Handoff => run.get().trace().message(step.record).is_none(),
+        _ => false,
     }
 }

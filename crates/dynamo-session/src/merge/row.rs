@@ -29,6 +29,8 @@ pub struct Row {
     pub id: u64,
     /// Empty for the whole value.
     pub(super) label: String,
+    /// Whether the label names the words before it, and not the row itself.
+    pub(super) follows_words: bool,
     /// The last part of the label: a field, an index or an item. Words have none.
     pub(super) name: String,
     /// How many objects and lists contain it.
@@ -84,7 +86,7 @@ impl Row {
     /// Its name in a sentence.
     pub fn subject(&self) -> String {
         match self.kind {
-            Kind::Words if self.label.starts_with("after") => format!("the text {}", self.label),
+            Kind::Words if self.follows_words => format!("the text {}", self.label),
             Kind::Words => self.label().into(),
             Kind::Item => shortened(&self.label[self.indent..]),
             _ => shortened(self.label()),

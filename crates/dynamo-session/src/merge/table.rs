@@ -96,7 +96,17 @@ impl Table {
         let Path { label, name, depth, indent, within, .. } = path.clone();
         let id = fingerprint::of_row(&label, &cells[..self.siblings], &self.ids);
         self.ids.insert(id);
-        self.rows.push(Row { id, label, name, depth, indent, kind, cells, within });
+        self.rows.push(Row {
+            id,
+            label,
+            follows_words: false,
+            name,
+            depth,
+            indent,
+            kind,
+            cells,
+            within,
+        });
         self.rows.len() - 1
     }
 
@@ -182,13 +192,17 @@ impl Table {
             format!("after “{}”", shortened(&words[words.len().saturating_sub(3)..].concat()))
         };
         let has_time = |text: &String| prose::words(text) != prose::released_words(text);
+        let mut has_common_words = false;
         for Run { cells, is_joined } in runs {
             // Earlier releases had several rows here.
             if is_joined {
                 self.lists.unchanged = self.lists.unchanged.min(self.rows.len());
             }
             let mut all = cells.iter().flatten();
-            let [label, released] = match all.next().filter(|first| all.all(|it| it == *first)) {
+            let common = all.next().filter(|first| all.all(|it| it == *first));
+            let follows_words = has_common_words && common.is_none();
+            has_common_words |= common.is_some();
+            let [label, released] = match common {
                 Some(equal) => {
                     place = [prose::words(equal), prose::released_words(equal)].map(after);
                     let quoted = format!("“{}”", shortened(equal));
@@ -206,6 +220,7 @@ impl Table {
             // The ID is derived from the released label, so that stored choices find their row.
             let row = self.row(Kind::Words, &Path { label: released, ..path.clone() }, cells);
             self.rows[row].label = label;
+            self.rows[row].follows_words = follows_words;
         }
     }
 

@@ -60,9 +60,19 @@ impl Session {
 
     /// Adds those of such a text.
     pub(crate) fn restore_answers(&mut self, text: &str) {
-        for (question, result) in text.lines().filter_map(|line| line.split_once(' ')) {
-            if let (Ok(question), Ok(result)) = (question.parse(), result.parse()) {
-                self.note_answer(Outcome { question, result });
+        for outcome in outcomes(text) {
+            self.note_answer(outcome);
+        }
+    }
+
+    /// Adds those of version 0.2.2, which hashed captions, where the result has certainly changed.
+    pub(crate) fn import_answers(&mut self, text: &str) {
+        for new in Predicted::all(self.document.own_run()) {
+            if let Some(result) = new.caption_hash
+                && let Some(old) =
+                    outcomes(text).find(|old| old.contradicts(Outcome { result, ..new.outcome }))
+            {
+                self.note_answer(old);
             }
         }
     }
@@ -109,4 +119,11 @@ impl Session {
             );
         }
     }
+}
+
+fn outcomes(text: &str) -> impl Iterator<Item = Outcome> {
+    text.lines().filter_map(|line| {
+        let (question, result) = line.split_once(' ')?;
+        Some(Outcome { question: question.parse().ok()?, result: result.parse().ok()? })
+    })
 }

@@ -117,8 +117,15 @@ impl Session {
             if next.has_disturbed_cluster() && !next.user.has_had_advice {
                 (next.pending.has_advice, next.user.has_had_advice) = (true, true);
             }
-            let Selection { mode, pick, client, .. } = &*rest.selection;
-            let caption = run.caption_in(*mode, &view, pick.as_ref(), *client, rest.caption());
+            let Selection { mode, pick, client, focus, .. } = &*rest.selection;
+            let caption = run.caption_in(
+                *mode,
+                &view,
+                pick.as_ref(),
+                *client,
+                rest.caption(),
+                focus.as_ref(),
+            );
             next.player.lag_behind(&self.player, &rest.player, run, caption.unwrap_or_default());
         }
         *self = next;

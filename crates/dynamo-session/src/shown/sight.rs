@@ -120,7 +120,14 @@ impl Sight {
 
     /// The caption below it.
     pub fn caption(&self, held: Option<EventId>) -> Option<String> {
-        self.run.caption_in(self.mode, &self.view, self.pick.as_ref(), self.client, held)
+        self.run.caption_in(
+            self.mode,
+            &self.view,
+            self.pick.as_ref(),
+            self.client,
+            held,
+            self.focus.as_ref(),
+        )
     }
 
     /// The request of the step that has just ended, if One key would draw something later instead.

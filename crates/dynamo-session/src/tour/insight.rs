@@ -184,9 +184,8 @@ impl Scene<'_> {
     }
 }
 
-fn listed(mut names: Vec<String>) -> String {
-    let last = names.pop().unwrap_or_default();
-    if names.is_empty() { last } else { format!("{} and {last}", names.join(", ")) }
+fn listed(names: Vec<String>) -> String {
+    dynamo_words::listed(&names)
 }
 
 /// The form of a word for one thing, or else for several.

@@ -52,6 +52,12 @@ impl Findings {
         is_there.then(|| rows(&cursor.findings(&run.get(), moment), &run.get().script().setup))
     }
 
+    /// The longer timeouts that the results at this moment recommend, once they are read.
+    pub fn confirmed_timeouts(&self, moment: Moment) -> Option<String> {
+        let (run, cursor) = self.cursor.as_ref()?;
+        cursor.confirmed_timeouts(&run.get(), moment)
+    }
+
     /// Tests the cause of one shown result by replay, and returns whether there was one left. A long
     /// run waits for a pause, because its replays would stall playback.
     pub fn confirm(&mut self, is_playing: bool) -> bool {

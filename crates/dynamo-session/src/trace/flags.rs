@@ -49,6 +49,14 @@ pub fn label(run: &SharedRun, flag: &Flag) -> String {
     if label.chars().count() <= LABEL { label } else { say::short_sibling(version) }
 }
 
+/// The label of a request in the message diagram, which has less room.
+pub fn brief_label(run: &SharedRun, flag: &Flag) -> String {
+    match flag.anomaly {
+        Anomaly::StaleRead | Anomaly::MissedOwnWrite => "stale".into(),
+        _ => label(run, flag),
+    }
+}
+
 /// The labels for the clients whose last request is flagged in a view of this many records.
 pub fn of_clients(run: &SharedRun, view: &View, events: usize) -> Vec<(RequestId, String)> {
     let audit = run.audit();

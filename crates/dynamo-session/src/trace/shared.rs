@@ -5,7 +5,7 @@ use std::rc::{Rc, Weak};
 
 use dynamo_check::audit::Audit;
 use dynamo_check::audit::health::Health;
-use dynamo_core::{ClientId, Duration};
+use dynamo_core::{ClientId, Duration, Key};
 use dynamo_scene::Pick;
 use dynamo_scene::exchange::Exchange;
 use dynamo_scene::overview::{Mode, Overview, Placement, Rumour};
@@ -213,6 +213,16 @@ impl SharedRun {
         self.index.steps.caption(&self.get(), &self.audit(), view, held)
     }
 
+    /// The caption beside a picture of the key in `focus`. It names the key of any other version.
+    pub fn caption_beside(
+        &self,
+        view: &View,
+        held: Option<EventId>,
+        focus: Option<&Key>,
+    ) -> Option<Caption> {
+        self.index.steps.caption_beside(&self.get(), &self.audit(), view, held, focus)
+    }
+
     /// The text below the stage. Unless an author has written one, All keys and Gossip describe
     /// their state.
     pub fn caption_in(
@@ -222,8 +232,9 @@ impl SharedRun {
         pick: Option<&Pick>,
         client: Option<ClientId>,
         held: Option<EventId>,
+        focus: Option<&Key>,
     ) -> Option<String> {
-        let caption = self.caption(view, held);
+        let caption = self.caption_beside(view, held, focus);
         let mut text = None;
         // The state does not show a command until it has had its effect.
         let step = self.index.steps.resting(view.moment).filter(|it| held == Some(it.record));

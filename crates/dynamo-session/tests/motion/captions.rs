@@ -43,7 +43,7 @@ fn a_put_in_a_partition_has_few_captions_and_ends_on_its_conflict() {
     for line in ["c2 put basket jam via n3", "c2 put basket jam via n4"] {
         let put =
             Recording::of(&after(&before, submitted(line)).reduce(Action::Undo), submitted(line));
-        assert!(caption(&put.rest).contains("C conflicts with A and B"), "{:#?}", put.lines());
+        assert!(caption(&put.rest).contains("C conflicts with B."), "{:#?}", put.lines());
         assert!(put.texts().len() < 4, "{:#?}", put.lines());
     }
 }

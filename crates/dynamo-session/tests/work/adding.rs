@@ -1,8 +1,11 @@
 //! "Add steps" changes the lesson itself, and its author is told what follows from that.
 
+use dynamo_core::wire;
 use dynamo_session::commands::presets::Preset;
+use dynamo_session::course::predicted::Predicted;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Branching, Input, Navigate, Playback, Select, Session};
+use dynamo_session::storage::library::{Scope, Storage};
 use dynamo_session::storage::workspace::Arrival;
 use dynamo_sim::Place;
 
@@ -69,6 +72,32 @@ fn the_list_a_presentation_a_trial_and_another_document_end_it() {
         let acted = back.reduce(Action::in_turn(Preset::CrashReplica));
         assert_eq!(acted.document.place, Place::Branch(0));
         assert_eq!(acted.document.tree.trunk(), adding.document.tree.trunk());
+    }
+}
+
+#[test]
+fn a_stored_caption_raises_a_reminder_only_if_its_result_has_changed() {
+    let merged = "put k a\nc2 get k\ndelete k\nc2 put k b";
+    for (before, old_caption, reminders) in [
+        ("put k a", "c1 gets A, “a”.", 0),
+        ("put k b", "c1 gets A, “a”.", 1),
+        (merged, "c1 gets B and C: siblings, written concurrently.", 0),
+    ] {
+        let mut tab = week();
+        let text = format!("setup textbook\n{before}\n# [step part=predict] What?\nget k");
+        tab.act(Navigate::Edit(Box::new(text.parse().expect("a script"))));
+        assert_eq!(Predicted::all(&tab.session.document.run).len(), 1);
+        let (id, old) = (
+            tab.list()[0].id.clone(),
+            format!("{} {}", wire::hash("What?").0, wire::hash(old_caption).0),
+        );
+        tab.storage.write(Scope::Browser, &format!("answers.{id}"), &old);
+        let unchecked = tab.reload(Arrival::Reload).session.unchecked_answers();
+        assert_eq!(unchecked.len(), reminders, "{before}");
+        for answer in &unchecked {
+            tab.change(|session| session.with_answer_checked(answer));
+        }
+        assert_eq!(tab.reload(Arrival::Reload).session.unchecked_answers(), []);
     }
 }
 

@@ -9,7 +9,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use dynamo_core::{BadContext, Change, Endpoint, MessageKind, NodeId, Refusal, Strictness};
-use dynamo_words::refusal;
+use dynamo_words::{listed, refusal};
 
 use super::{
     Account, Claim, Detour, Discount, Failure, Fault, Halt, Obstacle, RingCount, Skip, Statement,
@@ -26,6 +26,7 @@ const MOST_NAMED: usize = 5;
 pub struct Words<'a> {
     account: &'a Account,
     view: &'a View,
+    tense: Tense,
 }
 
 /// A short form of a claim.
@@ -44,15 +45,17 @@ fn state(fault: Fault) -> &'static str {
     }
 }
 
-fn listed(mut parts: Vec<String>) -> String {
-    let last = parts.pop().unwrap_or_default();
-    if parts.is_empty() { last } else { format!("{} and {last}", parts.join(", ")) }
+/// A caption describes a fault that lasts, and a result one that its request ran into.
+#[derive(Clone, Copy)]
+enum Tense {
+    Past,
+    Present,
 }
 
 impl Account {
     /// Its wording, with the display names of a view.
     pub fn words<'a>(&'a self, view: &'a View) -> Words<'a> {
-        Words { account: self, view }
+        Words { account: self, view, tense: Tense::Past }
     }
 }
 
@@ -81,7 +84,7 @@ impl Words<'_> {
         match nodes.len() {
             0 => "no node".into(),
             count if count > MOST_NAMED => format!("{count} nodes"),
-            _ => listed(nodes.iter().map(|node| self.name(*node)).collect()),
+            _ => listed(&nodes.iter().map(|node| self.name(*node)).collect::<Vec<_>>()),
         }
     }
 
@@ -190,11 +193,15 @@ impl Words<'_> {
     }
 
     fn join(self, nodes: &[NodeId], clause: Clause) -> String {
+        let [is, are] = match self.tense {
+            Tense::Past => ["was", "were"],
+            Tense::Present => ["is", "are"],
+        };
         match clause {
             Clause::State(_, state) if nodes.len() > 1 => {
-                format!("{} were {state}", self.nodes(nodes))
+                format!("{} {are} {state}", self.nodes(nodes))
             }
-            Clause::State(node, state) => format!("{} was {state}", self.name(node)),
+            Clause::State(node, state) => format!("{} {is} {state}", self.name(node)),
             Clause::Text(text) => text,
         }
     }

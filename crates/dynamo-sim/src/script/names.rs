@@ -4,6 +4,7 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
+use super::aliases::{COMMANDS, standard};
 use super::values::node;
 use super::{Command, Cut, Line, Setup, Trigger};
 
@@ -36,9 +37,29 @@ impl Setup {
         words.join(" ")
     }
 
+    /// A command for a message, with the term that the manual lists: `corrupt` for `rot`.
+    #[doc(hidden)]
+    pub fn quote_command(&self, command: &Command) -> String {
+        let mut text = self.print_command(command);
+        let first = text.split(' ').next();
+        if let Some((_, keyword)) = COMMANDS.iter().find(|(_, keyword)| first == Some(keyword)) {
+            text = format!("{}{}", standard(keyword, COMMANDS), &text[keyword.len()..]);
+        }
+        text
+    }
+
+    /// A line for a message, with the terms that the manual lists.
+    #[doc(hidden)]
+    pub fn quote_line(&self, line: &Line) -> String {
+        self.with_trigger(line, &self.quote_command(&line.command))
+    }
+
     /// A line with this setup's display names.
     pub fn print_line(&self, line: &Line) -> String {
-        let command = self.print_command(&line.command);
+        self.with_trigger(line, &self.print_command(&line.command))
+    }
+
+    fn with_trigger(&self, line: &Line, command: &str) -> String {
         match line.trigger.clone() {
             Trigger::At(moment) => format!("at {moment} {command}"),
             Trigger::When(mut pattern) => {

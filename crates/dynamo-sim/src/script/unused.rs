@@ -4,9 +4,10 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use dynamo_core::{Change, EngineKind, Versioning};
+use dynamo_core::{Change, Duration, EngineKind, Versioning};
 
-use super::{Command, Driven, Rate, Script, Setting};
+use super::{Command, Driven, Rate, Script, Setting, Trigger};
+use crate::machine::MachineFault;
 
 /// One warning for each such setting that differs from its default, is changed by `set`, or is among
 /// the names in `given`.
@@ -54,4 +55,27 @@ pub fn unused_settings(script: &Script, given: &[&str]) -> Vec<String> {
         format!("The setting {name} has no effect without {needed}.")
     };
     unused.map(warning).collect()
+}
+
+/// One warning for each clock that is set to before the start of the run, if versions have
+/// timestamps. A clock never shows less than zero, so the rest of its offset has no effect.
+#[doc(hidden)]
+pub fn stopped_clocks(script: &Script) -> Vec<String> {
+    let mut warnings = Vec::new();
+    for line in &script.lines {
+        if let Command::Machine(node, MachineFault::Clock(drift)) = line.command
+            && let Trigger::At(at) = line.trigger
+            && let reading @ ..0 = drift.ahead.saturating_add_unsigned(at.time.as_micros())
+            && script.setup.config.versions != Versioning::Dotted
+        {
+            let (node, length) =
+                (script.setup.name(node), Duration::micros(reading.unsigned_abs()));
+            let about = if drift.gains == 0 { "" } else { "about " };
+            warnings.push(format!(
+                "The clock of {node} is set to before the start of the run, so it stands at zero \
+                 for {about}{length}. Set the other clocks ahead instead."
+            ));
+        }
+    }
+    warnings
 }

@@ -43,25 +43,50 @@ impl Trips {
 /// One warning, with better values, if most round trips up to a time exceeded a timeout. One more
 /// for each local quorum that did not fit its zone, and for each setting without effect.
 pub fn warnings(script: &Script, trace: &Trace, until: Time) -> Vec<String> {
-    let trips = measure(Settings::of(&script.setup), trace, 0, until, None);
-    trips.all_warnings(script, trace, until)
+    Warnings::of(script, trace, until).sentences(None)
 }
 
-/// Introduces the better values in a warning.
-const TRY: &str = " Try ";
+/// Timeouts that are too short, and an estimate of better ones.
+#[derive(Clone, Debug)]
+struct Advice {
+    symptoms: String,
+    estimate: String,
+}
 
-/// If the result of a check has timeouts that a replay has confirmed, they replace the estimated
-/// ones, so that a reader gets one piece of advice.
+impl Advice {
+    fn sentence(&self, confirmed: Option<&str>) -> String {
+        format!("{} Try {}.", self.symptoms, confirmed.unwrap_or(&self.estimate))
+    }
+}
+
+/// The [`warnings`] of a run before they are printed.
 #[doc(hidden)]
-pub fn adopt_remedy(warnings: &mut [String], result: &str) {
-    let Some((_, remedy)) = result.split_once("; use replica-timeout=") else { return };
-    let remedy = remedy.split_once(" (").map_or(remedy, |(values, _)| values).trim_end_matches('.');
-    for warning in warnings {
-        if let Some((symptoms, advice)) = warning.split_once(TRY)
-            && advice.contains("-timeout=")
-        {
-            *warning = format!("{symptoms}{TRY}replica-timeout={remedy}.");
-        }
+#[derive(Clone, Debug)]
+pub struct Warnings {
+    unused: Vec<String>,
+    timeouts: Option<Advice>,
+    local_quorums: Vec<String>,
+}
+
+impl Warnings {
+    /// Those of a run up to a time.
+    pub fn of(script: &Script, trace: &Trace, until: Time) -> Self {
+        measure(Settings::of(&script.setup), trace, 0, until, None)
+            .all_warnings(script, trace, until)
+    }
+
+    /// Only those that need no trace.
+    pub fn of_script(script: &Script) -> Self {
+        Warnings { unused: unused_settings(script, &[]), timeouts: None, local_quorums: Vec::new() }
+    }
+
+    /// Timeouts that a replay has `confirmed` replace the estimate, so that a reader gets one piece
+    /// of advice.
+    pub fn sentences(&self, confirmed: Option<&str>) -> Vec<String> {
+        let mut all = self.unused.clone();
+        all.extend(self.timeouts.as_ref().map(|advice| advice.sentence(confirmed)));
+        all.extend_from_slice(&self.local_quorums);
+        all
     }
 }
 
@@ -73,7 +98,9 @@ pub fn request_warnings(settings: &Settings, trace: &Trace, started: EventId) ->
     let Some(record) = trace.get(started) else { return Vec::new() };
     let TraceEvent::OperationStarted(operation) = &record.event else { return Vec::new() };
     let until = record.moment.time + settings.client_timeout + LATE_RESPONSES;
-    measure(settings.clone(), trace, started.0 as usize, until, Some(operation.request)).warnings()
+    let trips =
+        measure(settings.clone(), trace, started.0 as usize, until, Some(operation.request));
+    Vec::from_iter(trips.advice().map(|advice| advice.sentence(None)))
 }
 
 fn measure(
@@ -147,14 +174,12 @@ impl RoundTrips {
     }
 
     /// The same as [`warnings`], once it has seen the trace up to this time.
-    pub fn all_warnings(self, script: &Script, trace: &Trace, until: Time) -> Vec<String> {
-        let mut all = unused_settings(script, &[]);
-        all.append(&mut self.warnings());
-        all.append(&mut local_quorums::warnings(&script.setup, trace, until));
-        all
+    pub fn all_warnings(self, script: &Script, trace: &Trace, until: Time) -> Warnings {
+        let local_quorums = local_quorums::warnings(&script.setup, trace, until);
+        Warnings { timeouts: self.advice(), local_quorums, ..Warnings::of_script(script) }
     }
 
-    fn warnings(self) -> Vec<String> {
+    fn advice(self) -> Option<Advice> {
         // The round trips of one request say nothing about those of others.
         let RoundTrips { settings, only, mut replicas, mut clients, .. } = self;
         let (ms, deadline) = (Duration::millis, settings.config.deadline);
@@ -190,9 +215,7 @@ impl RoundTrips {
         if let Some(timeout) = client_timeout {
             better.push(format!("client-timeout={timeout}"));
         }
-        if symptoms.is_empty() {
-            return Vec::new();
-        }
-        Vec::from([format!("{}{TRY}{}.", symptoms.join(" "), better.join(" "))])
+        (!symptoms.is_empty())
+            .then(|| Advice { symptoms: symptoms.join(" "), estimate: better.join(" ") })
     }
 }

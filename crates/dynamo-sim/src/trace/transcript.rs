@@ -15,9 +15,8 @@ use alloc::vec::Vec;
 use core::fmt::{self, Write};
 
 use super::idle::idle;
-use super::timeouts::{adopt_remedy, warnings};
+use super::timeouts::Warnings;
 use super::{EventId, Trace};
-use crate::Finding;
 use crate::script::{Quoted, Script};
 pub use crate::time::millis;
 use crate::time::{Moment, Time};
@@ -57,7 +56,7 @@ impl fmt::Display for Row {
 /// The whole transcript of a run up to a time.
 pub fn transcript(script: &Script, trace: &Trace, until: Time) -> String {
     let mut text = String::new();
-    let _ = write_transcript(script, trace, until, &[], &mut text);
+    let _ = write_transcript(script, trace, until, None, &mut text);
     text
 }
 
@@ -67,15 +66,12 @@ pub fn write_transcript(
     script: &Script,
     trace: &Trace,
     until: Time,
-    findings: &[Finding],
+    confirmed_timeouts: Option<&str>,
     text: &mut dyn Write,
 ) -> fmt::Result {
     writeln!(text, "{script}{RULE}")?;
     each_row(trace, until).try_for_each(|row| writeln!(text, "{row}"))?;
-    let mut warnings = warnings(script, trace, until);
-    for result in findings.iter().filter_map(|finding| finding.detail.as_ref()) {
-        adopt_remedy(&mut warnings, result);
-    }
+    let warnings = Warnings::of(script, trace, until).sentences(confirmed_timeouts);
     for sentence in idle(script, trace, until).into_iter().chain(warnings) {
         writeln!(text, "{sentence}")?;
     }

@@ -87,6 +87,11 @@ texts! {
     mod play;
 
     on(nodes) = "Stored on {nodes}.";
+    stored(length) = "Put succeeded in {length}.";
+    deleted(length) = "Delete succeeded in {length}.";
+    found(length) = "Get succeeded in {length}.";
+    found_deleted(length) = "Get returned a tombstone in {length}: the key was deleted.";
+    in_conflict(count, length) = "Get returned {count} siblings in {length}.";
     waits(count) = { 1 => "1 more request is queued.", _ => "{count} more requests are queued." };
     hint(keeper, owner) = "{keeper} stores a hint for {owner}.";
     MERGE = "Merge siblings";

@@ -24,11 +24,6 @@ texts! {
     DELETE = "Delete";
     ANSWER = "Response";
     WAITING = "Waiting for a response …";
-    stored(length) = "Put succeeded in {length}.";
-    deleted(length) = "Delete succeeded in {length}.";
-    found(length) = "Get succeeded in {length}.";
-    found_deleted(length) = "Get returned a tombstone in {length}: the key was deleted.";
-    in_conflict(count, length) = "Get returned {count} siblings in {length}.";
 }
 
 texts! {

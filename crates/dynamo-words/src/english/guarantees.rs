@@ -1,7 +1,7 @@
 //! Why quorums did not overlap, and what to change.
 
 texts! {
-    /// A read did not return a write. Each `why` is one of the causes below.
+    /// A read did not return a write. Each `why` is `BUG`, or one of the causes after "because".
     #[doc(hidden)]
     mod missed;
     write(get, put, key, why) = "{get} missed the acknowledged write {put} of {key} {why}";
@@ -16,17 +16,17 @@ texts! {
         _ => "skipped {count} requests that failed or timed out",
     };
 
-    small_quorums(r, w, n) = "because R + W = {r} + {w} does not exceed N = {n}; raise R or W";
-    SLOPPY = "because sloppy quorums count fallbacks and need not overlap; use mode=strict";
-    small_local_quorums(r, w, replicas, zone) = "because R + W = {r} + {w} does not exceed the {replicas} replicas in {zone}; raise R or W, or lower N";
-    other_zones(read, written) = "because it used a local quorum in {read} and the write one in {written}; stay in one zone, or use mode=strict with R + W > N";
-    ONE_LOCAL = "because a local quorum overlaps only local quorums of the same zone; stay in one zone, or use mode=strict with R + W > N";
-    FORMER_MEMBER = "because a former member or a node with an outdated ring took part in the read; stop nodes that have left or were removed";
-    DISK_FAULT = "because a disk fault destroyed a replica of the write; run `repair` after a disk fault, or raise W";
-    fence(node) = "because the former member {node} discarded it when it learned that it was fenced; stop a node before you remove it";
-    REMOVAL = "because a removal or a lower N gave up replicas of the write; run `repair` before such a change, or use `leave`";
-    UNACKNOWLEDGED = "because that write had not reached a quorum and reads do not wait for read repair; use mode=strict with R = N";
-    DETECTOR = "because the failure detector suspected healthy primaries on purpose; use detector=timeouts";
+    small_quorums(r, w, n) = "R + W = {r} + {w} does not exceed N = {n}; raise R or W";
+    SLOPPY = "sloppy quorums count fallbacks and need not overlap; use mode=strict";
+    small_local_quorums(r, w, replicas, zone) = "R + W = {r} + {w} does not exceed the {replicas} replicas in {zone}; raise R or W, or lower N";
+    other_zones(read, written) = "it used a local quorum in {read} and the write one in {written}; stay in one zone, or use mode=strict with R + W > N";
+    ONE_LOCAL = "a local quorum overlaps only local quorums of the same zone; stay in one zone, or use mode=strict with R + W > N";
+    FORMER_MEMBER = "a former member or a node with an outdated ring took part in the read; stop nodes that have left or were removed";
+    DISK_FAULT = "a disk fault destroyed a replica of the write; run `repair` after a disk fault, or raise W";
+    fence(node) = "the former member {node} discarded it when it learned that it was fenced; stop a node before you remove it";
+    REMOVAL = "a removal or a lower N gave up replicas of the write; run `repair` before such a change, or use `leave`";
+    UNACKNOWLEDGED = "that write had not reached a quorum and reads do not wait for read repair; use mode=strict with R = N";
+    DETECTOR = "the failure detector suspected healthy primaries on purpose; use detector=timeouts";
     BUG = "although their quorums must overlap; this is a bug in the protocol, so minimize the script with `dynamo shrink` and report it";
 }
 

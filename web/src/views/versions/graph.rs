@@ -63,10 +63,7 @@ impl<'a> Graph<'a> {
     /// Names in a sentence: `A, B and C`.
     pub fn names(&self, versions: &[&Version]) -> String {
         let names = versions.iter().map(|it| self.name(it)).collect_vec();
-        match names.split_last() {
-            Some((last, rest)) if !rest.is_empty() => format!("{} and {last}", rest.join(", ")),
-            _ => names.concat(),
-        }
+        dynamo_words::listed(&names)
     }
 
     /// How a version relates to the others, in clauses.

@@ -7,10 +7,10 @@ use alloc::vec::Vec;
 
 use dynamo_core::{Operation, Outcome, RequestId};
 use dynamo_sim::trace::{Access, Ended, Started};
-use dynamo_sim::{EventId, Moment, TraceEvent, View};
+use dynamo_sim::{EventId, Moment, TraceEvent};
 
 use super::{Passage, Passages, Plot};
-use crate::steps::narrator::versions;
+use crate::steps::naming::Naming;
 use crate::steps::subject::Kind;
 use crate::steps::timeline::{At, Timeline};
 
@@ -116,14 +116,18 @@ pub(super) fn see(passages: &mut Passages, line: &Timeline, at: &At<'_>) -> Opti
     Some(())
 }
 
-pub(super) fn reading(view: &View, gets: [RequestId; 2], found: &[RequestId]) -> Option<String> {
-    let key = &view.requests.get(&gets[0])?.started.key;
-    let found = versions(view, key, &mut found.iter().copied());
+pub(super) fn reading(
+    naming: Naming<'_>,
+    gets: [RequestId; 2],
+    found: &[RequestId],
+) -> Option<String> {
+    let key = &naming.view.requests.get(&gets[0])?.started.key;
+    let found = naming.name(key, found);
     Some(format!("{} and {} both read {found}.", gets[0].client, gets[1].client))
 }
 
-pub(super) fn keeping(view: &View, puts: [RequestId; 2]) -> Option<String> {
-    let key = &view.requests.get(&puts[0])?.started.key;
-    let both = versions(view, key, &mut puts.into_iter());
+pub(super) fn keeping(naming: Naming<'_>, puts: [RequestId; 2]) -> Option<String> {
+    let key = &naming.view.requests.get(&puts[0])?.started.key;
+    let both = naming.name(key, &puts);
     Some(format!("The replicas will keep {both}: neither replaces the other."))
 }

@@ -11,6 +11,7 @@ use dynamo_sim::{EventId, Moment, Time, Trace, TraceEvent, View, hold};
 
 use super::{Passage, Passages, Plot, Wait, armed, behind, causes};
 use crate::phrases::Names;
+use crate::steps::naming::Naming;
 use crate::steps::narrator::{nodes, noted, written};
 use crate::steps::subject::Kind;
 use crate::steps::timeline::{At, Timeline};
@@ -173,15 +174,16 @@ pub(super) fn waiting(view: &View, wait: &Wait, succeeded: Option<RequestId>) ->
 
 pub(super) fn fallback(
     trace: &Trace,
-    view: &View,
+    naming: Naming<'_>,
     wait: &Wait,
     request: RequestId,
     to: &[NodeId],
 ) -> Option<String> {
+    let view = naming.view;
     let state = view.requests.get(&request)?;
     let action = match state.started.access {
         Access::Get { .. } => "asks".into(),
-        Access::Put { .. } => format!("sends {} to", written(view, state)),
+        Access::Put { .. } => format!("sends {} to", written(naming, state)),
     };
     let role = if to.len() == 1 { "fallback " } else { "" };
     let [peers, to] = [&wait.peers[..], to].map(|all| nodes(Names::of(view), all));

@@ -50,6 +50,7 @@ pub(super) enum Topic {
     Cue { step: Option<Kind>, event: Discriminant<TraceEvent>, fact: Option<Discriminant<Fact>> },
     Message { step: Option<Kind>, kind: MessageKind },
     Passage(Discriminant<Plot>),
+    Takeover,
     Highlight(Feature),
     Motion(Feature),
 }

@@ -7,7 +7,9 @@ use crate::session::Session;
 use crate::storage::library::{Scope, revision};
 
 /// Before a document's ID: the results for which its answers were written.
-const ANSWERS: &str = "answers.";
+const ANSWERS: &str = "predicted.";
+/// Where version 0.2.2 keeps them, as hashes of captions.
+const OLD_ANSWERS: &str = "answers.";
 /// Before a document's ID: the hashes of its lesson that students may have a link to.
 const LINKS: &str = "links.";
 
@@ -50,16 +52,31 @@ impl Workspace {
             {
                 self.keep(&links, first);
             }
-            self.reminders.answers =
-                self.read(Scope::Browser, &format!("{ANSWERS}{id}")).unwrap_or_default();
+            let name = format!("{ANSWERS}{id}");
+            if self.read(Scope::Browser, &name).is_none()
+                && let Some(old) = self.read(Scope::Browser, &format!("{OLD_ANSWERS}{id}"))
+            {
+                session.import_answers(&old);
+                self.keep_answers(&id, &session.answers_text());
+            }
+            self.reminders.answers = self.read(Scope::Browser, &name).unwrap_or_default();
             session.restore_answers(&self.reminders.answers);
         }
         let answers = session.answers_text();
-        if answers != self.reminders.answers {
-            self.keep(&format!("{ANSWERS}{id}"), &answers);
+        if answers != self.reminders.answers.trim_end() {
+            self.keep_answers(&id, &answers);
         }
         (self.reminders.id, self.reminders.answers) = (Some(id), answers);
         session
+    }
+
+    /// Beside old answers, an empty list is stored too, or else they would be imported again.
+    fn keep_answers(&self, id: &str, answers: &str) {
+        let has_old = self.read(Scope::Browser, &format!("{OLD_ANSWERS}{id}")).is_some();
+        self.keep(
+            &format!("{ANSWERS}{id}"),
+            if answers.is_empty() && has_old { "\n" } else { answers },
+        );
     }
 
     /// Notes that the open lesson is being shared. True if an edit has given it a new link.

@@ -137,7 +137,7 @@ fn held(scene: &Scene<'_>, put: &RequestView) -> Option<Insight> {
         before.map(|it| format!(" instead of {it}")).unwrap_or_default()
     );
     let text = format!(
-        "With W = {w}, the put waits for only {w} of the replicas. {} is still on its way to {}, and held so that you can see it.",
+        "With W = {w}, the put waits for only {w} of the replicas. {} is still in flight to {}, and held so that you can see it.",
         scene.versions(&[id]),
         scene.view.name(slow),
     );
@@ -298,7 +298,7 @@ pub(super) fn handoff(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
     Some(match latest.len() {
         ..=1 => Insight::new(
             format!("{} {} caught up", scene.names(&owners), form(&owners, "has", "have")),
-            "A fallback keeps trying to reach the replica that it stands in for. Then it delivers its hint and deletes it. This is called *hinted handoff*.",
+            "A fallback keeps trying to reach the replica that its hint is for. Then it delivers its hint and deletes it. This is called *hinted handoff*.",
         ),
         _ => Insight::new(
             "The two writes have met",

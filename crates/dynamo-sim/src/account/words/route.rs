@@ -5,13 +5,13 @@ use alloc::string::String;
 
 use dynamo_core::NodeId;
 
-use super::Words;
+use super::{Tense, Words};
 use crate::account::{Claim, Forwarding, Statement};
 
 impl Words<'_> {
     /// Faults that still last, as part of a caption.
     pub fn present(self, faults: &[Statement]) -> Option<String> {
-        Some(self.clauses(faults, usize::MAX)?.replace(" was ", " is ").replace(" were ", " are "))
+        Words { tense: Tense::Present, ..self }.clauses(faults, usize::MAX)
     }
 
     /// The caption of a forward, given the fault that the one before it ran into.

@@ -4,7 +4,7 @@ use std::mem::discriminant;
 
 use dynamo_core::Duration;
 use dynamo_scene::overview::Hop;
-use dynamo_scene::steps::{Plot, noted};
+use dynamo_scene::steps::{Plot, is_takeover, noted};
 use dynamo_sim::{EventId, Moment, View};
 
 use super::entries::{self, Entry, Subject, ends_step};
@@ -87,7 +87,15 @@ pub(super) fn of(showing: &Showing<'_>, motions: &Motions) -> Vec<Beat> {
             && beat.rank < Rank::Featured
             && beat.topics.first().is_some_and(|topic| showing.seen.contains(topic))
             && !entry.record.is_some_and(|record| ends_step(&run.index().steps, record));
+        // A glance at a further timeout would take the place of the one that mattered.
+        let passage = run.index().steps.passage(entry.moment);
+        let is_known_fallback = beat.reading <= GLANCE
+            && beat.rank < Rank::Required
+            && passage.is_some_and(|passage| matches!(passage.plot, Plot::Fallback { .. }));
+        let follows_takeover = showing.is_request
+            && beats.iter().any(|earlier| earlier.topics.first() == Some(&Topic::Takeover));
         match beats.last_mut() {
+            Some(last) if is_known_fallback && follows_takeover => last.absorb(beat),
             // Nothing is drawn before the first highlight, so a caption there would only flash.
             Some(last) if last.is_silent() && matches!(entry.subject, Subject::Highlight(_)) => {
                 beat.spans.splice(..0, last.spans.drain(..));
@@ -117,7 +125,14 @@ pub(super) fn of(showing: &Showing<'_>, motions: &Motions) -> Vec<Beat> {
 /// The caption of a view in the mode that is watched.
 fn text(showing: &Showing<'_>, view: &View, record: Option<EventId>) -> Option<String> {
     let watched = showing.watched;
-    showing.runs[0].caption_in(watched.mode, view, watched.pick.as_ref(), watched.client, record)
+    showing.runs[0].caption_in(
+        watched.mode,
+        view,
+        watched.pick.as_ref(),
+        watched.client,
+        record,
+        None,
+    )
 }
 
 /// The featured messages that are sent at a moment.
@@ -140,6 +155,9 @@ impl Beat {
         let passage = steps.passage(start).filter(|passage| Some(passage.record) == record);
         let topic =
             passage.map(|passage| Topic::Passage(discriminant(&passage.plot))).or_else(|| {
+                if is_takeover(run.trace(), record?) {
+                    return Some(Topic::Takeover);
+                }
                 let step = steps.step_of(record?).map(|step| step.kind);
                 if let Some((name, _)) = run.trace().message(record?) {
                     return Some(Topic::Message { step, kind: name.kind });
@@ -158,6 +176,7 @@ impl Beat {
             None if !showing.is_action && record.is_some_and(|id| ends_step(steps, id)) => {
                 Rank::Required
             }
+            None if topic == Some(Topic::Takeover) => Rank::Featured,
             None if featured(motions, start).next().is_some() => Rank::Featured,
             None => Rank::Plain,
         };

@@ -1,0 +1,198 @@
+//! Every hint, handoff, repair and transfer of a run. They are read from the records that prove
+//! them, because many have no step, or happen long after their request.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use dynamo_core::{
+    Endpoint, Fact, Key, NodeId, Operation, Outcome, RequestId, Store, Subject, TaskKind, Versions,
+};
+use dynamo_scene::steps::noted;
+use dynamo_scene::steps::writes::{Fate, Write};
+use dynamo_sim::trace::Ended;
+use dynamo_sim::{EventId, Moment, Record, Trace, TraceEvent};
+
+/// What one endpoint has done for a node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Action {
+    /// It stored a put whose client had given up.
+    LatePut,
+    Hint,
+    /// The owner stored a hint, or had no room for it.
+    Handoff(Fate),
+    /// It deleted a hint that the owner had acknowledged.
+    HintDeleted,
+    /// It deleted a hint that it had sent to the key's new owners.
+    HintRerouted,
+    /// Without a fate, no record shows how the write ended.
+    ReadRepair(Option<Fate>),
+    AntiEntropy,
+    Transfer(Fate),
+}
+
+/// An action on one key.
+#[derive(Clone, Debug)]
+pub struct Effect {
+    pub action: Action,
+    pub moment: Moment,
+    pub by: Endpoint,
+    pub node: NodeId,
+    pub key: Key,
+    /// The puts whose versions were written.
+    pub puts: Vec<RequestId>,
+    /// The request that led to it.
+    pub request: Option<RequestId>,
+    /// The replica or the hint that a read repair has written.
+    pub store: Store,
+}
+
+/// A sender, a receiver and a key.
+type Route = (Endpoint, NodeId, Key);
+
+/// The effects of a run so far.
+#[derive(Default)]
+pub struct Effects {
+    all: Vec<Effect>,
+    /// The indices of the read repairs that have not reached a disk, by their get.
+    open_repairs: BTreeMap<RequestId, Vec<usize>>,
+    unconfirmed: BTreeSet<RequestId>,
+    rerouted: BTreeSet<Route>,
+    /// A write to a full disk is repeated at every scan, and told once.
+    refused: BTreeSet<Route>,
+}
+
+fn puts(versions: &Versions) -> Vec<RequestId> {
+    versions.siblings().map(|(_, sibling)| sibling.request).collect()
+}
+
+impl Effects {
+    pub fn see(&mut self, trace: &Trace, id: EventId, record: &Record) {
+        let moment = record.moment;
+        match &record.event {
+            TraceEvent::OperationEnded { request, ended: Ended::Unknown(_) } => {
+                self.unconfirmed.insert(*request);
+            }
+            TraceEvent::DiskCompleted { node, asked, outcome: Outcome::Updated { .. } } => {
+                if let Some(Operation::Update { slot, request, .. }) = trace.operation(*asked)
+                    && self.unconfirmed.remove(request)
+                {
+                    let effect = self.add(
+                        Action::LatePut,
+                        moment,
+                        ((*node).into(), *node, slot.key.clone()),
+                    );
+                    (effect.request, effect.puts) = (Some(*request), vec![*request]);
+                }
+            }
+            TraceEvent::DiskCompleted {
+                outcome: Outcome::Merged { .. } | Outcome::NoRoom, ..
+            }
+            | TraceEvent::MessageLost { .. } => {
+                if let Some(write) = Write::ended_by(trace, id) {
+                    self.see_write(&write, moment);
+                }
+            }
+            _ => self.see_decision(trace, record),
+        }
+    }
+
+    fn see_decision(&mut self, trace: &Trace, record: &Record) {
+        let Some((by, fact)) = noted(record) else { return };
+        let (moment, route) = (record.moment, |node: &NodeId, key: &Key| (by, *node, key.clone()));
+        match fact {
+            Fact::HintKept { owner, key } => {
+                let effect = self.add(Action::Hint, moment, route(owner, key));
+                (effect.request, effect.puts) = hinted(trace, record).unwrap_or_default();
+            }
+            Fact::HintRerouted { owner, key } => _ = self.rerouted.insert(route(owner, key)),
+            Fact::HintDelivered { owner, key } => _ = self.rerouted.remove(&route(owner, key)),
+            Fact::HintForgotten { owner, key } => {
+                let is_rerouted = self.rerouted.contains(&route(owner, key));
+                let action = if is_rerouted { Action::HintRerouted } else { Action::HintDeleted };
+                self.add(action, moment, route(owner, key));
+            }
+            Fact::ReadRepair { request, key, node } => {
+                self.open_repairs.entry(*request).or_default().push(self.all.len());
+                self.add(Action::ReadRepair(None), moment, route(node, key)).request =
+                    Some(*request);
+            }
+            Fact::KeyRepaired { key, with } => {
+                _ = self.add(Action::AntiEntropy, moment, route(with, key))
+            }
+            _ => {}
+        }
+    }
+
+    fn see_write(&mut self, write: &Write<'_>, moment: Moment) {
+        let action = match &write.subject {
+            Subject::Request(get) => return self.end_repair(*get, write, moment),
+            Subject::Task(task) => match task.kind {
+                TaskKind::Handoff { .. } => Action::Handoff(write.fate),
+                TaskKind::Transfer { .. } | TaskKind::Return { .. } => Action::Transfer(write.fate),
+                _ => return,
+            },
+            Subject::Poll(_) => return,
+        };
+        let route = (write.from, write.to, write.slot.key.clone());
+        match write.fate {
+            Fate::Stored => _ = self.refused.remove(&route),
+            Fate::DiskFull if self.refused.insert(route.clone()) => {}
+            _ => return,
+        }
+        self.add(action, moment, route).puts = puts(write.versions);
+    }
+
+    fn end_repair(&mut self, get: RequestId, write: &Write<'_>, moment: Moment) {
+        let Some(open) = self.open_repairs.get_mut(&get) else { return };
+        let is_meant =
+            |index: &usize| (self.all[*index].by, self.all[*index].node) == (write.from, write.to);
+        let Some(position) = open.iter().position(is_meant) else { return };
+        let repair = &mut self.all[open[position]];
+        repair.action = Action::ReadRepair(Some(write.fate));
+        repair.store = write.slot.store;
+        (repair.moment, repair.puts) = (moment, puts(write.versions));
+        // After a failure, a duplicate of the message can still succeed.
+        if matches!(write.fate, Fate::Stored | Fate::Redundant) {
+            open.remove(position);
+        }
+    }
+
+    fn add(&mut self, action: Action, moment: Moment, (by, node, key): Route) -> &mut Effect {
+        let index = self.all.len();
+        self.all.push(Effect {
+            action,
+            moment,
+            by,
+            node,
+            key,
+            puts: Vec::new(),
+            request: None,
+            store: Store::Main,
+        });
+        &mut self.all[index]
+    }
+
+    /// All of them, in the order of time.
+    pub fn finish(mut self) -> Vec<Effect> {
+        self.all.sort_by_key(|effect| effect.moment);
+        self.all
+    }
+}
+
+/// The request whose write a record notes as a hint, and the puts that the hint then has.
+fn hinted(trace: &Trace, record: &Record) -> Option<(Option<RequestId>, Vec<RequestId>)> {
+    let mut causes = std::iter::successors(record.cause, |id| trace.get(*id)?.cause);
+    causes.find_map(|id| {
+        let TraceEvent::DiskCompleted { asked, outcome, .. } = &trace.get(id)?.event else {
+            return None;
+        };
+        let (Outcome::Updated { versions, .. } | Outcome::Merged { versions, .. }) = outcome else {
+            return None;
+        };
+        let request = match (trace.operation(*asked)?, Write::ended_by(trace, id)) {
+            (&Operation::Update { request, .. }, _)
+            | (_, Some(Write { subject: Subject::Request(request), .. })) => Some(request),
+            _ => None,
+        };
+        Some((request, puts(versions)))
+    })
+}

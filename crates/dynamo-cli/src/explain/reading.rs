@@ -1,0 +1,95 @@
+//! Reads a trace once into the page's steps, and gives each effect to the step that tells it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use dynamo_core::RequestId;
+use dynamo_scene::steps::{Kind, Step, Steps};
+use dynamo_scene::words::Names;
+use dynamo_sim::trace::loads::Loads;
+use dynamo_sim::{EventId, Run, TraceEvent};
+
+use super::effects::{Action, Effect, Effects};
+
+/// After this many records, those that were unpacked for a lookup are freed.
+const TIDY_EVERY: u32 = 4_096;
+/// Steps overlap, so this many others can end before the one that tells an effect.
+const MOST_SEARCHED: usize = 64;
+
+/// The steps and the effects of a run. Each effect is in exactly one of the three places.
+#[derive(Default)]
+pub struct Reading {
+    pub steps: Steps,
+    pub loads: Loads,
+    /// The records with a caption, by the ID of their step.
+    pub cues: BTreeMap<EventId, Vec<EventId>>,
+    /// The effects of each step, by its index.
+    pub in_steps: BTreeMap<usize, Vec<Effect>>,
+    /// Those that need rows of their own.
+    pub between_steps: Vec<Effect>,
+    /// Those of workloads, which are only counted.
+    pub background: Vec<Effect>,
+}
+
+impl Reading {
+    /// `own` are the requests that the script names.
+    pub fn of(run: &Run, own: &BTreeSet<RequestId>) -> Self {
+        let (names, trace) = (Names::of_setup(&run.script().setup), run.trace());
+        let (mut reading, mut effects) = (Reading::default(), Effects::default());
+        let (mut lookup, mut workload_keys) = (trace.clone(), BTreeSet::new());
+        trace.show(0, trace.len(), |id, record| {
+            reading.loads.see(record);
+            let is_loaded = reading.loads.at(record.moment).is_some();
+            reading.steps.see(&lookup, names, (id, record), is_loaded);
+            effects.see(&lookup, id, record);
+            if let TraceEvent::OperationStarted(started) = &record.event
+                && !own.contains(&started.request)
+            {
+                workload_keys.insert(started.key.clone());
+            }
+            if id.0.is_multiple_of(TIDY_EVERY) {
+                lookup.tidy();
+            }
+        });
+        for cue in reading.steps.cues() {
+            reading.cues.entry(cue.step).or_default().push(cue.record);
+        }
+        for effect in effects.finish() {
+            let is_own = match effect.request {
+                Some(request) => own.contains(&request),
+                None => !workload_keys.contains(&effect.key),
+            };
+            match step_of(reading.steps.all(), &effect) {
+                Some(index) => reading.in_steps.entry(index).or_default().push(effect),
+                None if is_own => reading.between_steps.push(effect),
+                None => reading.background.push(effect),
+            }
+        }
+        reading
+    }
+}
+
+fn step_of(steps: &[Step], effect: &Effect) -> Option<usize> {
+    let first = steps.partition_point(|step| step.end < effect.moment);
+    for (index, step) in steps.iter().enumerate().skip(first).take(MOST_SEARCHED) {
+        let has_begun = step.start <= effect.moment;
+        let has_request = || effect.request.is_some_and(|id| step.requests.contains(&id));
+        let is_told = match (effect.action, step.kind) {
+            (Action::Hint, Kind::Request)
+            | (Action::Hint | Action::ReadRepair(_), Kind::ReadRepair) => has_request(),
+            (Action::Hint, Kind::Hint)
+            | (Action::Handoff(_) | Action::HintDeleted, Kind::Handoff)
+            | (Action::AntiEntropy, Kind::Repair) => has_begun,
+            // Its step begins only when a node has transferred all its keys.
+            (Action::Transfer(_), Kind::Rebalance) => true,
+            _ => false,
+        };
+        if is_told {
+            return Some(index);
+        }
+        // An effect is not told after a command that came later.
+        if !has_begun && !step.commands.is_empty() {
+            break;
+        }
+    }
+    None
+}

@@ -1,0 +1,127 @@
+//! Hints, handoffs, repairs and transfers in words.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use dynamo_core::{Key, Store};
+use dynamo_scene::steps::naming::{Naming, Style};
+use dynamo_scene::steps::writes::Fate;
+use dynamo_scene::words::Names;
+use dynamo_scene::words::overview::counted;
+use dynamo_sim::View;
+use dynamo_words::{listed, number};
+
+use super::effects::{Action, Effect};
+
+/// More effects than this in one row are counted for each pair of nodes.
+const MOST_LISTED: usize = 8;
+
+/// The sentences for the effects of one row, whose name has the key in `focus`.
+pub fn of(view: &View, focus: Option<&Key>, effects: &[Effect]) -> Vec<String> {
+    if effects.len() > MOST_LISTED {
+        return counts(view, effects);
+    }
+    let (mut all, mut rest) = (Vec::new(), effects.to_vec());
+    while !rest.is_empty() {
+        let effect = rest.remove(0);
+        let Effect { action, by, node, key, puts, .. } = &effect;
+        let mut what = Naming::new(view, Style::Tombstones).name(key, puts);
+        if puts.is_empty() || matches!(action, Action::Transfer(_)) {
+            what = key.to_string();
+        } else if *action == Action::LatePut {
+            what = Naming { view, style: Style::Values, focus }.name(key, puts);
+        } else if focus != Some(key) {
+            what = format!("{what} of {key}");
+        }
+        let is_deletion = |later: &Effect| {
+            (later.action, later.by, later.node, &later.key)
+                == (Action::HintDeleted, *by, *node, key)
+        };
+        if *action == Action::Handoff(Fate::Stored)
+            && let Some(deletion) = rest.iter().position(is_deletion)
+        {
+            rest.remove(deletion);
+            let (by, node) = (Names::of(view).endpoint(*by), view.name(*node));
+            all.push(format!("Handoff complete: {node} has {what}, and {by} deletes its hint."));
+        } else {
+            all.push(sentence(view, &effect, &what));
+        }
+    }
+    all
+}
+
+fn counts(view: &View, effects: &[Effect]) -> Vec<String> {
+    let mut groups = BTreeMap::<_, Vec<&Effect>>::new();
+    for effect in effects {
+        groups
+            .entry((effect.action, effect.by, effect.node, effect.store))
+            .or_default()
+            .push(effect);
+    }
+    let sentences = groups.values().map(|group| {
+        let keys: BTreeSet<&Key> = group.iter().map(|effect| &effect.key).collect();
+        let what = match group[..] {
+            [only] => only.key.to_string(),
+            _ if keys.len() == group.len() => number::keys(group.len()),
+            _ => format!("{} writes", group.len()),
+        };
+        sentence(view, group[0], &what)
+    });
+    sentences.collect()
+}
+
+/// `what` names the versions or the keys.
+fn sentence(view: &View, effect: &Effect, what: &str) -> String {
+    let (by, node) = (Names::of(view).endpoint(effect.by), view.name(effect.node));
+    let replica = if effect.by == effect.node.into() { "itself" } else { &node };
+    let full = format!("{node}’s disk is full");
+    match effect.action {
+        Action::LatePut => format!("{by} stores {what} after all."),
+        Action::Hint => format!("{by} stores {what} as a hint for {node}."),
+        Action::Handoff(Fate::DiskFull) => format!("{by} cannot hand off {what}: {full}."),
+        Action::Handoff(_) => format!("{by} delivers {what} to {node}."),
+        Action::HintDeleted => {
+            format!("{by} deletes its hint of {what}, which {node} has acknowledged.")
+        }
+        Action::HintRerouted => format!(
+            "{by} deletes its hint of {what} for {node}, which it has passed on to other nodes."
+        ),
+        Action::ReadRepair(fate) => {
+            let role = match effect.store {
+                Store::Main => String::new(),
+                Store::Hints(owner) => format!(", as the fallback for {}", view.name(owner)),
+            };
+            let setback = match fate {
+                Some(Fate::Stored) => {
+                    return format!("Read repair: {by} updates {replica} with {what}{role}.");
+                }
+                Some(Fate::Redundant) => ", which has caught up meanwhile".into(),
+                Some(Fate::DiskFull) => format!(", but {full}"),
+                Some(Fate::Lost) => ", but the message is lost".into(),
+                None => String::new(),
+            };
+            format!("Read repair: {by} tries to write {what} to {replica}{setback}.")
+        }
+        Action::AntiEntropy => format!("Anti-entropy synchronized {what} between {by} and {node}."),
+        Action::Transfer(Fate::DiskFull) => format!("{by} cannot transfer {what}: {full}."),
+        Action::Transfer(_) => format!("{by} transfers {what} to {node}."),
+    }
+}
+
+/// Counts the effects of workloads that no row tells.
+pub fn totals(effects: &[Effect]) -> Option<String> {
+    let mut counts = BTreeMap::new();
+    for effect in effects {
+        let noun = match effect.action {
+            Action::Hint => "stored hint",
+            Action::HintDeleted | Action::HintRerouted => "handoff",
+            Action::ReadRepair(Some(Fate::Stored)) => "read repair",
+            Action::ReadRepair(_) => "ineffective read repair",
+            Action::AntiEntropy => "anti-entropy repair",
+            Action::LatePut | Action::Handoff(_) | Action::Transfer(_) => continue,
+        };
+        *counts.entry(noun).or_default() += 1;
+    }
+    let parts: Vec<String> =
+        counts.iter().rev().map(|(noun, count)| counted(*count, noun)).collect();
+    (!parts.is_empty()).then(|| format!("The traffic also led to {}.", listed(&parts)))
+}

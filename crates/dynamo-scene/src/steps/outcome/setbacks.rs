@@ -1,0 +1,82 @@
+//! Why a request failed or was late.
+
+use alloc::format;
+use alloc::string::String;
+use core::mem::discriminant;
+
+use dynamo_core::{Refusal, Strictness};
+use dynamo_sim::account::{Account, Claim};
+use dynamo_sim::trace::{Doubt, Ended};
+use dynamo_sim::{Trace, View};
+
+use crate::phrases::{Names, is_unconfirmed};
+
+/// A caption has room for a second cause within this many bytes.
+const LONGEST_CAUSES: usize = 48;
+
+/// A request that has not succeeded, with its first causes.
+pub(super) fn failure(
+    trace: &Trace,
+    view: &View,
+    account: &Account,
+    ended: &Ended,
+) -> Option<String> {
+    let (failure, words) = (account.failure(trace, view)?, account.words(view));
+    let (client, verb) = (account.started.request.client, words.verb());
+    // Of two faults, either alone would be a false explanation.
+    let mut faults = failure.causes.iter().filter_map(|cause| match &cause.claim {
+        Claim::Faulty { why, .. } => Some(discriminant(why)),
+        _ => None,
+    });
+    let are_faults = faults.next().is_some_and(|first| faults.any(|other| other != first));
+    let both = words.summary(&failure, 2).filter(|text| are_faults || text.len() <= LONGEST_CAUSES);
+    let cause = both.or_else(|| words.summary(&failure, 1))?;
+    let is_obvious =
+        failure.decisive.iter().all(|it| it.claim.is_obvious() || !it.claim.is_cause());
+    let is_lost = failure.decisive.iter().any(|it| matches!(it.claim, Claim::Undelivered { .. }));
+    Some(match (ended, &failure.decisive.first()?.claim) {
+        (_, Claim::Met { by }) if is_lost => {
+            let by = Names::of(view).endpoint(*by);
+            format!(
+                "{client}’s {verb} times out: {by} reached its quorum, but no response arrives."
+            )
+        }
+        (Ended::Failed(Refusal::TooFewReachable { needed, .. }), _)
+            if account.started.strictness == Strictness::Strict
+                && is_obvious
+                && cause.len() <= LONGEST_CAUSES
+                && failure.decisive.iter().all(|it| !matches!(it.claim, Claim::Rings { .. })) =>
+        {
+            let primaries = if *needed == 1 { "primary" } else { "primaries" };
+            format!("{client}’s strict {verb} fails: {cause}; it needs {needed} {primaries}.")
+        }
+        (Ended::Unknown(_), _) if is_unconfirmed(ended) => {
+            format!("{client}’s {verb} is not confirmed: {cause}.")
+        }
+        (Ended::Unknown(Doubt::TooFewAcks { answers, needed }), Claim::Shortfall { .. })
+            if cause.len() <= LONGEST_CAUSES =>
+        {
+            format!("{client}’s {verb} times out: {cause}; {answers} of {needed} counted.")
+        }
+        (Ended::Failed(Refusal::NoAnswer) | Ended::Unknown(_), _) => {
+            format!("{client}’s {verb} times out: {cause}.")
+        }
+        _ => format!("{client}’s {verb} fails: {cause}."),
+    })
+}
+
+/// The rest of a sentence about a get that a slow node has delayed.
+pub(super) fn delay(trace: &Trace, view: &View, account: &Account) -> Option<String> {
+    let attempt = account.success()?;
+    let (words, detours) = (account.words(view), account.detours(trace, view, attempt));
+    let detour = detours.iter().find(|detour| !detour.reason.claim.is_obvious());
+    let last = account.quorum(attempt).pop().map(|replica| replica.node);
+    let slow = last.filter(|last| view.nodes.get(last).is_some_and(|node| node.machine.slow > 1));
+    let faults = account.faults(trace, view);
+    Some(match (detour, slow) {
+        (None, None) => return None,
+        _ if faults.len() > 1 => format!(" late: {}", words.lead(&faults)?),
+        (Some(detour), _) => format!(". {}", words.detour(detour)?),
+        (None, Some(slow)) => format!(", after waiting for slow {}.", view.name(slow)),
+    })
+}
