@@ -27,6 +27,7 @@ fn deprecated_items_still_work() {
     assert!(dynamo_words::mismatch::client_timeout(1, 2, 3).ends_with("client-timeout=3."));
     assert_eq!(dynamo_words::document::LANGUAGE, "en");
     assert_eq!(dynamo_words::play::stored("8 ms"), "Put succeeded in 8 ms.");
+    assert!(dynamo_words::controls::blocked("It", "n3").starts_with("It is waiting for n3"));
     let labelled = dynamo_lab::shrink::label(run.script().clone(), "quorum", "Title".into());
     assert_eq!(labelled.title(), Some("Title"));
 

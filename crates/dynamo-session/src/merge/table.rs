@@ -44,7 +44,7 @@ enum Shape {
     Cells,
     /// Its first row says whether it exists.
     Optional(Box<Part>),
-    Entries(Entries),
+    Entries(Box<Entries>),
 }
 
 /// The fields of an object, or the items of a list.
@@ -156,7 +156,7 @@ impl Table {
             });
             let matching = (notation == Notation::Array).then(|| self.array(texts, path));
             let entries = self.entries(notation, matching, texts, path);
-            return Shape::Entries(Entries { heading, ..entries });
+            return Shape::Entries(Box::new(Entries { heading, ..entries }));
         } else if !is_root || values.iter().all(|it| syntax_error(it).is_none()) {
             let is_string = texts.iter().flatten().all(|it| it.starts_with('"'));
             self.row(
@@ -167,7 +167,7 @@ impl Table {
         } else {
             if self.lists.text(self.rows.len(), &values) == Matching::Whole {
                 let items = self.entries(Notation::Commas, Some(Matching::Whole), texts, path);
-                return Shape::Entries(items);
+                return Shape::Entries(Box::new(items));
             }
             let oldest = texts[self.sources.len()..].iter().flatten().next_back();
             self.words(oldest.unwrap_or(&values[0]), texts, path);

@@ -12,6 +12,8 @@ texts! {
     #[deprecated = "The page no longer shows this text."]
     mod controls;
 
+    blocked(change, nodes) =
+        "{change} is waiting for {nodes}. Every member must be reachable, or be removed.";
     NO_SIBLINGS_WITH_LWW =
         "This cluster uses last write wins, which never keeps siblings. Reset it, or choose \
          another versioning scheme under Settings.";

@@ -23,8 +23,6 @@ texts! {
     REDONE = "Redone.";
     NOTHING_TO_REDO = "There is nothing to redo.";
     in_progress(change) = "In progress: {change}.";
-    blocked(change, nodes) =
-        "{change} is waiting for {nodes}. Every member must be reachable, or be removed.";
     n_is_pending(requested, n) =
         "N = {requested} is not in effect on all nodes yet. Until it is, choose at most {n}.";
     too_many_nodes(most) = "A cluster can have at most {most} nodes.";
