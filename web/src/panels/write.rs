@@ -10,10 +10,9 @@ use dynamo_scene::replicas::latest_request;
 use dynamo_session::commands::forms::{OperationErrors, OperationForm, Verb};
 use dynamo_session::commands::proposal;
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Input, Select, Session};
+use dynamo_session::session::{Action, Input, Select};
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::index::FIRST_WORKLOAD_KEY;
-use dynamo_session::trace::problems;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::Command;
 use dynamo_sim::trace::Ended;
@@ -161,12 +160,11 @@ pub fn Write(props: &WriteProps) -> Html {
                         errors.set(OperationErrors::default());
                         on_request.emit(verb);
                         let Command::Operation(request) = command else { return };
-                        let (action, session) =
-                            (Action::InTurn(Input::Request(request)), dispatch.session());
-                        if verb == Verb::Delete && lacks_context(&session, action.clone()) {
+                        let session = dispatch.session();
+                        if verb == Verb::Delete && session.lacks_context(request.clone()) {
                             unread.set(Some((session.document.run.clone(), *client, form.clone())));
                         } else {
-                            dispatch.dispatch(action);
+                            dispatch.dispatch(Action::InTurn(Input::Request(request)));
                         }
                     }
                     Err(wrong) => {
@@ -285,13 +283,6 @@ fn replaced(shown: &Shown, key: &Key, client: ClientId) -> Option<String> {
         [one, other] => Some(format!("{} and {}", name(one)?, name(other)?)),
         ref all => Some(format!("all {}", all.len())),
     }
-}
-
-/// Whether a delete would be refused. It follows its client's request in flight, so only the
-/// session can tell.
-fn lacks_context(session: &Session, delete: Action) -> bool {
-    let notice = session.reduce(delete).notice.filter(|it| Some(it) != session.notice.as_ref());
-    notice.is_some_and(|it| it.is_error && problems::lacks_context(&it.text))
 }
 
 /// Says why a client cannot delete a key, and offers to read it.

@@ -70,9 +70,7 @@ fn Trees(TreesProps { shown, scope }: &TreesProps) -> Html {
         scope.search(&sight, exchange, key.as_ref()?)
     });
     let Some(search) = &*search else { return html! {} };
-    let picture = search.picture(shown.run.get().trace(), &shown.view, events, size);
-    let texts = picture.items.iter().filter(|it| it.class != "plate equal");
-    let label = texts.filter_map(|it| it.shape.text()).collect::<Vec<_>>().join(". ");
+    let (picture, label) = search.described(shown.run.get().trace(), &shown.view, events, size);
 
     let mut pages: Vec<_> = past_repairs(&sight).iter().copied().map(Some).collect();
     if !pages.contains(&usual) {

@@ -32,14 +32,36 @@ struct Painter<'a> {
     width: f64,
     /// The left edge of the tree. A wide picture has the headings of the rows beside it.
     left: f64,
+    /// The indices of the texts that a screen reader skips: those of cells that do not differ.
+    unspoken: Vec<usize>,
 }
 
 impl Search {
     /// The search after this many records. A deep tree may need more than the given height.
     pub fn picture(&self, trace: &Trace, view: &View, events: usize, size: (f64, f64)) -> Picture {
+        let (picture, _) = self.described(trace, view, events, size);
+        picture
+    }
+
+    /// The picture, and its text for a screen reader.
+    pub fn described(
+        &self,
+        trace: &Trace,
+        view: &View,
+        events: usize,
+        size: (f64, f64),
+    ) -> (Picture, String) {
         let (width, height) = size;
         let (left, large) = if width < 560.0 { (MARGIN, 14.0) } else { (160.0, 21.0) };
-        let mut it = Painter { search: self, view, events, canvas: Canvas::default(), width, left };
+        let mut it = Painter {
+            search: self,
+            view,
+            events,
+            canvas: Canvas::default(),
+            width,
+            left,
+            unspoken: Vec::new(),
+        };
         let (mut headline, room) = (self.headline(view, events), width - 2.0 * MARGIN);
         if text_width(&headline, large * 0.92) > room {
             headline = self.result(view, events, true);
@@ -100,7 +122,10 @@ impl Search {
         } else {
             y += 30.0;
         }
-        Picture { items: it.canvas.items, width, height: height.max(y + 4.0) }
+        let spoken =
+            it.canvas.items.iter().enumerate().filter(|(index, _)| !it.unspoken.contains(index));
+        let text = spoken.filter_map(|(_, item)| item.shape.text()).collect::<Vec<_>>().join(". ");
+        (Picture { items: it.canvas.items, width, height: height.max(y + 4.0) }, text)
     }
 }
 
@@ -176,6 +201,9 @@ impl Painter<'_> {
                 text = format!("{} {sign}", isolated(&cut(keys[0].as_str(), width - 8.0)));
             }
             self.canvas.plate(class, Area::new(at, (width - 3.0, CELL)), 6.0, &text);
+            if !(is_known && *differs) {
+                self.unspoken.push(self.canvas.items.len() - 1);
+            }
             if is_followed {
                 next = Some(at);
             } else if !level.is_leaf && cells.iter().all(|it| it.0.len() <= DOTS) {

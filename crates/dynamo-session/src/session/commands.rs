@@ -3,7 +3,8 @@
 use dynamo_core::{Change, ClientId, Duration};
 use dynamo_scene::overview::shares;
 use dynamo_sim::script::OperationCommand;
-use dynamo_sim::{Command, Moment};
+use dynamo_sim::trace::Refused;
+use dynamo_sim::{Command, Moment, TraceEvent};
 
 use super::Session;
 use crate::commands::presets::{Preset, partition};
@@ -57,6 +58,22 @@ impl Session {
         }
         request.via = request.via.or_else(|| routing::other_coordinator(&view, &request));
         self.submit(Command::Operation(request))
+    }
+
+    /// Whether a delete would be refused in its turn, because its client has seen no version.
+    pub fn lacks_context(&self, mut delete: OperationCommand) -> bool {
+        let mut turn = self.clone();
+        turn.go_to_turn();
+        turn.wait_for_client(delete.request.client);
+        let run = &turn.document.run;
+        delete.request.operation = run.get().script().next_operation(delete.request.client);
+        let request = Some(delete.request);
+        let tried = run.with_command(turn.playhead(), Command::Operation(delete));
+        tried.index().acts.iter().any(|id| {
+            matches!(tried.get().trace().get(*id).map(|record| &record.event),
+                Some(TraceEvent::CommandRefused { command, why: Refused::NothingSeen, .. })
+                    if command.request() == request)
+        })
     }
 
     /// Starts a one-click action.

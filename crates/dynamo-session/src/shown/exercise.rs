@@ -46,7 +46,7 @@ pub fn controls(
     let Act::Goal(goal) = &step.act else { return Vec::new() };
     let basics = goal.solution.is_empty().then(|| BASICS.parse::<Script>().ok()).flatten();
     let solution = basics.as_ref().map_or(&goal.solution, |it| &it.lines);
-    let mut row = Row { run, view, entries, solution, controls: Vec::new() };
+    let mut row = Row { run, view, entries, solution, controls: Vec::new(), partitions: 0 };
     let mut requests: Vec<&OperationCommand> = Vec::new();
     for line in solution {
         match &line.command {
@@ -81,6 +81,8 @@ struct Row<'a> {
     entries: &'a Entries,
     solution: &'a [Line],
     controls: Vec<(String, Control)>,
+    /// How many of them make a partition.
+    partitions: usize,
 }
 
 impl Row<'_> {

@@ -3,7 +3,6 @@
 use dynamo_sim::recorded::Recorded;
 use dynamo_sim::script::MAX_TIME;
 use dynamo_sim::timeline::MAX_BYTES;
-use dynamo_sim::trace::Refused;
 use dynamo_sim::world::{Limit, MAX_RECORDS, MAX_WORK, Truncation};
 use dynamo_sim::{Time, TraceEvent, idle, transcript};
 use dynamo_words as say;
@@ -50,11 +49,6 @@ pub fn newly_refused(old: &SharedRun, new: &SharedRun) -> Vec<RefusedLine> {
 pub fn refused(refused: &RefusedLine) -> String {
     let RefusedLine { act, why, .. } = refused;
     say::act::refused(text(act), why)
-}
-
-/// Whether a notice says that a delete was refused because its client has no context.
-pub fn lacks_context(notice: &str) -> bool {
-    notice.contains(&transcript::refused(&Refused::NothingSeen))
 }
 
 /// Says why a command of a branch cannot be applied.

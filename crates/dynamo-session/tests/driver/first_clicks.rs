@@ -13,7 +13,7 @@ use dynamo_session::commands::presets::Preset;
 use dynamo_session::commands::proposal;
 use dynamo_session::commands::versioning::with_versioning;
 use dynamo_session::session::{Action, Navigate, Session};
-use dynamo_session::trace::problems::lacks_context;
+use dynamo_sim::trace::Refused;
 use dynamo_sim::{Command, Setup, View};
 use itertools::Itertools;
 
@@ -205,7 +205,8 @@ impl<T> Walk<'_, T> {
             let session = &after(before, action.clone());
             if let Some(error) = session.notice.as_ref().filter(|notice| notice.is_error) {
                 // In place of such a delete, the page offers to get the key first.
-                assert!(click == Click::Delete && lacks_context(&error.text), "{}", error.text);
+                let reason = dynamo_sim::transcript::refused(&Refused::NothingSeen);
+                assert!(click == Click::Delete && error.text.contains(&reason), "{}", error.text);
                 continue;
             }
             let press = |(early, millis): (&Session, usize)| {

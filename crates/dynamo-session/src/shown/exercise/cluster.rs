@@ -198,9 +198,9 @@ impl Row<'_> {
             });
         }
         // A solution can have several partitions.
-        let number =
-            self.controls.iter().filter(|it| it.0.starts_with(say::controls::PARTITION)).count();
-        let suffix = if number > 0 { format!(" {}", number + 1) } else { String::new() };
+        self.partitions += 1;
+        let suffix =
+            if self.partitions > 1 { format!(" {}", self.partitions) } else { String::new() };
         let mut cut = cut.clone();
         if !cuts.is_empty() {
             let options = cuts.iter().map(|it| it.0.clone()).collect();
