@@ -11,7 +11,7 @@ use dynamo_session::session::{Action, Input, Select, Session};
 use itertools::Itertools;
 
 use super::driver::shapes::Picture;
-use super::driver::{Case, command, key, script, view};
+use super::driver::{Case, caption, command, key, script, view};
 
 /// Free play before a mode is chosen.
 const PLAYED: [&[&str]; 7] = [
@@ -92,5 +92,13 @@ fn each_mode_works_with_what_the_others_have_left() {
         let last =
             press(&last, Preset::CrashReplica).reduce(command("c1 put basket jam")).at_result();
         assert_eq!(view(&last).nodes.values().flat_map(|node| node.hints()).count(), 1);
+    }
+}
+
+#[test]
+fn a_blocked_change_does_not_rest_on_gossip_that_spreads() {
+    for fault in ["crash n3", "partition n3 from n1 n2 n4 n5"] {
+        let blocked = played(&[fault, "replicas 4"], Topic::OneKey);
+        assert_eq!(caption(&blocked), "Gossip cannot reach n3, so the change waits.");
     }
 }

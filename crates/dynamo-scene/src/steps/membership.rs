@@ -117,11 +117,25 @@ pub(super) fn heard(it: &Narrator<'_>, by: &str, change: &Change) -> String {
     let is_known = |view| {
         gossip::latest(view).is_some_and(|it| it.change == *change && it.uninformed.is_empty())
     };
+    if let Some(text) = it.view.and_then(|view| blocked(view, change)) {
+        return text;
+    }
     match (it.view.map(is_known), change_named(change, it.names)) {
         (Some(true), change) => format!("Gossip has told every node of {change}."),
         (Some(false), change) => format!("Gossip spreads {change}."),
         (None, change) => dynamo_words::fact::change_heard(by, change),
     }
+}
+
+/// Says so if no node that knows of a change can reach one that does not.
+fn blocked(view: &View, change: &Change) -> Option<String> {
+    let uninformed = gossip::latest(view).filter(|spread| spread.change == *change)?.uninformed;
+    let mut informed = view.nodes.keys().filter(|node| !uninformed.contains(node));
+    let can_spread =
+        informed.any(|from| uninformed.iter().any(|to| are_connected(view, *from, *to)));
+    (!uninformed.is_empty() && !can_spread).then(|| {
+        format!("Gossip cannot reach {}, so the change waits.", named(view, uninformed.into_iter()))
+    })
 }
 
 pub(super) fn in_effect(it: &Narrator<'_>, actor: Endpoint, change: &Change) -> String {

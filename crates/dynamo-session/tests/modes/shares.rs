@@ -5,7 +5,6 @@ use dynamo_scene::overview::shares::{poor_gain, spread, with_one_hashed_token};
 use dynamo_scene::overview::{share, share_range};
 
 use super::*;
-use crate::integration::driver::caption;
 
 /// Adds keys, and gives each node 128 tokens.
 pub fn first_clicks(session: &Session) -> Session {
