@@ -7,6 +7,7 @@
 
 mod beats;
 mod entries;
+mod features;
 mod highlights;
 mod motions;
 
@@ -20,7 +21,8 @@ use super::Watched;
 use crate::trace::shared::SharedRun;
 use beats::Rank;
 pub(super) use beats::{Beat, GLANCE, reading_time};
-use motions::{Feature, Motions};
+use features::Feature;
+use motions::Motions;
 
 /// A length of real time in milliseconds, for a viewer to whom something is new or known.
 #[derive(Clone, Copy)]

@@ -8,7 +8,8 @@ use dynamo_scene::steps::{Plot, is_takeover, noted};
 use dynamo_sim::{EventId, Moment, View};
 
 use super::entries::{self, Entry, Subject, ends_step};
-use super::motions::{Feature, Motion, Motions, Span};
+use super::features::{Feature, Motion};
+use super::motions::{Motions, Span};
 use super::{Showing, Topic};
 use crate::selection::Mode;
 

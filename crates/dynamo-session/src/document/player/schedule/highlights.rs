@@ -9,7 +9,7 @@ use dynamo_core::Duration;
 use dynamo_sim::{Moment, Time};
 
 use super::Showing;
-use super::motions::{Feature, Flight, Motion};
+use super::features::{Feature, Flight, Motion};
 use crate::selection::Mode;
 use crate::trace::shared::SharedRun;
 pub use trees::is_left_to_trees;

@@ -1,11 +1,11 @@
 //! What moves on the stage, and how much real time that takes without any caption.
 
 use dynamo_core::collections::sorted;
-use dynamo_core::{Fact, Message, Store, Subject, TaskKind};
+use dynamo_core::{Fact, Message, Subject};
 use dynamo_scene::steps::{Kind, Plot, Steps};
-use dynamo_sim::trace::Access;
-use dynamo_sim::{EventId, Moment, Time, TraceEvent, View, hold};
+use dynamo_sim::{EventId, Moment, Time, TraceEvent, hold};
 
+use super::features::{Feature, Flight, Motion, feature};
 use super::highlights::{self, Highlight};
 use super::{Showing, Times, Topic};
 use crate::document::player::speed::SLOWEST;
@@ -24,51 +24,6 @@ const HIGHLIGHT: Times = Times { new: 3_400.0, known: 2_000.0 };
 /// The longest time of a stretch without motion, within an action and in a script.
 const GAP: f64 = 80.0;
 const SCRIPT_GAP: f64 = 250.0;
-
-/// A motion that the viewer has come to watch.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Feature {
-    Hint,
-    Handoff,
-    Repair,
-    Transfer,
-    Conflict,
-    Timeout,
-    HintTimer,
-    /// In All keys, the replicas of one put, and of many.
-    Write,
-    Batch,
-    /// In Gossip, news that arrives, and news that is lost.
-    Hop,
-    LostHop,
-    /// In Gossip, the messages that begin and end a suspicion.
-    Unanswered,
-    Reply,
-    /// A level of a Merkle tree.
-    Level,
-}
-
-impl Feature {
-    /// Whether it is one of a series, each of which adds to the picture.
-    pub fn is_round(self) -> bool {
-        matches!(self, Feature::Hop | Feature::LostHop | Feature::Level)
-    }
-}
-
-/// A message, from its sending until it arrives or is lost.
-pub struct Flight {
-    pub id: EventId,
-    pub start: Moment,
-    pub end: Time,
-}
-
-/// A message in flight, or a timer that is drawn.
-#[derive(Clone)]
-pub struct Motion {
-    pub start: Time,
-    pub end: Time,
-    pub feature: Option<Feature>,
-}
 
 /// A stretch of the run that plays at one rate.
 #[derive(Clone, Debug, PartialEq)]
@@ -255,23 +210,4 @@ fn leads_to_repair(steps: &Steps, sent: Moment, message: &Message) -> bool {
     };
     let mut later = steps.all()[steps.over(sent)..].iter();
     later.any(|step| step.kind == Kind::ReadRepair && step.requests.contains(&get))
-}
-
-/// What makes a write worth watching in any mode that draws it.
-pub fn feature(last: &View, message: &Message, is_conflict: bool) -> Option<Feature> {
-    let write = message.as_write()?;
-    match &write.subject {
-        Subject::Poll(_) => None,
-        Subject::Task(task) => match task.kind {
-            TaskKind::Handoff { .. } => Some(Feature::Handoff),
-            TaskKind::Repair { .. } => Some(Feature::Repair),
-            TaskKind::Transfer { .. } => Some(Feature::Transfer),
-            _ => None,
-        },
-        _ if write.slot.store != Store::Main => Some(Feature::Hint),
-        Subject::Request(request) => match last.requests.get(request)?.started.access {
-            Access::Get { .. } => Some(Feature::Repair),
-            Access::Put { .. } => is_conflict.then_some(Feature::Conflict),
-        },
-    }
 }

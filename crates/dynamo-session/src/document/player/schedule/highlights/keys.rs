@@ -6,7 +6,7 @@ use dynamo_scene::overview::is_new_to;
 use dynamo_scene::steps::Kind;
 use dynamo_scene::words::overview::news;
 
-use super::super::motions::feature;
+use super::super::features::feature;
 use super::{Feature, Flight, Highlight, Showing, is_left_to_trees};
 use crate::selection::Mode;
 use crate::trace::shared::SharedRun;
