@@ -155,13 +155,13 @@ fn the_outlined_quorums_are_those_of_the_text() {
 }
 
 #[test]
-fn a_larger_node_is_said_to_take_what_it_stores() {
+fn a_larger_node_is_told_by_its_share_and_takes_what_it_stores() {
     let solved = after(&at("a-busy-friday", 6), Action::Read(Reader::GivesUp));
     let stored = view(&solved).nodes[&NodeId(6)].disk.len();
-    let expected = format!("With weight 2, n6 owns 29% of the ring, and took {stored} replicas.");
-    assert_eq!(caption(&solved), expected);
+    assert_eq!(caption(&solved), "With weight 2, n6 owns 29% of the ring. Its fair share is 29%.");
     let placement = solved.document.run.placement(&view(&solved), None);
     let change = placement.rebalance.as_ref().expect("a join");
+    assert_eq!(change.gain(NodeId(6)), stored as i64);
     assert!(change.modulo > Some(change.moved()));
 }
 

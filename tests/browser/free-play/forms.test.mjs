@@ -42,6 +42,8 @@ journey("a node that is down can be removed when a change waits for it, and is o
   await mode(page, "All keys");
   await perform(page, "Crash a replica");
   await button(page, "Remove n5").click();
+  await rested(page);
+  await page.locator(".status-toggle").click();
   await button(page, "Remove n3").waitFor();
   await tool(page, "Faults and partitions");
   await button(page, "More for n3").click();

@@ -60,8 +60,12 @@ export const commands = (script) => script.match(/^(setup|at|when) .*/gm);
 const content = (file) => file.split("----")[0];
 
 export const hasFile = (page, file) => eventually(async () => assert.equal(content(await page.evaluate(() => dynamo.file())), content(file)));
-export const hasMode = (page, mode) => expect(page.locator("[name=mode]:checked")).toHaveValue(mode);
-export const hasView = (page, view) => expect(page.locator(`#tab-${view}`)).toHaveAttribute("aria-selected", "true");
+const MODES = { key: "One key", keys: "All keys", gossip: "Gossip" };
+export const hasMode = (page, mode) => expect(page.locator(".modes label:has(:checked)")).toHaveText(MODES[mode]);
+// In free play, Merkle is a mode and has no tab.
+export const hasView = (page, view) => view === "merkle"
+  ? expect(page.locator(".views .trees")).toBeAttached()
+  : expect(page.locator(`#tab-${view}`)).toHaveAttribute("aria-selected", "true");
 export const hasNoError = async (page) => assert.deepEqual(await page.locator(".notice.is-error").allTextContents(), []);
 
 // This run also exists as links, stored tabs and an iframe line.
