@@ -20,7 +20,8 @@ async function reflows(page) {
       if (!it.checkVisibility({ visibilityProperty: true }) || it.offsetHeight < 2 || it.closest(".hidden")) continue;
       column.scrollTop += it.getBoundingClientRect().top + it.offsetHeight / 2 - innerHeight / 2;
       const { left, right, top, bottom } = it.getBoundingClientRect();
-      const isOnTop = it.parentElement.contains(document.elementFromPoint((left + right) / 2, (top + bottom) / 2));
+      // The status has a transparent button over its text.
+      const isOnTop = (it.closest(".status") ?? it.parentElement).contains(document.elementFromPoint((left + right) / 2, (top + bottom) / 2));
       if (left < -1 || right > innerWidth + 1 || !isOnTop) faults.push(it.outerHTML.slice(0, 100));
     }
     column.scrollTop = start;
