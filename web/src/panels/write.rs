@@ -70,6 +70,8 @@ pub(crate) enum Piece {
 impl Piece {
     const ALL: &[Piece] =
         &[Piece::Client, Piece::Key, Piece::Value, Piece::Put, Piece::Get, Piece::Delete];
+    /// The fields are only hidden, because a reload saves and restores them in the document.
+    const FOLDED: &[Piece] = &[Piece::Client, Piece::Key, Piece::Value, Piece::Put, Piece::Get];
 }
 
 /// The state of the row of actions.
@@ -220,8 +222,8 @@ pub fn Write(props: &WriteProps) -> Html {
     let body = match &props.row {
         None => {
             let result = pane("write-result", result, merge.unwrap_or_default());
-            let pieces = if is_folded { &[Piece::Put, Piece::Get] } else { pieces };
-            html! { <>{ heading }<form class="form" onsubmit={submit}>{ request(pieces) }if !is_folded { { options } }</form>{ faults }{ result }</> }
+            let pieces = if is_folded { Piece::FOLDED } else { pieces };
+            html! { <>{ heading }<form class="form" onsubmit={submit}>{ request(pieces) }{ options }</form>{ faults }{ result }</> }
         }
         Some(row) => {
             let ([first, rest], more, is_open) = (row.pieces(), row.is_open.clone(), *row.is_open);
