@@ -92,6 +92,11 @@ pub struct Damage {
 }
 
 impl Damage {
+    /// Withdraws the claim that replicas agree, until the next survey.
+    pub(crate) fn forget_convergence(&mut self) {
+        self.is_converged = false;
+    }
+
     /// Surveys all disks. Versions of the `focus` are named by their letters, and `client` is the
     /// one that would get a stale key.
     pub fn of(run: &SharedRun, view: &View, focus: Option<&Key>, client: ClientId) -> Damage {

@@ -110,6 +110,22 @@ fn the_status_changes_once_for_a_request_and_a_write_in_flight_is_no_damage() {
 }
 
 #[test]
+fn an_early_restart_does_not_claim_that_replicas_agree_before_the_handoff() {
+    let (mut session, mut watch) = (clicked(&[PUT, "crash n3"]), Watch::default());
+    watch.status(&session, &view(&session));
+    session = waited(&session.reduce(command(PUT)), 500).reduce(command("restart n3"));
+    let mut has_named_hint = false;
+    while session.player.is_playing() {
+        let text = watch.status(&session, &view(&session)).unwrap().summary().join(" ");
+        assert!(!text.contains("agree"), "{text}");
+        has_named_hint |= text.contains("hint");
+        session = session.reduce(Clock::Tick(100.0));
+    }
+    assert!(has_named_hint);
+    assert_eq!(watch.status(&session, &view(&session)).unwrap().summary(), [HEALTHY, ""]);
+}
+
+#[test]
 fn recover_all_is_one_change_that_plays_within_the_limit_of_an_action() {
     let broken = clicked(&[PUT, "wipe n2", "pause n3", "c1 put user ada", "fill n5", "join n6"]);
     assert!(status(&broken).offers_recovery);

@@ -74,8 +74,16 @@ impl Watch {
             (self.damage, self.surveyed) = (Damage::default(), None);
             return;
         }
+        // An early click skips the rest between two actions, so its survey follows the catching up.
+        if session.player.is_lagging() {
+            if self.status.as_ref().is_some_and(|status| !status.is_healthy()) {
+                self.damage.forget_convergence();
+            }
+            self.surveyed = None;
+            return;
+        }
         let (run, opened, now) = (&inputs.run, session.document.opened, view.moment);
-        let is_action = session.player.stop().is_some() || session.player.is_lagging();
+        let is_action = session.player.stop().is_some();
         let last =
             self.surveyed.as_ref().filter(|last| last.opened == opened && last.moment <= now);
         // While time runs freely, it follows the ends of steps and the seconds.
