@@ -114,6 +114,12 @@ pub fn link(dispatch: &Dispatch, pick: Pick, name: impl Display) -> Html {
     tag::button("link", name.to_string(), onclick)
 }
 
+/// A button that selects a node, and keeps the panel that it is in.
+pub fn marked_node(dispatch: &Dispatch, node: NodeId) -> Html {
+    let onclick = dispatch.callback::<MouseEvent>(Select::Mark(Some(Pick::Node(node))));
+    tag::button("link", node_name(dispatch, node), onclick)
+}
+
 /// A button that selects a node.
 pub fn node(dispatch: &Dispatch, node: NodeId) -> Html {
     link(dispatch, Pick::Node(node), node_name(dispatch, node))

@@ -130,6 +130,9 @@ pub fn Stage(props: &StageProps) -> Html {
                 }
                 Some(Touch::Pick(pick)) => on_pick.emit(pick),
                 Some(Touch::Heal) => on_command.emit(Command::Heal),
+                None if dispatch.session().selection.pick.is_some() => {
+                    dispatch.dispatch(Select::Pick(None))
+                }
                 None => {}
             }
         }

@@ -14,11 +14,11 @@ mod outage;
 mod replicas;
 mod shares;
 mod summary;
+mod traffic;
 pub(crate) mod versions;
 mod walk;
 
 use dynamo_scene::svg::Picture;
-use dynamo_session::selection::Mode;
 use dynamo_session::selection::tab::Tab;
 use dynamo_session::session::Select;
 use dynamo_session::shown::Shown;
@@ -27,7 +27,9 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::tabs::tab_row;
-use crate::parts::enlarge::size_button;
+use crate::kit::tag;
+use crate::panels::selected::selection_bar;
+use crate::parts::enlarge::{Size, size_button};
 use crate::state::store::use_dispatch;
 
 /// The props of [`Views`].
@@ -42,7 +44,13 @@ pub struct ViewsProps {
     /// Whether free play's switch of modes is there. Merkle is then a mode, and no tab.
     #[prop_or_default]
     pub has_modes: bool,
-    /// What Traffic shows above the latency.
+    /// Whether a selection offers its actions below the view.
+    #[prop_or_default]
+    pub can_act: bool,
+    /// Whether the view was opened from a menu, and so needs a way back.
+    #[prop_or_default]
+    pub can_close: bool,
+    /// What Traffic shows with the latency.
     #[prop_or_default]
     pub totals: Option<Html>,
 }
@@ -62,11 +70,27 @@ fn id(tab: Tab) -> String {
 
 /// The tabs and the selected view.
 #[component]
-pub fn Views(ViewsProps { shown, view, is_staged, has_modes, totals }: &ViewsProps) -> Html {
+pub fn Views(props: &ViewsProps) -> Html {
+    let ViewsProps { shown, view, is_staged, has_modes, can_act, can_close, totals } = props;
     let (shown, dispatch, selected) = (shown.clone(), use_dispatch(), *view);
     let (opened, step) = (dispatch.session().document.opened, shown.step_view.step);
-    let (mode, has_traffic) = (shown.mode, shown.report.is_some());
+    let has_traffic = *has_modes || shown.report.is_some();
     let has_latency = selected == Tab::Traffic || shown.step_view.tab == Some(Tab::Traffic);
+    let all = if *has_modes {
+        Tab::of_free_play(shown.mode, shown.comparison.is_some() && selected == Tab::Traffic)
+    } else {
+        let traffic = (has_traffic || has_latency).then_some(Tab::Traffic);
+        Tab::of(shown.mode).iter().copied().chain(traffic).collect()
+    };
+    let bar = can_act.then(|| selection_bar(&shown, true));
+    let way_back = match can_close {
+        true => tag::button(
+            "button is-small is-quiet",
+            say::common::CLOSE,
+            dispatch.callback::<MouseEvent>(Select::Close),
+        ),
+        false => size_button(&dispatch, Size::Stage(*is_staged)),
+    };
     // What was chosen in a view applies to one key of one document.
     let key = format!("{opened} {step:?} {}", shown.focus.as_ref().map_or("", |key| key.as_str()));
     // What free play adds to a view could answer a question of a lesson that was put aside.
@@ -78,6 +102,9 @@ pub fn Views(ViewsProps { shown, view, is_staged, has_modes, totals }: &ViewsPro
         (Tab::Merkle, _) => merkle::merkle(&shown, key, is_free),
         (Tab::Gossip, _) => gossip::gossip(&shown, &dispatch),
         (Tab::Load, _) => html! { <load::Load {shown} {is_free} /> },
+        (Tab::Traffic, _) if *has_modes => {
+            html! { <traffic::Traffic key={opened} {shown} totals={totals.clone()} /> }
+        }
         // A step that selects this tab is about the histogram.
         (Tab::Traffic, Some(report)) if shown.step_view.tab == Some(Tab::Traffic) => {
             html! { <><latency::Latency {report} />{ for totals.clone() }</> }
@@ -97,8 +124,9 @@ pub fn Views(ViewsProps { shown, view, is_staged, has_modes, totals }: &ViewsPro
     // The key keeps a view from opening at the scroll position of the previous one.
     html! {
         <section class={classes!("views", is_staged.then_some("is-staged"))} aria-label={say::views::NAME}>
-            <div class="views-head"><Tabs {selected} {mode} {has_traffic} {has_latency} {has_modes} />{ size_button(&dispatch, *is_staged) }</div>
+            <div class="views-head"><Tabs {selected} {all} {has_traffic} />{ way_back }</div>
             <div class="pane"><div key={selected.label()} id="view" class="pane-body view" role="tabpanel" tabindex="0" aria-labelledby={id(selected)} aria-describedby={summary::ID}>{ body }</div></div>
+            { bar }
         </section>
     }
 }
@@ -106,22 +134,14 @@ pub fn Views(ViewsProps { shown, view, is_staged, has_modes, totals }: &ViewsPro
 #[derive(PartialEq, Properties)]
 struct TabsProps {
     selected: Tab,
-    mode: Mode,
-    has_traffic: bool,
+    all: Vec<Tab>,
     /// Without traffic, that tab has the latencies of single requests.
-    has_latency: bool,
-    has_modes: bool,
+    has_traffic: bool,
 }
 
 #[component]
-fn Tabs(&TabsProps { selected, mode, has_traffic, has_latency, has_modes }: &TabsProps) -> Html {
-    let dispatch = use_dispatch();
-    let all: Vec<Tab> = Tab::of(mode)
-        .iter()
-        .copied()
-        .filter(|tab| !has_modes || *tab != Tab::Merkle)
-        .chain((has_traffic || has_latency).then_some(Tab::Traffic))
-        .collect();
+fn Tabs(TabsProps { selected, all, has_traffic }: &TabsProps) -> Html {
+    let (dispatch, selected, all) = (use_dispatch(), *selected, all.clone());
     let label =
         |tab: Tab| if tab == Tab::Traffic && !has_traffic { "Latency" } else { tab.label() };
     let tabs = all.iter().map(|it| (id(*it), label(*it))).collect();

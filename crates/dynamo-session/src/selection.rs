@@ -2,6 +2,7 @@
 
 pub mod look;
 pub mod opening;
+pub mod panel;
 pub mod step_view;
 pub mod tab;
 pub mod tool;
@@ -19,6 +20,7 @@ use dynamo_sim::explain::Question;
 
 use crate::merge::{Draft, Merging};
 use crate::selection::look::Look;
+use crate::selection::panel::{Inspection, Panel};
 use crate::selection::tab::Tab;
 use crate::selection::tool::Tool;
 use crate::trace::shared::SharedRun;
@@ -34,6 +36,9 @@ pub struct Selection {
     pub is_typed: bool,
     /// The selected node, client, key, message or request.
     pub pick: Option<Pick>,
+    pub(super) inspection: Inspection,
+    /// The panels that take the whole of a small window while they are visible.
+    pub(super) filling: Vec<Panel>,
     /// The client whose reach All keys shows.
     pub client: Option<dynamo_core::ClientId>,
     /// What the text under the pointer refers to. The ring highlights it.
@@ -44,7 +49,7 @@ pub struct Selection {
     pub why: Option<Question>,
     /// The live view that the user, a lesson or a link has chosen.
     pub view: Option<Tab>,
-    /// The open tool. It takes the place of the live views.
+    /// The open tool, even if it is covered; see [`Selection::panel`].
     pub tool: Option<Tool>,
     /// Whether the view or the diagram takes the stage, if the user has chosen.
     pub enlarged: Option<bool>,
@@ -52,7 +57,9 @@ pub struct Selection {
     pub cutting: bool,
     /// The open merge table.
     pub merging: Option<Merging>,
-    /// The last choices in that table.
+    /// What was typed into the form for traffic, which is not rendered beside other views.
+    pub traffic: Option<Vec<String>>,
+    /// The last choices in the merge table.
     pub(super) draft: Rc<Draft>,
     pub(super) before_why: BeforeWhy,
 }
@@ -71,15 +78,6 @@ impl Selection {
     /// A mode and a key, with nothing selected.
     pub fn of(mode: Mode, focus: Option<Key>) -> Self {
         Selection { mode, focus, ..Selection::default() }
-    }
-
-    pub(super) fn select(&mut self, pick: Option<Pick>) {
-        if let Some(Pick::Key(key)) = &pick {
-            self.follow(key.clone());
-        }
-        // The selection and an explanation share a card.
-        self.why.take_if(|_| pick.is_some());
-        self.pick = pick;
     }
 
     /// Shows the versions of a key.
@@ -110,6 +108,7 @@ impl Selection {
     /// Opens the merge table, and closes what would cover it.
     pub(super) fn open_merge(&mut self, merging: Merging) {
         self.follow(merging.key.clone());
+        self.filling.clear();
         self.view = self.view.map(|_| Tab::Versions);
         (self.tool, self.pick, self.why, self.merging) = (None, None, None, Some(merging));
     }
@@ -149,18 +148,11 @@ impl Selection {
     /// Forgets what a new command outdates. Event IDs are valid in one run only.
     pub(super) fn forget_command(&mut self) {
         (self.why, self.is_typed) = (None, false);
-    }
-
-    /// Closes the card, or else the tool.
-    pub(super) fn close(&mut self) {
-        if self.pick.take().is_none() {
-            (self.tool, self.cutting) = (None, false);
+        // The ring has to show the result, and not an earlier request.
+        self.filling.clear();
+        if self.inspection == Inspection::Marked && matches!(self.pick, Some(Pick::Request(_))) {
+            self.pick = None;
         }
-    }
-
-    pub(super) fn show_view(&mut self, view: Tab) {
-        self.show_mode(view.mode(self.mode));
-        (self.view, self.tool) = (Some(view), None);
     }
 
     /// Drops references to events, whose IDs are valid in one run only.

@@ -21,6 +21,7 @@ mod motion;
 mod narration;
 mod outdated;
 mod pair;
+mod panels;
 mod picture;
 mod predictions;
 mod presses;

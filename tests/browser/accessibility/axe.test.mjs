@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { FAST } from "../helpers/frame-clock.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { answer, ask, clean, cleanInBothThemes, conflict, fits, menu, notice, onRing, tool } from "../helpers/page.mjs";
+import { answer, ask, back, clean, cleanInBothThemes, conflict, fits, menu, notice, onRing, tool, trafficView } from "../helpers/page.mjs";
 
-const TOOLS = ["Faults and partitions", "Settings", "Traffic", "Log",
+const TOOLS = ["Faults and partitions", "Settings", "Log",
   "Checks", "Step and run until", "Branches", "Find a counterexample",
   "Examples", "Lessons", "Practice", "Glossary"];
 const DIALOGS = ["Share", "Script", "Help and shortcuts"];
@@ -20,6 +20,8 @@ async function everywhere(page, look) {
   await look("an answer", ".desk");
   await page.getByRole("tab", { name: "Messages" }).click();
   await look("the message diagram", ".views");
+  await trafficView(page);
+  await look("traffic", ".views");
   for (const name of TOOLS) {
     await tool(page, name);
     await look(name, ".tool");
@@ -29,10 +31,10 @@ async function everywhere(page, look) {
   await page.getByRole("region", { name: "Tools" }).getByRole("button", { name: "Close" }).click();
   await onRing(page, "n1").click();
   await look("a node", ".card-room");
-  await page.getByRole("button", { name: "Close", exact: true }).click();
+  await back(page).click();
   await answer(page).getByRole("button", { name: /^Why\?/ }).click();
   await look("an explanation", ".card-room");
-  await page.getByRole("button", { name: "Close", exact: true }).click();
+  await back(page).click();
   await ask(page, "Put", { key: "" });
   await page.getByRole("alert").waitFor();
   await look("an error", ".desk");

@@ -1,7 +1,7 @@
 // Two runs side by side.
 import assert from "node:assert/strict";
 import { journey } from "../helpers/journey.mjs";
-import { branches, card, clean, fits, moment, notice, rested, seek, settled, text, tool, trace } from "../helpers/page.mjs";
+import { back, branches, card, clean, fits, moment, notice, rested, seek, settled, text, tool, trace } from "../helpers/page.mjs";
 
 const COUNTS = "Totals so far";
 const DIFFERENCES = "Current differences";
@@ -87,7 +87,7 @@ journey("a copy, one change, and both go on together: counts and marks differ as
   assert.equal((await hints())[3], "=");
   await table(page, DIFFERENCES).getByRole("button", { name: "n2", exact: true }).click();
   await card(page).getByRole("heading", { name: "Node n2" }).waitFor();
-  await card(page).getByRole("button", { name: "Close" }).click();
+  await back(page).click();
 
   // Who stops comparing keeps both.
   await page.getByRole("button", { name: "Stop comparing" }).click();

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { hostJourney, journey } from "../helpers/journey.mjs";
-import { answer, ask, button, card, clean, fits, notice, seek, text, tool, trace } from "../helpers/page.mjs";
+import { answer, ask, back, button, card, clean, fits, notice, seek, text, tool, trace, trafficView } from "../helpers/page.mjs";
 import { begun, DIST, opened, openTab, serveText } from "../helpers/support.mjs";
 
 // What the same runs show natively.
@@ -63,7 +63,7 @@ journey("the advice follows its inputs, and leads to runs and to all configurati
   await card(page).getByRole("heading", { name: "Why?" }).waitFor();
   assert.match(await text(page), /^setup nodes=3 n=3 r=2 w=2 mode=strict .*lognormal-20ms-80ms/m);
   assert.match(JSON.stringify((await trace(page)).at(-1).event.OperationEnded.ended), /^{"(Failed|Unknown)"/);
-  await card(page).getByRole("button", { name: "Close" }).click();
+  await back(page).click();
 
   await press(page, "All configurations");
   await room(page).getByRole("button", { name: "Stop" }).waitFor();
@@ -334,15 +334,11 @@ journey("an engineer chooses W for the run on the stage", async ({ page }) => {
 });
 
 journey("a load shows how long its requests take", { frame: 0 }, async ({ page }) => {
-  await tool(page, "Traffic");
+  await trafficView(page);
   await page.getByLabel("Delete fraction").fill("0.5");
   await page.getByRole("button", { name: "Start", exact: true }).click();
   await seek(page, 5_000_000);
-  const took = page.getByRole("region", { name: "Traffic" }).getByRole("table", { name: "Request latency in this run" });
-  assert.ok(await took.evaluate((table) => {
-    const { left, top } = table.getBoundingClientRect();
-    return table.contains(document.elementFromPoint(left + 5, top + 5));
-  }), "it is in sight");
+  await page.getByRole("img", { name: /^Histogram of the latency. median/ }).waitFor();
   assert.match(await text(page), /workload .* deletes=0\.5$/m);
   const puts = (await trace(page)).flatMap(({ event }) => event.OperationStarted?.access.Put ?? []);
   assert.ok(puts.some(({ value }) => !value) && puts.some(({ value }) => value));

@@ -35,8 +35,8 @@ journey("R = W = 1 shows its stale read in two clicks, and Undo removes it", FRE
   await button(page, `Undo: ${STALE}`).click();
   await expect(button(page, `Show me: ${STALE}`)).toBeFocused();
   assert.equal(await text(page), before);
-  await panel(page).getByRole("button", { name: "Find a counterexample" }).click();
-  await page.getByRole("region", { name: "Find a counterexample" }).waitFor();
+  await panel(page).getByText("Find a counterexample").click();
+  await panel(page).getByRole("button", { name: "Search", exact: true }).waitFor();
 });
 
 const PHONE = { ...FREE, viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };

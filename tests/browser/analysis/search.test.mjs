@@ -1,10 +1,10 @@
 // Finding a counterexample: a goal, a search in slices, and what it found as a run like any other.
 import assert from "node:assert/strict";
 import { journey } from "../helpers/journey.mjs";
-import { answer, ask, card, seek, text, tool, trace } from "../helpers/page.mjs";
+import { answer, ask, back, card, seek, text, tool, trace } from "../helpers/page.mjs";
 import { opened, openTab } from "../helpers/support.mjs";
 
-const room = (page) => page.getByRole("region", { name: "Find a counterexample" });
+const room = (page) => page.getByRole("region", { name: "What can go wrong?" }).locator("form");
 const search = (page) => room(page).getByRole("button", { name: "Search", exact: true });
 const said = (page) => room(page).getByRole("status");
 
@@ -22,7 +22,6 @@ journey("a stale read is found, and opens as a run whose link is the whole scrip
   await page.getByLabel("Maximum runs").focus();
   await page.keyboard.press("Enter");
   await page.getByRole("heading", { name: /^A stale read although R \+ W > N/ }).waitFor();
-  await said(page).getByText(/^Found in run [\d,]+\./).waitFor();
 
   // The moment is behind a read that misses a write which had ended before it began.
   const records = await trace(page);
@@ -43,6 +42,8 @@ journey("a stale read is found, and opens as a run whose link is the whole scrip
   assert.equal(await text(other.page), script);
   assert.deepEqual(await trace(other.page), records);
   await other.context.close();
+  await back(page).click();
+  await said(page).getByText(/^Found in run [\d,]+\./).waitFor();
   await page.getByRole("button", { name: "Undo" }).click();
   assert.equal(await text(page), before);
 });

@@ -11,10 +11,10 @@ const IN_HEADER = ["Lessons", "Examples", "Laboratory", "Share"];
 const buttons = (part) => part.getByRole("button").allInnerTexts();
 
 for (const [screen, options] of [["a wide screen", {}], ["a phone", PHONE]]) {
-  journey(`on ${screen} Tools has ten entries, and the header's buttons appear once`, { ...FREE, ...options }, async ({ page }) => {
+  journey(`on ${screen} Tools has eight entries, and the header's buttons appear once`, { ...FREE, ...options }, async ({ page }) => {
     await menu(page).click();
     const list = page.locator(".tool-list");
-    assert.equal(await list.getByRole("listitem").count(), 10);
+    assert.equal(await list.getByRole("listitem").count(), 8);
     const all = [...await buttons(page.getByRole("banner")), ...await buttons(list)].filter(Boolean);
     assert.deepEqual(all, [...new Set(all)]);
     for (const name of ["Free play", ...IN_HEADER]) assert.equal(await button(page, name).count(), 1, name);
@@ -22,9 +22,7 @@ for (const [screen, options] of [["a wide screen", {}], ["a phone", PHONE]]) {
 }
 
 journey("an embed has no header, so Tools offers its buttons, and dialogs open", { hash: "?embed#free" }, async ({ page }) => {
-  for (const name of ["More", "What can go wrong?"]) await button(page, name).click();
-  await page.getByText("With other faults").getByRole("button").click();
-  await button(page, "‹ Tools").click();
+  for (const name of ["More", "Tools"]) await button(page, name).click();
   const all = await buttons(page.locator(".tool-list"));
   for (const name of IN_HEADER) assert.ok(all.includes(name), name);
   await button(page, "Script and files").click();
@@ -38,13 +36,6 @@ journey("a tool gets the focus, and the arrow keys switch its tabs", FREE, async
   await button(page, "Lessons").press("Enter");
   await page.getByRole("tab", { name: "Lessons" }).press("ArrowRight");
   await page.getByRole("tabpanel", { name: "Practice" }).waitFor();
-});
-
-journey("the speed is chosen in the playback bar", { frame: 0 }, async ({ page }) => {
-  await page.getByRole("region", { name: "Time", exact: true }).getByRole("combobox", { name: "Speed" }).selectOption({ label: "1/20×" });
-  await tool(page, "Step and run until");
-  await button(page, "Play").click();
-  await page.getByText("time runs at 1:20").waitFor();
 });
 
 journey("a new cluster starts from the current settings, or from their defaults", FREE, async ({ page }) => {
@@ -68,7 +59,7 @@ journey("a replay on a smaller cluster names the actions that no longer apply", 
 
 journey("no list or menu shows a script keyword as a label", async ({ page }) => {
   await seek(page, 500_000);
-  for (const name of ["Settings", "Traffic", "Step and run until", "Find a counterexample", "Faults and partitions"]) {
+  for (const name of ["Settings", "Step and run until", "Find a counterexample", "Faults and partitions"]) {
     await tool(page, name);
   }
   // Tools stay in the document once opened. Names of nodes and clients are their own labels.

@@ -1,7 +1,7 @@
 // Why? From any outcome back to what caused it, lit in every face.
 import assert from "node:assert/strict";
 import { journey } from "../helpers/journey.mjs";
-import { answer, card, chooseClient, conflict, facts, moment, onRing, seek, tool, trace } from "../helpers/page.mjs";
+import { answer, back, card, chooseClient, conflict, facts, moment, onRing, seek, tool, trace } from "../helpers/page.mjs";
 
 const why = (page, of) => page.getByRole("button", { name: `Why? ${of}`, exact: true });
 const sentences = async (page) => {
@@ -43,7 +43,7 @@ journey("a stale read is explained back to the cut, in words, in the diagram and
     assert.ok(numbers.includes(String(told.length)), numbers.join());
 
     // Nothing is left when it is closed.
-    await card(page).getByRole("button", { name: "Close" }).click();
+    await back(page).click();
     await page.locator(".because, .because-badge, .step-number").first().waitFor({ state: "detached" });
   });
 
@@ -94,7 +94,7 @@ journey("siblings are explained by clients who had not seen each other",
 
 journey("an explanation shows the moment that it speaks of, and closing it leads back", async ({ page }) => {
   await seek(page, 2_000_000);
-  for (const close of [() => page.keyboard.press("Escape"), () => card(page).getByRole("button", { name: "Close" }).click()]) {
+  for (const close of [() => page.keyboard.press("Escape"), () => back(page).click()]) {
     await why(page, "c1.1").click();
     await sentences(page);
     assert.equal((await moment(page)).micros, 138_690);

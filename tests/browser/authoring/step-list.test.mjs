@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { button, card, clean, fits, onRing, rested, seek, text, tool } from "../helpers/page.mjs";
+import { back, button, card, clean, fits, onRing, rested, seek, text, tool } from "../helpers/page.mjs";
 import { hosted } from "../helpers/hosted.mjs";
 import { field, list, reachExercise, row, solve, teach } from "../helpers/step-list.mjs";
 import { opened } from "../helpers/support.mjs";
@@ -27,7 +27,7 @@ journey("clicks become a lesson that a student solves in an iframe", FREE, async
   await onRing(page, "Held").press("Enter");
   await expect(button(card(page), "Release")).toBeVisible();
   await expect(page.getByRole("button", { name: /^Get through/ })).toHaveCount(0);
-  await button(card(page), "Close").click();
+  await back(page).click();
   for (const [node, verdict] of [["n1", /^The goal is/], ["n1", /^The goal is/], ["n2", "After these steps, the intended solution no longer works."]]) {
     await page.getByLabel("Send to", { exact: true }).selectOption(node);
     await perform(page, "Get");

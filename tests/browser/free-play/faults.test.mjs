@@ -2,7 +2,7 @@
 // run's text.
 import assert from "node:assert/strict";
 import { journey } from "../helpers/journey.mjs";
-import { facts, onRing, seek, text, tool, trace } from "../helpers/page.mjs";
+import { facts, onRing, seek, text, tool, trace, trafficView } from "../helpers/page.mjs";
 
 const FAULTS = "Faults and partitions";
 
@@ -99,7 +99,7 @@ journey("every command can be typed, and what is wrong with it is said", async (
 
 journey("a load of clients fills the run, and a wrong field is named", { frame: 0 }, async ({ page }) => {
   await seek(page, 5_000_000);
-  await tool(page, "Traffic");
+  await trafficView(page);
   await page.getByLabel("Read fraction").fill("2");
   await page.getByRole("button", { name: "Start", exact: true }).click();
   await page.getByRole("alert").getByText("Expected a fraction from 0 to 1, such as 0.5.").waitFor();

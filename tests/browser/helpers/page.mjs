@@ -9,6 +9,8 @@ const ROUTES = {
   "Practice": ["Lessons", { tab: "Practice" }],
   "Glossary": ["Lessons", { tab: "Glossary" }],
   "Edit lesson": ["Lessons", { button: "Edit lesson" }],
+  "Step and run until": ["Log"],
+  "Find a counterexample": ["What can go wrong?"],
   "Branches": ["Branches and comparison"],
   "Script": ["Script and files"],
   "Open a file": ["Script and files", { button: "Open a file" }],
@@ -27,12 +29,22 @@ export async function tool(page, name, press = (control) => control.click()) {
     if (await inHeader.getAttribute("aria-expanded") === "true") await press(inHeader);
     await press(inHeader);
   } else {
-    const back = button(page, "‹ Tools");
-    if (!await list.isVisible()) await press(await back.count() > 0 ? back : menu(page));
+    const toList = button(page, "‹ Tools");
+    if (!await list.isVisible()) await press(await toList.count() > 0 ? toList : menu(page));
     await press(button(list, entry));
   }
   for (const [role, name] of Object.entries(inside ?? {})) await press(page.getByRole(role, { name, exact: true }));
+  const fold = page.locator(".tool details:not([open]) > summary:visible", { hasText: new RegExp(`^${name}$`) });
   await settled(page);
+  if (await fold.count() > 0) await press(fold);
+}
+
+// Opens the Traffic view, which has the form for a workload.
+export async function trafficView(page, press = (control) => control.click()) {
+  const close = button(page.locator(".tool-head"), "Close");
+  if (await close.count() > 0) await press(close);
+  await page.getByRole("tab", { selected: true }).press("End");
+  await page.getByRole("tabpanel", { name: "Traffic" }).waitFor();
 }
 
 // Opens Settings with all of its sections.
@@ -170,6 +182,9 @@ export const pointOn = (line) => line.evaluate((it) => {
 
 // What was picked, or why something happened.
 export const card = (page) => page.getByRole("region", { name: /^(Selected|Why\?)$/ });
+
+// The way back from there.
+export const back = (page) => card(page).getByRole("button", { name: /^Back( to .*)?$/ });
 
 // What nodes noted of this kind up to this moment: its values, or its name where it has none.
 export async function facts(page, name) {

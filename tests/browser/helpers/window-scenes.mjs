@@ -1,6 +1,6 @@
 // The states of the page that are taken through many windows. A scene calls `look` in each state,
 // with the selector of its main action if that must be in view together with the ring.
-import { ask, button, END, more, onRing, rested, seek, tool } from "./page.mjs";
+import { ask, back, button, END, more, onRing, rested, seek, tool } from "./page.mjs";
 import { teach } from "./step-list.mjs";
 import { mode, openAt, perform, view } from "./views.mjs";
 import { yourWork } from "./work.mjs";
@@ -40,7 +40,7 @@ async function freePlay(page, look) {
   await look("JSON with most nodes down", PUT);
   await onRing(page, "n1").press("Enter");
   await look("a card");
-  await button(page, "Close").click();
+  await back(page).click();
   await more(page);
   await page.getByRole("switch", { name: "Traffic" }).click();
   await seek(page, 8_000_000);

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { journey } from "../helpers/journey.mjs";
-import { card, cleanInBothThemes, fits, moment, onRing, seek, text, tool, trace } from "../helpers/page.mjs";
+import { back, card, cleanInBothThemes, fits, moment, onRing, seek, text, tool, trace } from "../helpers/page.mjs";
 
 const open = (page, text) => page.evaluate((text) => dynamo.open(text), text);
 
@@ -28,7 +28,7 @@ journey("a node or a message that is pressed is looked into, and closing gives t
   const { x, y, width, height } = await page.locator(".stage-field .message.write-ack").boundingBox();
   await page.mouse.click(x + width / 2, y + height / 2);
   await card(page).getByRole("heading", { name: "Message write-ack" }).waitFor();
-  await card(page).getByRole("button", { name: "Close" }).click();
+  await back(page).click();
   await card(page).waitFor({ state: "detached" });
 });
 

@@ -1,7 +1,7 @@
 // The caption follows a request, and a repair can be watched.
 import assert from "node:assert/strict";
 import { journey } from "../helpers/journey.mjs";
-import { button, card, facts, onRing, rested } from "../helpers/page.mjs";
+import { back, button, card, facts, onRing, rested } from "../helpers/page.mjs";
 import { FREE, openAt, perform, rendered, view } from "../helpers/views.mjs";
 
 /** @param {import("playwright-core").Page} page */
@@ -26,7 +26,7 @@ async function wipe(page) {
   const action = card(page).getByRole("button", { name: /^Wipe/ });
   if (!await action.isVisible()) await card(page).getByText(/^More/).click();
   await action.click();
-  await button(card(page), "Close").click();
+  await back(page).click();
 }
 
 journey("a wiped node stays empty until anti-entropy is turned on, and Merkle shows the repair", FREE, async ({ page }) => {

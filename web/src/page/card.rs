@@ -2,47 +2,66 @@
 
 use dynamo_core::NodeId;
 use dynamo_scene::Pick;
-use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Action, Select};
+use dynamo_session::selection::panel::Panel;
+use dynamo_session::selection::tab::Tab;
+use dynamo_session::session::{Action, Select, Session};
 use dynamo_session::shown::Shown;
 use dynamo_sim::Command;
 use dynamo_words as say;
 use wasm_bindgen::JsCast;
 
+use super::regions::{Part, Regions, Wanted};
 use crate::kit::fields::keeps_all_keys;
 use crate::kit::hooks::{WIDE, find, focus_first, use_media, use_window_event};
 use crate::kit::prelude::*;
-use crate::kit::tag;
 use crate::panels::explanation::Explanation;
 use crate::panels::inspector::Inspector;
+use crate::panels::selected::selection_bar;
+use crate::parts::enlarge::{Size, size_button};
 use crate::platform::shortcuts;
 use crate::state::store::{Dispatch, use_dispatch};
 
-/// The props of [`Card`].
-#[derive(Clone, PartialEq, Properties)]
-pub struct CardProps {
-    /// The run at the current moment.
-    pub shown: Shown,
-    /// The open tool.
-    pub tool: Option<Tool>,
+/// The card, if it has a region. `size` is the room that it can take.
+pub fn card(
+    session: &Session,
+    shown: &Shown,
+    regions: &Regions,
+    wanted: Wanted,
+    size: Option<Size>,
+) -> Html {
+    if regions.corner.is_some() {
+        return selection_bar(shown, false);
+    }
+    let is_beside = regions.side == Some(Part::Card);
+    let beneath = match session.selection.panels().nth(1) {
+        Some(Panel::Inspector) => None,
+        _ if is_beside && wanted.is_staged => Some("Ring"),
+        Some(Panel::Tool(tool)) if regions.panel != Some(Part::Tool(tool)) => Some(tool.name()),
+        _ if is_beside || session.selection.has_whole_view() => wanted.view.map(Tab::label),
+        _ => None,
+    };
+    html! { if wanted.has_card() { <Card shown={shown.clone()} {beneath} {size} /> } }
 }
 
-/// The card, with a button to close it.
+#[derive(Clone, PartialEq, Properties)]
+struct CardProps {
+    shown: Shown,
+    /// The name of what it covers.
+    beneath: Option<&'static str>,
+    size: Option<Size>,
+}
+
 #[component]
-pub fn Card(props: &CardProps) -> Html {
+fn Card(props: &CardProps) -> Html {
     let shown = props.shown.clone();
     let dispatch = use_dispatch();
-    // On a phone the card covers everything else, so it closes after a command or when a tool is
-    // opened. Beside the health chart it covers the tool.
-    let has_chart = shown.open_chart().is_some();
+    // On a phone the card covers the controls and their result, so it closes after a command.
     let is_narrow = !use_media(WIDE);
-    let now = (shown.tree.clone(), props.tool);
-    let before = use_mut_ref(|| now.clone());
-    use_effect_with(now, {
+    let before = use_mut_ref(|| shown.tree.clone());
+    use_effect_with(shown.tree.clone(), {
         let dispatch = dispatch.clone();
         move |now| {
-            let before = before.replace(now.clone());
-            if before != *now && is_narrow || has_chart && now.1.is_some() && before.1 != now.1 {
+            if before.replace(now.clone()) != *now && is_narrow {
                 dispatch.dispatch(Select::CloseWhy);
                 dispatch.dispatch(Select::Pick(None));
             }
@@ -53,22 +72,26 @@ pub fn Card(props: &CardProps) -> Html {
         _ => None,
     };
     use_crash_key(&dispatch, &shown.in_turn(), node);
-    // The focus follows the selection of a node, so that Crash is the next tab stop. It stays in the
+    // The focus follows the selection, so that its first action is the next tab stop. It stays in the
     // diagram and the log, which select as the user steps, and a link or an embed does not take it.
-    let follows =
-        *use_memo(node, |_| find(":focus:not(.ladder-field, .ladder-field *, .log-row)").is_some());
-    use_effect_with(node, move |node| {
-        if node.is_some() && follows {
+    let inspected = shown.pick.clone().filter(|_| shown.why.is_none());
+    let follows = *use_memo(inspected.clone(), |_| {
+        find(":focus:not(.ladder-field, .ladder-field *, .log-row)").is_some()
+    });
+    use_effect_with(inspected, move |inspected| {
+        find(".card-room").inspect(|room| room.set_scroll_top(0));
+        if inspected.is_some() && follows {
             focus_first(".inspector-head h2");
         }
     });
-    let (close, label) = match shown.why {
-        Some(_) => (Action::Select(Select::CloseWhy), say::why::WHY),
-        None => (Action::Select(Select::Pick(None)), say::room::SELECTED),
-    };
+    let label = if shown.why.is_some() { say::why::WHY } else { say::room::SELECTED };
+    let back = props.beneath.map_or("Back".into(), |name| format!("Back to {name}"));
     html! {
         <section class="pane" aria-label={label}><div class="pane-body card-room">
-            { tag::button("button is-small is-quiet is-close", say::common::CLOSE, dispatch.callback::<MouseEvent>(close)) }
+            <div class="card-head">
+                <button type="button" class="link" aria-label={back} onclick={dispatch.callback::<MouseEvent>(Select::Close)}>{ "‹ " }{ props.beneath.unwrap_or("Back") }</button>
+                { props.size.map(|size| size_button(&dispatch, size)) }
+            </div>
             // Keyed, because Orca keeps saying the old name of a heading that is reused.
             if shown.why.is_some() { <Explanation {shown} /> } else { <Inspector key={node.map_or(0, |it| usize::from(it.0))} {shown} /> }
         </div></section>

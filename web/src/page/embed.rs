@@ -14,15 +14,17 @@ use std::rc::Rc;
 
 use dynamo_session::address::options;
 use dynamo_session::host::figure::is_unplayed;
+use dynamo_session::selection::panel::Panel;
 use dynamo_session::selection::tab::Tab;
-use dynamo_session::session::{Action, Navigate, Playback, Session};
+use dynamo_session::selection::tool::Tool;
+use dynamo_session::session::{Action, Navigate, Playback, Select, Session};
 use dynamo_session::shown::Shown;
 use dynamo_words as say;
 use fit::{Fit, is_exercise};
 pub use host::let_go;
 use open_link::OpenLink;
 
-use super::card::Card;
+use super::card::card;
 use super::clicker;
 use super::dialogs::{Open, dialog};
 use super::notices::Notices;
@@ -175,14 +177,17 @@ pub fn Embed(props: &EmbedProps) -> Html {
         has_totals: false,
         is_staged: false,
         tool: session.selection.tool.filter(|_| is_all),
-        has_card: shown.why.is_some() || is_all && shown.pick.is_some(),
+        panel: if is_all || shown.why.is_some() { session.selection.panel() } else { Panel::View },
+        fills_window: false,
         more: Some(match (*is_open && has_row, has_fields) {
             (false, _) => More::Closed,
             (true, true) => More::BesideRing,
             (true, false) => More::InPlaceOfRing,
         }),
     };
-    let regions = Regions::of(wanted, shown, room);
+    let mut regions = Regions::of(wanted, shown, room);
+    regions.corner = regions.corner.filter(|_| is_all);
+    let has_bar = is_all && room != Room::Presenting && wanted.panel != Panel::Inspector;
     let has_controls = room != Room::Presenting || session.is_solvable_slide();
     let can_act = regions.is_timed() && !is_merging && has_controls;
     let places = (can_act.then_some("actions"), regions.find(|it| it == regions::Part::More));
@@ -245,7 +250,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
                 if !is_text_only {
                     <div class="embed-ring"><RingArea session={pictured.clone()} {corner} {power} shown={shown.clone()} is_drawn_on={false} is_editable={is_all} notes={below_ring} /></div>
                 }
-                if let Some(view) = view.filter(|_| fit != Fit::Ring) { <Views shown={shown.clone()} {view} {is_staged} {has_modes} totals={totals_in_view} /> }
+                if let Some(view) = view.filter(|_| fit != Fit::Ring) { <Views shown={shown.clone()} {view} {is_staged} {has_modes} can_act={has_bar} can_close={session.selection.has_whole_view()} totals={totals_in_view} /> }
                 { quorums }
             </div>
         },
@@ -257,7 +262,10 @@ pub fn Embed(props: &EmbedProps) -> Html {
                     <Modes {topic} />
                     <ModeControls shown={shown.in_turn()} {topic} />
                     <ClusterControls shown={shown.clone()} can_reset=false part={Part::Rest} {topic} />
-                    { quiet(say::controls::RESET, reset(&dispatch)) }
+                    <div class="actions">
+                        { quiet(Tool::All.name(), dispatch.callback(Select::Tool(Some(Tool::All)))) }
+                        { quiet(say::controls::RESET, reset(&dispatch)) }
+                    </div>
                 </Write>
             } else if is_exercise(session) {
                 { region(places.0, html! { <div class="action-row">{ exercise::controls(session, shown) }</div> }) }
@@ -265,7 +273,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
         },
         chart: report.map(|report| html! { <div class="embed-health">{ totals }<HealthPanel {report} now={pictured.playhead().time} /></div> }),
         tools: html! { if is_all { <Tools tool={wanted.tool} shown={shown.clone()} now={tools::now(session)} {theme} {on_open} /> } },
-        card: html! { if wanted.has_card { <Card shown={shown.clone()} tool={wanted.tool} /> } },
+        card: card(session, shown, &regions, wanted, None),
         time: html! {
             if is_timed && !is_text_only { <TimeBar session={session.clone()} chart_end={shown.chart().map(|it| it.end)} /> }
         },
@@ -300,7 +308,7 @@ fn reset(dispatch: &Dispatch) -> Callback<MouseEvent> {
 fn use_more(session: &Session, shown: &Shown) -> (bool, UseStateHandle<bool>) {
     let (has_fields, is_open) = (use_media(ROOMY), use_state_eq(|| false));
     let covered = (!has_fields).then_some((Rc::as_ptr(&shown.tree), session.selection.topic()));
-    let panels = (shown.pick.clone(), shown.why.is_some(), session.selection.tool);
+    let panels = (shown.pick.clone(), session.selection.panel());
     let (close, close_to_play) = (is_open.setter(), is_open.setter());
     use_effect_with((covered, panels), move |_| close.set(false));
     use_effect_with(!has_fields && session.player.is_playing(), move |is_hidden| {

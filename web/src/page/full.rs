@@ -2,13 +2,14 @@
 
 use std::rc::Rc;
 
+use dynamo_session::selection::panel::Panel;
 use dynamo_session::selection::tab::Tab;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
 use dynamo_words as say;
 
-use super::card::Card;
+use super::card::card;
 use super::desk::{desk, totals};
 use super::dialogs::{self, Open, dialog};
 use super::header::Header;
@@ -27,6 +28,8 @@ use crate::lesson::feedback::feedback;
 use crate::lesson::score::use_stored_results;
 use crate::lesson::slide;
 use crate::panels::status::{ClusterStatus, Place};
+use crate::panels::totals::Totals;
+use crate::parts::enlarge::Size;
 use crate::platform::presentation::use_presenting;
 use crate::platform::{skip, theme};
 use crate::state::store::use_dispatch;
@@ -54,13 +57,13 @@ pub fn Page(props: &PageProps) -> Html {
     let on_open = use_callback((open.setter(), dispatch.clone()), |what, (open, dispatch)| {
         dialogs::show(what, open, dispatch);
     });
-    let has_panel = session.selection.tool.is_some_and(|it| !it.is_full_width());
-    let open_parts = [shown.why.is_some(), shown.pick.is_some(), has_panel];
+    let is_section = |panel: &Panel| matches!(panel, Panel::Tool(tool) if tool.is_full_width());
+    let closable = session.selection.panels().filter(|panel| !is_section(panel)).count();
     use_window_event("popstate", {
         let open = open.setter();
         move |_| open.set(None)
     });
-    use_back_button(open_parts.into_iter().filter(|it| *it).count(), &dispatch);
+    use_back_button(closable + usize::from(session.selection.has_whole_view()), &dispatch);
 
     let room = match (use_presenting(), use_media(WIDE)) {
         (true, _) => Room::Presenting,
@@ -68,7 +71,8 @@ pub fn Page(props: &PageProps) -> Html {
         (false, false) => Room::Compact,
     };
     let wanted = wanted(session, shown, room);
-    let (Wanted { view, tool, is_staged, .. }, is_wide) = (wanted, room != Room::Compact);
+    let (Wanted { view, tool, is_staged, fills_window, .. }, is_wide) =
+        (wanted, room != Room::Compact);
     let regions = Regions::of(wanted, shown, room);
     // On a phone the user has scrolled down to the views, which then leave the panel.
     // A new mode begins with its own controls.
@@ -82,9 +86,13 @@ pub fn Page(props: &PageProps) -> Html {
     let menu = (has_modes && !is_wide && regions.is_timed()).then(|| session.selection.topic());
     let readable = use_readable_state(session, shown);
     let mut views = view.zip(readable).map(|(view, shown)| {
-        html! { <Views totals={totals(&shown).filter(|_| is_wide)} {shown} {view} {is_staged} {has_modes} /> }
+        let report = shown.report.clone().filter(|_| is_wide || fills_window);
+        let totals = report.map(|report| html! { <Totals {report} has_latency={!has_modes} /> });
+        let can_act = room != Room::Presenting && wanted.panel != Panel::Inspector;
+        html! { <Views {totals} {shown} {view} {is_staged} {has_modes} {can_act} can_close={regions.stage == Part::Views && fills_window} /> }
     });
-    let views_in_desk = views.take_if(|_| !is_wide && !is_staged).unwrap_or_default();
+    let is_in_desk = !is_wide && !is_staged && !session.selection.has_whole_view();
+    let views_in_desk = if is_in_desk { views.take().unwrap_or_default() } else { Html::default() };
     let totals = totals(shown).filter(|_| wanted.has_totals && view.is_none());
 
     let is_presented_run = is_free && room == Room::Presenting;
@@ -97,12 +105,14 @@ pub fn Page(props: &PageProps) -> Html {
     let is_counted = room == Room::Wide && view == Some(Tab::Load);
     let editing = dispatch.workspace().editing(session.handle()).map(String::from);
     let has_controls = regions.panel == Some(Part::Desk(Desk::Controls));
+    let is_visible = regions.find(|part| matches!(part, Part::Tool(_))).is_some();
+    let size = if is_wide { Size::Stage(is_staged) } else { Size::Window(fills_window) };
     let status = shown.status.clone().filter(|_| has_controls);
     let parts = Parts {
         header: html! {
             <>
                 <Header skips={skips(&regions, wanted)} can_undo={session.can_undo()} can_redo={session.can_redo()} {is_free}
-                    is_tour={session.chapter().is_some()} is_own={session.is_own()} {editing} {tool} {menu} on_open={on_open.clone()} />
+                    is_tour={session.chapter().is_some()} is_own={session.is_own()} {editing} tool={tool.filter(|_| is_visible)} {menu} on_open={on_open.clone()} />
                 { interruption::bar(session, &dispatch) }
                 if let Some(title) = title { <h1 class="present-title">{ title }</h1> }
             </>
@@ -117,8 +127,8 @@ pub fn Page(props: &PageProps) -> Html {
         chart: shown
             .open_chart()
             .map(|report| html! { <HealthPanel {report} now={session.playhead().time} /> }),
-        tools: html! { <Tools {tool} {is_staged} shown={shown.clone()} now={tools::now(session)} {theme} {on_open} /> },
-        card: html! { if wanted.has_card { <Card shown={shown.clone()} {tool} /> } },
+        tools: html! { <Tools {tool} {size} shown={shown.clone()} now={tools::now(session)} {theme} {on_open} /> },
+        card: card(session, shown, &regions, wanted, (!is_wide).then_some(size)),
         time: html! {
             if regions.is_timed() { <TimeBar session={session.clone()} chart_end={shown.chart().map(|it| it.end)} /> }
         },
@@ -145,19 +155,26 @@ fn wanted(session: &Session, shown: &Shown, room: Room) -> Wanted {
     // A tool takes the place of the views, but the list of steps shows a step's own view.
     let has_place = tool.is_none() || tool == Some(Tool::Steps) && room == Room::Wide && is_chosen;
     let is_text_only = session.is_text_only();
-    let has_view =
-        (is_chosen || !is_minimal) && has_place && shown.comparison.is_none() && !is_text_only;
+    // Traffic is the only view about both runs of a comparison.
+    let is_known =
+        shown.comparison.is_none() || !is_minimal && selection.view == Some(Tab::Traffic);
+    let has_view = (is_chosen || !is_minimal) && has_place && is_known && !is_text_only;
     Wanted {
         desk: Some(desk),
         is_text_only,
         view: has_view.then(|| shown.tab(selection.view)),
         has_totals: shown.report.is_some() && tool.is_none() && room == Room::Wide,
         is_staged: match has_view {
-            true => is_enlarged,
-            false => tool.is_some_and(Tool::can_take_stage) && selection.enlarged == Some(true),
+            true => is_enlarged && shown.comparison.is_none(),
+            false => {
+                room == Room::Wide
+                    && tool.is_some_and(Tool::can_take_stage)
+                    && selection.enlarged == Some(true)
+            }
         },
         tool,
-        has_card: shown.why.is_some() || shown.pick.is_some(),
+        panel: selection.panel(),
+        fills_window: room == Room::Compact && selection.fills_window(),
         more: None,
     }
 }
@@ -180,7 +197,7 @@ fn skips(regions: &Regions, wanted: Wanted) -> Vec<skip::Target> {
     if regions.is_timed() {
         skips.extend((regions.panel == Some(Part::Desk(Desk::Controls))).then_some(skip::FAULTS));
         skips.push(skip::RING);
-        skips.extend(wanted.view.filter(|_| !wanted.has_card).map(|_| skip::VIEWS));
+        skips.extend(wanted.view.filter(|_| !wanted.has_card()).map(|_| skip::VIEWS));
         skips.push(skip::TIME);
     }
     skips

@@ -141,7 +141,9 @@ pub fn use_keys(dispatch: &Dispatch, open: UseStateSetter<Option<Open>>, form: F
             return;
         }
         match asked(event, &dispatch.session()) {
-            Some(Asked::Act(Action::Select(Select::Close))) if form == Form::Embed => {
+            Some(Asked::Act(Action::Select(Select::Close)))
+                if form == Form::Embed && find(".card-room").is_none() =>
+            {
                 embed::let_go()
             }
             // A frame has no room for a comparison or the help.

@@ -2,6 +2,7 @@
 //! `shell.css` decides where the regions go.
 
 use dynamo_scene::Pick;
+use dynamo_session::selection::panel::Panel;
 use dynamo_session::selection::tab::Tab;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Session;
@@ -77,9 +78,17 @@ pub struct Wanted {
     /// Whether the view or the tool is enlarged.
     pub is_staged: bool,
     pub tool: Option<Tool>,
-    pub has_card: bool,
+    pub panel: Panel,
+    /// Whether that panel takes the whole window.
+    pub fills_window: bool,
     /// `None` on the page.
     pub more: Option<More>,
+}
+
+impl Wanted {
+    pub fn has_card(self) -> bool {
+        matches!(self.panel, Panel::Inspector | Panel::Why)
+    }
 }
 
 /// The state of an embed's More.
@@ -97,17 +106,17 @@ pub struct Regions {
     pub inset: Option<Part>,
     pub panel: Option<Part>,
     pub side: Option<Part>,
-    /// Below the side.
-    pub detail: Option<Part>,
+    /// Over the stage of a presentation.
+    pub corner: Option<Part>,
 }
 
 impl Regions {
     pub fn of(wanted: Wanted, shown: &Shown, room: Room) -> Regions {
-        let only = |stage| Regions { stage, inset: None, panel: None, side: None, detail: None };
+        let only = |stage| Regions { stage, inset: None, panel: None, side: None, corner: None };
         let (desk, tool) = (wanted.desk.map(Part::Desk), wanted.tool.map(Part::Tool));
         let text = desk.filter(|_| wanted.desk != Some(Desk::Controls));
         let (views, card) =
-            (wanted.view.map(|_| Part::Views), wanted.has_card.then_some(Part::Card));
+            (wanted.view.map(|_| Part::Views), wanted.has_card().then_some(Part::Card));
         let is_message = shown.why.is_none() && matches!(shown.pick, Some(Pick::Message(_)));
         let (is_wide, is_embed) = (room == Room::Wide, wanted.more.is_some());
 
@@ -120,6 +129,9 @@ impl Regions {
         };
         if let Some(tool) = wanted.tool.filter(covers) {
             return only(Part::Tool(tool));
+        }
+        if let Some(part) = card.or(tool).or(views).filter(|_| wanted.fills_window) {
+            return only(part);
         }
         if let Some(desk) = desk.filter(|_| wanted.is_text_only) {
             return Regions { side: tool, ..only(desk) };
@@ -134,9 +146,12 @@ impl Regions {
         let staged = views.or(tool).filter(|_| wanted.is_staged);
         let tool = tool.filter(|_| tool != staged);
         match (room, wanted.more) {
-            (Room::Presenting, _) => {
-                Regions { panel: text, side: views, detail: card.filter(|_| is_message), ..ring }
-            }
+            (Room::Presenting, _) => Regions {
+                panel: text,
+                side: views,
+                corner: is_message.then_some(Part::Card),
+                ..ring
+            },
             (_, Some(More::InPlaceOfRing)) => only(Part::More),
             (_, Some(more)) => {
                 let opened = (more == More::BesideRing).then_some(Part::More).or(card).or(tool);
@@ -149,16 +164,17 @@ impl Regions {
                 // The list of steps takes the place of the controls.
                 let is_list = wanted.tool == Some(Tool::Steps);
                 let (panel, tool) = if is_list { (tool, None) } else { (desk, tool) };
-                if let Some(stage) = staged {
-                    return Regions { stage, panel, side: Some(Part::Ring), detail: card, ..ring };
-                }
-                let side = tool.or(views).or(wanted.has_totals.then_some(Part::Views));
-                // An explanation has the whole column, unless the diagram numbers its messages.
-                let explains =
-                    shown.why.is_some() && tool.is_none() && wanted.view != Some(Tab::Messages);
-                match side.is_none() || shown.open_chart().is_some() || explains {
-                    true => Regions { panel, side: card.or(side), ..ring },
-                    false => Regions { panel, side, detail: card, ..ring },
+                let (stage, side) = match staged {
+                    Some(stage) => (stage, Some(Part::Ring)),
+                    None => {
+                        (Part::Ring, tool.or(views).or(wanted.has_totals.then_some(Part::Views)))
+                    }
+                };
+                // So does an explanation, which refers to both the ring and the diagram.
+                let has_diagram = staged.is_some() || wanted.view == Some(Tab::Messages);
+                match wanted.panel == Panel::Why && has_diagram {
+                    true => Regions { stage, panel: card, side, ..ring },
+                    false => Regions { stage, panel, side: card.or(side), ..ring },
                 }
             }
             (Room::Compact, None) => match staged {
@@ -167,11 +183,7 @@ impl Regions {
                     let is_tight =
                         is_diagram || shown.open_chart().is_some() || shown.step_view.takes_stage;
                     let inset = Some(if is_tight { Part::Caption } else { Part::Ring });
-                    Regions { stage, inset, panel: card.or(views.and(desk)), ..ring }
-                }
-                // The card of a message leaves the diagram in which it was selected.
-                None if is_message && wanted.view == Some(Tab::Messages) => {
-                    Regions { stage: Part::Card, ..ring }
+                    Regions { stage, inset, panel: card.or(desk), ..ring }
                 }
                 None => Regions { panel: card.or(tool).or(desk), ..ring },
             },
@@ -180,16 +192,21 @@ impl Regions {
 
     /// The name of the region whose part matches.
     pub fn find(&self, matches: fn(Part) -> bool) -> Option<&'static str> {
-        let parts = [Some(self.stage), self.inset, self.panel, self.side, self.detail];
+        let parts = [Some(self.stage), self.inset, self.panel, self.side, self.corner];
         let index = parts.iter().position(|part| part.is_some_and(matches))?;
-        Some(["stage", "inset", "panel", "side", "detail"][index])
+        Some(["stage", "inset", "panel", "side", "corner"][index])
+    }
+
+    /// Whether the stage is all there is.
+    pub fn is_single(&self) -> bool {
+        self.inset.or(self.panel).or(self.side).is_none()
     }
 
     /// Whether anything depends on the simulation time, so that the time bar is needed.
     pub fn is_timed(&self) -> bool {
         match self.stage {
             Part::Desk(_) => false,
-            Part::Tool(_) | Part::Merge => self.inset.or(self.panel).or(self.side).is_some(),
+            Part::Tool(_) | Part::Merge => !self.is_single(),
             _ => true,
         }
     }

@@ -31,9 +31,10 @@ pub struct Parts {
 
 pub fn shell(regions: &Regions, parts: Parts, class: Classes, node: NodeRef) -> Html {
     let place = |matches, part| region(regions.find(matches), part);
-    // Below a tool, the chart would leave too little room.
+    // Below a panel, the chart would leave too little room.
     let has_tool = matches!(regions.panel, Some(Part::Tool(tool)) if tool != Tool::Steps);
-    let chart = parts.chart.filter(|_| regions.is_timed() && !has_tool);
+    let is_filled = matches!(regions.stage, Part::Views | Part::Card) && regions.is_single();
+    let chart = parts.chart.filter(|_| regions.is_timed() && !has_tool && !is_filled);
     let is_modal = regions.stage == Part::Merge && !regions.is_timed();
     html! {
         <div class={classes!("page", class)} ref={node} data-stage={name(regions.stage)}

@@ -1,11 +1,14 @@
 //! The list of tools. It repeats nothing that the header shows.
 
+use dynamo_session::selection::Mode;
+use dynamo_session::selection::tab::Tab;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Select, Touring};
 use dynamo_words as say;
 
 use super::dialogs::Open;
 use super::header::{FREE_PLAY, use_free_play};
+use super::regions::Desk;
 use crate::kit::fields::on_choose;
 use crate::kit::hooks::{WIDE, use_media};
 use crate::kit::pane::pane;
@@ -19,6 +22,8 @@ use crate::timeline::bar::present;
 /// The props of [`ToolList`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct ToolListProps {
+    /// The mode, whose views it offers.
+    pub mode: Mode,
     /// The selected theme.
     pub theme: UseStateHandle<Theme>,
     /// Opens a dialog.
@@ -28,17 +33,14 @@ pub struct ToolListProps {
 /// The tools in three groups, and the theme.
 #[component]
 pub fn ToolList(props: &ToolListProps) -> Html {
-    let ToolListProps { theme, on_open } = props;
+    let ToolListProps { mode, theme, on_open } = props;
     let dispatch = use_dispatch();
     let show = |tool: Tool| dispatch.callback::<MouseEvent>(Select::Tool(Some(tool)));
     let tool = |tool: Tool| (tool.name(), show(tool));
     let dialog = |name, what: Open| (name, on_open.reform(move |_: MouseEvent| what));
     let groups = [
-        (say::tool::CHANGE, [Tool::Faults, Tool::Settings, Tool::Load].map(tool).to_vec()),
-        (
-            say::tool::LOOK,
-            vec![tool(Tool::Log), tool(Tool::Checks), tool(Tool::Time), tool(Tool::Search)],
-        ),
+        (say::tool::CHANGE, [Tool::Faults, Tool::Settings].map(tool).to_vec()),
+        (say::tool::LOOK, [Tool::Risks, Tool::Log, Tool::Checks].map(tool).to_vec()),
         (
             say::tool::RUN,
             vec![
@@ -60,6 +62,18 @@ pub fn ToolList(props: &ToolListProps) -> Html {
         let dispatch = dispatch.clone();
         overflow.push(("Present", Callback::from(move |_| present(&dispatch))));
     }
+    // Elsewhere, the tabs are beneath this list. A comparison has no view but Traffic.
+    let session = dispatch.session();
+    let is_compared = session.document.comparison.is_some();
+    let has_views =
+        Desk::of(&session) == Desk::Controls && (is_embedded || !is_wide || is_compared);
+    let views = Tab::of_free_play(*mode, is_compared).into_iter().map(|view| {
+        tag::button(
+            "button",
+            view.label(),
+            dispatch.callback::<MouseEvent>(Select::WholeView(view)),
+        )
+    });
     let wear = {
         let theme = theme.clone();
         on_choose(move |name| theme.set(Theme::named(&name).unwrap_or(Theme::System)))
@@ -71,6 +85,7 @@ pub fn ToolList(props: &ToolListProps) -> Html {
                     { for overflow.into_iter().map(|(name, onclick)| tag::button("button", name, onclick)) }
                 </div>
             }
+            if has_views { <section>{ tag::heading("Views") }<div class="actions">{ for views }</div></section> }
             { for groups.into_iter().map(|(title, entries)| html! {
                 <section>
                     { tag::heading(title) }

@@ -9,14 +9,16 @@ use dynamo_words as say;
 use super::dialogs::Open;
 use super::gallery::{Lessons, YourWork, examples};
 use super::tool_list::ToolList;
+use crate::kit::pane::pane;
 use crate::kit::prelude::*;
 use crate::kit::tabs::tab_row;
 use crate::kit::tag;
 use crate::lesson::glossary::Glossary;
 use crate::lesson::practice::PracticeForm;
-use crate::panels::{compare, faults, findings, laboratory, load, log};
-use crate::panels::{risks, search, settings};
-use crate::parts::enlarge::size_button;
+use crate::panels::selected::selection_bar;
+use crate::panels::{compare, faults, findings, laboratory, log};
+use crate::panels::{risks, settings};
+use crate::parts::enlarge::{Size, size_button};
 use crate::platform::location::is_embedded;
 use crate::platform::theme::Theme;
 use crate::state::store::use_dispatch;
@@ -45,9 +47,9 @@ pub fn now(session: &Session) -> Now {
 pub struct ToolsProps {
     /// The tool that is open.
     pub tool: Option<Tool>,
-    /// Whether it has the stage. `None` in an embed, where it cannot take it.
+    /// The room that it can take. `None` in an embed.
     #[prop_or_default]
-    pub is_staged: Option<bool>,
+    pub size: Option<Size>,
     /// The run at its place.
     pub shown: Shown,
     /// What the tools about time show.
@@ -61,7 +63,7 @@ pub struct ToolsProps {
 /// The open tool with its name; others that were opened wait behind it.
 #[component]
 pub fn Tools(props: &ToolsProps) -> Html {
-    let ToolsProps { tool, is_staged, shown, now, theme, on_open } = props;
+    let ToolsProps { tool, size, shown, now, theme, on_open } = props;
     let dispatch = use_dispatch();
     let opened = use_mut_ref(Vec::<Tool>::new);
     if let Some(tool) = tool.filter(|tool| *tool != Tool::All && !opened.borrow().contains(tool)) {
@@ -79,22 +81,26 @@ pub fn Tools(props: &ToolsProps) -> Html {
         let dispatch = dispatch.clone();
         Callback::from(move |index: usize| dispatch.dispatch(Select::Tool(Some(tabs[index]))))
     };
+    let size = size.filter(|size| match size {
+        Size::Stage(_) => tool.can_take_stage(),
+        Size::Window(_) => tool != Tool::All && !tool.is_full_width(),
+    });
     let tab_id = |index: usize| format!("{PANEL}-tab-{index}");
     let named = tabs.iter().enumerate().map(|(index, it)| (tab_id(index), it.name()));
     html! {
         <section {class} hidden={!is_open} aria-label={tool.name()}>
             <div class="tool-head" tabindex="-1" role={selected.map(|_| "group")} aria-label={selected.map(|_| tool.name())} data-focus={selected.map(|_| "tabs")}>
-                if !matches!(tool, Tool::All | Tool::Risks | Tool::Steps) && !tool.is_full_width() {
+                if !matches!(tool, Tool::All | Tool::Steps) && !tool.is_full_width() {
                     <button type="button" class="link" onclick={to(Some(Tool::All))}>{ "‹ " }{ say::tool::BACK }</button>
                 }
                 <h2 id="tool-name" class={selected.map(|_| "hidden")} tabindex="-1" data-focus={(is_open && selected.is_none()).then(|| tool.name())}>{ tool.name() }</h2>
                 if let Some(selected) = selected {
                     { tab_row(say::toolbox::SECTIONS, PANEL, named.collect(), selected, on_select) }
                 }
-                if let Some(is_large) = is_staged.filter(|_| tool.can_take_stage()) { { size_button(&dispatch, is_large) } }
+                { size.map(|size| size_button(&dispatch, size)) }
                 { tag::button("button is-small is-quiet", say::common::CLOSE, to(None)) }
             </div>
-            if is_open && tool == Tool::All { <ToolList theme={theme.clone()} on_open={on_open.clone()} /> }
+            if is_open && tool == Tool::All { <ToolList mode={shown.mode} theme={theme.clone()} on_open={on_open.clone()} /> }
             <div id={PANEL} class="tool-room" hidden={tool == Tool::All} role={selected.map(|_| "tabpanel")}
                 aria-labelledby={selected.map(tab_id)}>
                 { for opened.into_iter().map(|other| html! {
@@ -117,7 +123,7 @@ struct KeptProps {
 impl PartialEq for KeptProps {
     /// A tool that waits behind another is not drawn again.
     fn eq(&self, other: &Self) -> bool {
-        let is_moving = matches!(self.tool, Tool::Time | Tool::Steps) && self.now != other.now;
+        let is_moving = matches!(self.tool, Tool::Log | Tool::Steps) && self.now != other.now;
         self.is_open == other.is_open && (!self.is_open || self.shown == other.shown && !is_moving)
     }
 }
@@ -128,10 +134,12 @@ fn Kept(props: &KeptProps) -> Html {
     let body = match props.tool {
         Tool::Faults => html! { <faults::Faults shown={shown.in_turn()} /> },
         Tool::Settings => html! { <settings::Settings shown={shown.in_turn()} /> },
-        Tool::Load => html! { <load::Load {shown} /> },
-        Tool::Log => html! { <log::Log {shown} /> },
+        Tool::Log => {
+            let footer =
+                html! { <>{ selection_bar(&shown, true) }{ time_tools(&shown, &dispatch) }</> };
+            pane("tool-body", html! { <log::Log {shown} /> }, footer)
+        }
         Tool::Checks => html! { <findings::Checks {shown} /> },
-        Tool::Time => time_tools(&shown, &dispatch),
         Tool::Lessons => html! { <Lessons on_edit={props.on_open.reform(|_| Open::Lesson)} /> },
         Tool::Practice => {
             html! { <PracticeForm on_share={props.on_open.reform(|()| Open::Share)} /> }
@@ -151,12 +159,11 @@ fn Kept(props: &KeptProps) -> Html {
             html! { <>{ compare::compare(&shown, &dispatch) }{ branches(&shown, &dispatch) }</> }
         }
         Tool::Risks => html! { <risks::Risks {shown} /> },
-        Tool::Search => html! { <search::FindCounterexample {shown} /> },
         Tool::Laboratory => html! { <laboratory::Laboratory {shown} /> },
     };
     // Findings have nothing that could take the keyboard, and may be longer than the room.
     let tabindex = (props.tool == Tool::Checks).then_some("0");
-    let has_footer = matches!(props.tool, Tool::Settings | Tool::Steps);
+    let has_footer = matches!(props.tool, Tool::Settings | Tool::Steps | Tool::Log);
     html! {
         <div class="tool-room" hidden={!props.is_open}>
             if has_footer { { body } } else { <div class="pane"><div class="pane-body tool-body" {tabindex}>{ body }</div></div> }

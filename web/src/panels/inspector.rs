@@ -2,7 +2,7 @@
 
 mod client;
 mod key;
-mod message;
+pub(super) mod message;
 mod node;
 pub(crate) mod request;
 

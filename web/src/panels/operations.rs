@@ -14,7 +14,6 @@ use dynamo_words as say;
 use itertools::Itertools;
 use yew::prelude::*;
 
-use super::meter::meter;
 use crate::kit::tag;
 use crate::kit::text::{text, woven};
 use crate::parts::{chip, request, time, version, why};
@@ -49,7 +48,6 @@ pub fn operations(shown: &Shown, dispatch: &Dispatch, client: ClientId) -> Html 
                 { tag::hint(say::operations::older(older)) }
             }
         </section>
-        { meter(shown) }
         </>
     }
 }

@@ -18,6 +18,7 @@ use dynamo_session::trace::shared::SharedRun;
 use wasm_bindgen::JsValue;
 
 use super::quorums::{self, key_of};
+use super::search::FindCounterexample;
 use crate::kit::hooks::find;
 use crate::kit::prelude::*;
 use crate::kit::tag;
@@ -32,11 +33,26 @@ const NOT_SHOWN: &str = "This could not be shown in the present run, so nothing 
 /// The last demonstration, and the run that it made.
 type Last = Option<(Risk, SharedRun)>;
 
-/// The drawing of the quorums, and the four answers.
+/// The answers, and the search for what other faults can cause.
 #[component]
 pub fn Risks(PanelProps { shown }: &PanelProps) -> Html {
     let dispatch = use_dispatch();
     let last = use_mut_ref(|| Last::None);
+    // They could be the answers to a lesson's prediction.
+    let has_answers = !dispatch.session().document.is_lesson();
+    html! {
+        <div class="risks">
+            if has_answers { { answers(shown, &dispatch, &last) } }
+            <details class="fold" open={!has_answers}>
+                <summary>{ dynamo_words::tool::SEARCH }</summary>
+                <FindCounterexample shown={shown.clone()} />
+            </details>
+        </div>
+    }
+}
+
+/// The drawing of the quorums, and the four answers.
+fn answers(shown: &Shown, dispatch: &Dispatch, last: &Rc<RefCell<Last>>) -> Html {
     let undoable = last.borrow().as_ref().filter(|it| it.1.is_same_run(&shown.run)).map(|it| it.0);
     let answers = Answers::of(&shown.run.get().script().setup, &shown.view);
     let link = |tool: Tool, name: &'static str| {
@@ -45,18 +61,18 @@ pub fn Risks(PanelProps { shown }: &PanelProps) -> Html {
     };
     let Some(answers) = answers else {
         return html! {
-            <div class="risks">
-                { settings::controls(&dispatch, &shown.in_turn()) }
+            <>
+                { settings::controls(dispatch, &shown.in_turn()) }
                 <p>{ "These answers cover sloppy and strict quorums without zones. This cluster is not covered." }</p>
                 <p>{ link(Tool::Laboratory, "Compare settings in the laboratory") }</p>
-                <p>{ link(Tool::Search, Tool::Search.name()) }</p>
-            </div>
+            </>
         };
     };
     let part = |risk: Risk| {
         let Wording { tone, answer, assumption } = wording(risk, &answers, &shown.view)?;
         let is_shown = undoable == Some(risk);
         let name = if is_shown { "Undo" } else { "Show me" };
+        let can_show = answers.is_possible(risk) && dispatch.session().has_shortcuts();
         let (dispatch, shown_now, last) = (dispatch.clone(), shown.clone(), last.clone());
         let onclick = Callback::from(move |_: MouseEvent| match is_shown {
             true => dispatch.dispatch(Action::Undo),
@@ -65,7 +81,7 @@ pub fn Risks(PanelProps { shown }: &PanelProps) -> Html {
         Some(html! {
             <>
                 <p class={classes!("risk-answer", tone)}>{ unbroken(&answer) }</p>
-                if answers.is_possible(risk) {
+                if can_show {
                     <button type="button" class="button" aria-label={format!("{name}: {}", question(risk))} {onclick}>{ name }</button>
                 }
                 if !assumption.is_empty() { <p class="risk-assumption">{ unbroken(assumption) }</p> }
@@ -87,12 +103,11 @@ pub fn Risks(PanelProps { shown }: &PanelProps) -> Html {
         }
     };
     html! {
-        <div class="risks">
-            { settings::controls(&dispatch, &shown.in_turn()) }
+        <>
+            { settings::controls(dispatch, &shown.in_turn()) }
             { quorums::drawing(shown, true) }
             <ul class="plain">{ for Risk::QUESTIONS.map(card) }</ul>
-            <p class="hint">{ "With other faults: " }{ link(Tool::Search, Tool::Search.name()) }</p>
-        </div>
+        </>
     }
 }
 

@@ -5,7 +5,8 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use dynamo_lab::{CounterexampleSearch, Found, Goal, SearchStatus};
-use dynamo_session::session::{Action, Explain, Navigate};
+use dynamo_session::selection::tool::Tool;
+use dynamo_session::session::{Action, Explain, Navigate, Select};
 use dynamo_session::shown::Shown;
 use dynamo_sim::explain::Question;
 use dynamo_sim::swarm::FaultKind;
@@ -270,5 +271,7 @@ fn open(found: Found, goal: Goal, dispatch: &Dispatch) {
     let (moment, key) = (event.moment, Some(event.key));
     let bookmark = Some(Bookmark { moment, key, pick, eyes: None });
     dispatch.dispatch(Navigate::Open(Box::new(Saved { bookmark, ..script.into() })));
+    // The way back from the explanation leads here, and not to the inspector of the request.
+    dispatch.dispatch(Select::Tool(Some(Tool::Risks)));
     dispatch.dispatch(Explain::Why(Question::Event(event.id)));
 }

@@ -33,11 +33,14 @@ const LATEST: usize = 100;
 pub struct TotalsProps {
     /// The health of the runs.
     pub report: Rc<Report>,
+    /// False beside a histogram, which shows the latency of a single run.
+    #[prop_or(true)]
+    pub has_latency: bool,
 }
 
 /// What clients have experienced so far.
 #[component]
-pub fn Totals(TotalsProps { report }: &TotalsProps) -> Html {
+pub fn Totals(TotalsProps { report, has_latency }: &TotalsProps) -> Html {
     let dispatch = use_dispatch();
     let is_open = use_state_eq(|| false);
     let choose = {
@@ -68,7 +71,7 @@ pub fn Totals(TotalsProps { report }: &TotalsProps) -> Html {
     };
     html! {
         <section class="totals" aria-label={say::TOTALS}>
-            { totals(report) }
+            { totals(report, *has_latency || report.runs.len() > 1) }
             if report.is_added {
                 { tag::hint(ADDED) }
             } else {
@@ -146,7 +149,7 @@ fn as_csv(report: &Report) -> String {
     csv::document(&all)
 }
 
-fn totals(report: &Report) -> Html {
+fn totals(report: &Report, has_latency: bool) -> Html {
     let row = |name: &str, cell: &dyn Fn(&Timeline) -> (Html, Option<&'static str>)| {
         let cells = report.runs.iter().map(|(_, run)| cell(run));
         html! {
@@ -181,8 +184,10 @@ fn totals(report: &Report) -> Html {
                     count => (count.to_string().into(), Some("is-failed")),
                 }) }
                 { row(say::TOTAL_REQUESTS, &|run| (run.total.requests().to_string().into(), None)) }
-                { row(say::MEDIAN_LATENCY, &|run| latency(run, 500)) }
-                { row(&say::percentile(tail_name), &|run| latency(run, tail)) }
+                if has_latency {
+                    { row(say::MEDIAN_LATENCY, &|run| latency(run, 500)) }
+                    { row(&say::percentile(tail_name), &|run| latency(run, tail)) }
+                }
             </tbody>
         </table>
     }

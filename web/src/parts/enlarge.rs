@@ -1,4 +1,4 @@
-//! The button that gives the stage to a view or the message diagram, and back to the ring.
+//! The button that gives a panel more room, and takes it back.
 
 use dynamo_session::session::Select;
 use yew::prelude::*;
@@ -6,14 +6,24 @@ use yew::prelude::*;
 use crate::kit::icons::Icon;
 use crate::state::store::Dispatch;
 
-/// The button, for a view that has the stage or not.
-pub fn size_button(dispatch: &Dispatch, is_large: bool) -> Html {
-    let onclick = dispatch.callback::<MouseEvent>(Select::Enlarge(!is_large));
-    let (name, icon) = if is_large {
-        ("Shrink this view", Icon::Shrink)
-    } else {
-        ("Enlarge this view", Icon::Enlarge)
+/// The room that a panel can take, and whether it has it.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Size {
+    /// The place of the ring.
+    Stage(bool),
+    /// The whole of a small window.
+    Window(bool),
+}
+
+/// The button that changes this size.
+pub fn size_button(dispatch: &Dispatch, size: Size) -> Html {
+    let (name, icon, action) = match size {
+        Size::Stage(true) => ("Shrink this view", Icon::Shrink, Select::Enlarge(false)),
+        Size::Stage(false) => ("Enlarge this view", Icon::Enlarge, Select::Enlarge(true)),
+        Size::Window(true) => ("Shrink this panel", Icon::Shrink, Select::Fill(false)),
+        Size::Window(false) => ("Enlarge this panel", Icon::Enlarge, Select::Fill(true)),
     };
+    let onclick = dispatch.callback::<MouseEvent>(action);
     html! {
         <button type="button" class="button is-quiet is-icon view-size" aria-label={name} title={name} {onclick}>{ icon.html() }</button>
     }

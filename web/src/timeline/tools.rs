@@ -1,4 +1,4 @@
-//! The time tool: the exact time, single steps, and running on until an event happens.
+//! Below the log: the exact time, single steps, and running on until an event happens.
 
 use dynamo_session::session::{Action, Playback};
 use dynamo_session::shown::Shown;
@@ -11,37 +11,24 @@ use crate::kit::tag;
 use crate::state::store::Dispatch;
 use crate::timeline::until::RunUntil;
 
-/// The time tool.
+/// The controls, folded so that the log keeps its room.
 pub fn time_tools(shown: &Shown, dispatch: &Dispatch) -> Html {
     let session = dispatch.session();
     let button = |name: &'static str, keys: &'static str, action: Action| {
         let onclick = dispatch.callback::<MouseEvent>(action);
-        html! { <button type="button" class="button" title={keys} {onclick}>{ name }</button> }
+        html! { <button type="button" class="button is-small" title={keys} {onclick}>{ name }</button> }
     };
     let search = session.player.search().map(|search| (search, session.document.run.known_until()));
-    html! {
+    let controls = html! {
         <>
-            <section>
-                { tag::heading(say::time::NOW) }
+            <div class="actions">
+                { button(say::time::TO_START, say::keyboard::HOME, Action::Playback(Playback::Rewind)) }
+                { button(say::time::EVENT_BACK, "←", Action::Playback(Playback::Step(Way::Back))) }
+                { button(say::time::EVENT_ON, "→", Action::Playback(Playback::Step(Way::Forward))) }
                 <p class="exact">{ say::time::exactly(millis(session.playhead().time)) }</p>
-                <p class="hint">
-                    if session.player.is_playing() { { say::time::time_runs_at(session.player.rate().name()) } } else { { say::time::TIME_STANDS_STILL } }
-                </p>
-            </section>
-            <section>
-                { tag::heading(say::time::STEPS) }
-                <div class="actions">
-                    { button(say::time::EVENT_BACK, "←", Action::Playback(Playback::Step(Way::Back))) }
-                    { button(say::time::EVENT_ON, "→", Action::Playback(Playback::Step(Way::Forward))) }
-                    { button("Step back", "PageUp", Action::Playback(Playback::Advance(Way::Back))) }
-                    { button("Step forward", "PageDown", Action::Playback(Playback::Advance(Way::Forward))) }
-                    { button(say::time::TO_START, say::keyboard::HOME, Action::Playback(Playback::Rewind)) }
-                </div>
-            </section>
-            <section>
-                { tag::heading(say::run_until::RUN_UNTIL) }
-                <RunUntil nodes={shown.nodes()} {search} />
-            </section>
+            </div>
+            <RunUntil nodes={shown.nodes()} {search} />
         </>
-    }
+    };
+    html! { <div class="stepping">{ tag::fold(say::toolbox::STEPPING, controls) }</div> }
 }

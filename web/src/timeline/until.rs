@@ -57,6 +57,7 @@ pub fn RunUntil(props: &RunUntilProps) -> Html {
     };
     html! {
         <form id="until" class="until" onsubmit={run} aria-label={say::run_until::RUN_UNTIL}>
+            <span aria-hidden="true">{ "Until" }</span>
             <select class="input until-what" aria-label={say::run_until::WHAT} onchange={choose}>
                 { for Group::ALL.into_iter().map(|group| html! {
                     <optgroup key={group.title()} label={group.title()}>{ options(group, *name) }</optgroup>

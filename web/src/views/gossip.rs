@@ -12,12 +12,12 @@ use yew::prelude::*;
 
 use super::summary::{nothing, summary};
 use crate::kit::tag;
-use crate::parts::node;
+use crate::parts::marked_node;
 use crate::state::store::Dispatch;
 
 pub fn gossip(shown: &Shown, dispatch: &Dispatch) -> Html {
     let view = &*shown.view;
-    let line = |id, text: String| html! { <li>{ node(dispatch, id) }{ " " }{ text }</li> };
+    let line = |id, text: String| html! { <li>{ marked_node(dispatch, id) }{ " " }{ text }</li> };
     let rumour = shown.run.rumour(view, shown.pick.as_ref());
     let count = match &rumour {
         Rumour::Change(it, ..) => format!(

@@ -77,7 +77,7 @@ pub fn Messages(PanelProps { shown }: &PanelProps) -> Html {
     let read = use_memo((shown.run.clone(), scope, records / PART), |_| OnceCell::new());
     let draw = |records| page(sight, shown.because(), scope, &read, records, size);
     let mut page = draw(records);
-    // The card of a selected message takes room from the diagram, which must not lose the message.
+    // The bar of a selected message takes room from the diagram, which must not lose the message.
     if let Some(Pick::Message(id)) = pick
         && page.things.iter().all(|it| it.pick.as_ref() != pick)
     {
@@ -88,7 +88,7 @@ pub fn Messages(PanelProps { shown }: &PanelProps) -> Html {
         let (to, turned, dispatch) = (to?, turned.setter(), dispatch.clone());
         Some(Callback::from(move |_| {
             turned.set(Some((events, to)));
-            dispatch.dispatch(Select::Pick(None));
+            dispatch.dispatch(Select::Mark(None));
         }))
     };
     let unread = (records / PART + 2) * PART;
@@ -130,12 +130,12 @@ pub fn Messages(PanelProps { shown }: &PanelProps) -> Html {
             let next = match event.key().as_str() {
                 "ArrowDown" => arrows.get(at.map_or(0, |it| it + 1)),
                 "ArrowUp" => arrows[..at.unwrap_or(arrows.len())].last(),
-                "Enter" if focus_first(".what-if button") => None,
+                "Enter" if focus_first(".what-if button, .selection-bar button") => None,
                 _ => return,
             };
             event.prevent_default();
             if next.is_some() {
-                dispatch.dispatch(Select::Pick(next.cloned()));
+                dispatch.dispatch(Select::Mark(next.cloned()));
             }
         })
     };
@@ -149,7 +149,7 @@ pub fn Messages(PanelProps { shown }: &PanelProps) -> Html {
                 f64::from(event.client_x()) - area.left(),
                 f64::from(event.client_y()) - area.top(),
             );
-            dispatch.dispatch(Select::Pick(
+            dispatch.dispatch(Select::Mark(
                 page.pick_at(Point::new(x / scale, y / scale), REACH).cloned(),
             ));
         })
@@ -163,7 +163,7 @@ pub fn Messages(PanelProps { shown }: &PanelProps) -> Html {
             <div class="figure-bar">
                 <Choice id="message-scope" label={Some("Messages to show")} {of} {now} {on_choose} />
                 if earlier.is_some() || later.is_some() { { button("Earlier", earlier) }{ button("Later", later) } }
-                <span class="hint what-if-hint">{ hint }</span>
+                if pick.is_none() { <span class="hint what-if-hint">{ hint }</span> }
             </div>
         </>
     }

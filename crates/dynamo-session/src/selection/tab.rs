@@ -58,6 +58,12 @@ impl Tab {
         }
     }
 
+    /// The views of a mode in free play, where Merkle is a mode of its own.
+    pub fn of_free_play(mode: Mode, is_compared: bool) -> Vec<Tab> {
+        let of_one_run = if is_compared { &[] } else { Tab::of(mode) };
+        of_one_run.iter().copied().filter(|tab| *tab != Tab::Merkle).chain([Tab::Traffic]).collect()
+    }
+
     /// This view if a mode has it, or else the default one of that mode.
     pub fn in_mode(self, mode: Mode) -> Tab {
         if self.mode(mode) == mode { self } else { Tab::of(mode)[0] }

@@ -10,10 +10,8 @@ pub enum Tool {
     All,
     Faults,
     Settings,
-    Load,
     Log,
     Checks,
-    Time,
     Lessons,
     Practice,
     Glossary,
@@ -22,7 +20,6 @@ pub enum Tool {
     Steps,
     Branches,
     Risks,
-    Search,
     Laboratory,
 }
 
@@ -33,10 +30,8 @@ impl Tool {
             Tool::All => say::top::TOOLS,
             Tool::Faults => say::tool::FAULTS,
             Tool::Settings => say::tool::SETTINGS,
-            Tool::Load => say::tool::LOAD,
             Tool::Log => say::tool::LOG,
             Tool::Checks => say::tool::CHECKS,
-            Tool::Time => say::toolbox::STEPPING,
             Tool::Lessons => say::lesson::LESSONS,
             Tool::Practice => "Practice",
             Tool::Glossary => say::glossary::GLOSSARY,
@@ -45,7 +40,6 @@ impl Tool {
             Tool::Steps => "Edit steps",
             Tool::Branches => say::toolbox::BRANCHES,
             Tool::Risks => "What can go wrong?",
-            Tool::Search => say::tool::SEARCH,
             Tool::Laboratory => say::lab::NAME,
         }
     }

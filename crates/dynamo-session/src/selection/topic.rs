@@ -48,6 +48,7 @@ impl Selection {
     }
 
     pub(crate) fn show_topic(&mut self, topic: Topic) {
+        self.filling.clear();
         let Some(mode) = topic.mode() else { return self.show_view(Tab::Merkle) };
         if self.topic() == Topic::Merkle {
             (self.view, self.enlarged) = (None, None);

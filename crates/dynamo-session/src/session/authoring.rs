@@ -92,7 +92,7 @@ impl Session {
     pub(super) fn end_trial(&mut self) {
         if let Some(list) = self.document.identity.trial_of {
             self.revisit(list);
-            self.selection_mut().tool = Some(Tool::Steps);
+            self.selection_mut().open_tool(Tool::Steps);
         }
     }
 
@@ -112,7 +112,7 @@ impl Session {
                 next.open(saved, Activity::Opened);
             }
             next.notice.take_if(|it| it.is_error);
-            next.selection_mut().tool = Some(Tool::Steps);
+            next.selection_mut().open_tool(Tool::Steps);
         });
         Some(next.reduce(Playback::GoTo(self.current_step().filter(|_| is_edit).unwrap_or(0))))
     }

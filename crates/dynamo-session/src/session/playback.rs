@@ -197,7 +197,7 @@ impl Session {
         }
         self.player.set_playing(false);
         if pick.is_some() {
-            self.selection_mut().pick = pick;
+            self.selection_mut().mark(pick);
         }
     }
 

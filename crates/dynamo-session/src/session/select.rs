@@ -12,9 +12,11 @@ use crate::selection::topic::Topic;
 /// A change of the selection.
 #[derive(Clone, Debug)]
 pub enum Select {
-    /// Selects something or nothing.
+    /// Selects something and opens its inspector, or selects nothing.
     Pick(Option<Pick>),
-    /// Closes what is open: the explanation, else the selection, else the tool.
+    /// Selects something or nothing, and keeps the visible panel.
+    Mark(Option<Pick>),
+    /// Returns to the panel beneath the visible one.
     Close,
     /// Closes only the explanation.
     CloseWhy,
@@ -32,6 +34,12 @@ pub enum Select {
     Eyes(Option<NodeId>),
     /// Shows a live view in place of the open tool.
     View(Tab),
+    /// Shows a live view in the whole of a small window.
+    WholeView(Tab),
+    /// Gives the whole of a small window to the visible panel, or takes it back.
+    Fill(bool),
+    /// Keeps the fields of the form for traffic.
+    Traffic(Vec<String>),
     /// Gives the stage to the view or the diagram, or back to the ring.
     Enlarge(bool),
     /// Highlights what a text refers to, or nothing.
@@ -47,6 +55,7 @@ impl Session {
         let selection = self.selection_mut();
         match action {
             Select::Pick(pick) => selection.select(pick),
+            Select::Mark(pick) => selection.mark(pick),
             Select::Close if selection.why.is_none() => selection.close(),
             Select::Close | Select::CloseWhy => self.close_why(),
             Select::Focus(key) => selection.follow(key),
@@ -56,12 +65,21 @@ impl Session {
             Select::Topic(topic) => selection.show_topic(topic),
             Select::Eyes(node) => selection.view_from(node),
             Select::View(view) => selection.show_view(view),
+            Select::WholeView(view) => {
+                self.close_why();
+                self.selection_mut().show_view(view);
+                self.selection_mut().fill_window(true);
+            }
+            Select::Fill(fills) => selection.fill_window(fills),
+            Select::Traffic(fields) => selection.traffic = Some(fields),
             Select::Enlarge(is_large) => selection.enlarged = Some(is_large),
             Select::Light(lit) => selection.lit = lit,
             Select::Cutting(cutting) => selection.cutting = cutting,
-            Select::Tool(tool) => {
-                selection.tool = tool;
-                if tool.is_some_and(Tool::is_gallery) {
+            Select::Tool(None) => selection.tool = None,
+            Select::Tool(Some(tool)) => {
+                self.close_why();
+                self.selection_mut().open_tool(tool);
+                if tool.is_gallery() {
                     self.player.set_playing(false);
                 }
             }

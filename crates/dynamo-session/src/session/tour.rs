@@ -167,7 +167,7 @@ impl Session {
             Step::Resume => self.resume(),
             Step::Advance => self.advance(Way::Forward),
             Step::Enter(chapter) => self.enter(chapter),
-            Step::End => self.selection_mut().tool = Some(Tool::Lessons),
+            Step::End => self.selection_mut().open_tool(Tool::Lessons),
             Step::Open(example) => {
                 self.play_example(example)?;
                 self.guide(chapter);

@@ -5,16 +5,19 @@ use std::rc::Rc;
 use dynamo_core::Key;
 use dynamo_session::commands::offers;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::selection::tool::Tool;
+use dynamo_session::selection::tab::Tab;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Action, Navigate, Select};
 use dynamo_session::status::{Status, has_departed};
 use dynamo_sim::Command;
 use dynamo_sim::script::Workload;
 use dynamo_words as say;
+use gloo_timers::callback::Timeout;
 
 use super::offer::{Offer, Press};
 use super::{ClusterProps, Part, group};
+use crate::kit::hooks::{find, focus_first};
+use crate::kit::pane::reveal_end;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::panels::status::{ClusterStatus, Place};
@@ -97,7 +100,13 @@ impl Breaking {
         let rate = self.traffic.map(|it| say::traffic::rate(it.rate, say::number::keys(it.keys)));
         let rate = rate.map(|text| match self.can_reset {
             true => {
-                link(text, say::traffic::CHANGE, Action::Select(Select::Tool(Some(Tool::Load))))
+                let dispatch = dispatch.clone();
+                let onclick = move |_| {
+                    dispatch.dispatch(Select::WholeView(Tab::Traffic));
+                    // After the view has been rendered.
+                    Timeout::new(0, show_traffic_form).forget();
+                };
+                html! { <button type="button" class="link" title={say::traffic::CHANGE} {onclick}>{ text }</button> }
             }
             false => tag::hint(text),
         });
@@ -114,4 +123,9 @@ impl Breaking {
         };
         group("Break it", reset, body)
     }
+}
+
+fn show_traffic_form() {
+    find(".traffic-form").inspect(reveal_end);
+    focus_first("#traffic-form");
 }

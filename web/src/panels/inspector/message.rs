@@ -142,7 +142,7 @@ fn cause(shown: &Shown, dispatch: &Dispatch, cause: Option<EventId>) -> Html {
 }
 
 /// What can be done to the message. Only those of a request can be held.
-fn faults(shown: &Shown, dispatch: &Dispatch, id: EventId, name: &MessageName) -> Html {
+pub fn faults(shown: &Shown, dispatch: &Dispatch, id: EventId, name: &MessageName) -> Html {
     let is_possible = |is_dropped| is_changeable(&shown.run.get(), id, is_dropped);
     let mut actions = Vec::new();
     if let Some(release) = release(&shown.view, id) {

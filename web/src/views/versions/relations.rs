@@ -3,7 +3,7 @@
 use dynamo_core::{Key, NodeId};
 use dynamo_scene::Pick;
 use dynamo_scene::history::Version;
-use dynamo_session::session::Playback;
+use dynamo_session::session::{Playback, Select};
 use dynamo_words as say;
 use itertools::Itertools;
 use yew::prelude::*;
@@ -11,7 +11,7 @@ use yew::prelude::*;
 use super::graph::Graph;
 use crate::kit::tag;
 use crate::kit::text::{list, woven};
-use crate::parts::{node, request, time};
+use crate::parts::{marked_node, time};
 use crate::state::store::Dispatch;
 use crate::words::inspect;
 
@@ -54,8 +54,8 @@ pub fn details(graph: &Graph<'_>, dispatch: &Dispatch, it: &Version) -> Html {
         <section class="version-details" aria-label={format!("Version {}", graph.name(it))}>
             <p>{ graph.chip(it).with_put(graph.view, it.put, &graph.values(it)) }{ graph.clocks(it) }</p>
             <p>
-                { request(dispatch, it.put) }
-                { for it.births.iter().map(|birth| woven([node(dispatch, birth.node)], |[node]| say::views::coordinated_by(node))) }
+                { tag::button("link", it.put.to_string(), dispatch.callback::<MouseEvent>(Select::Mark(Some(Pick::Request(it.put))))) }
+                { for it.births.iter().map(|birth| woven([marked_node(dispatch, birth.node)], |[node]| say::views::coordinated_by(node))) }
                 if let Some(birth) = it.births.first() {
                     { " " }
                     <button type="button" class="link" title={say::graph::GO}
@@ -63,7 +63,7 @@ pub fn details(graph: &Graph<'_>, dispatch: &Dispatch, it: &Version) -> Html {
                 }
             </p>
             { for graph.relations(it).into_iter().map(|relation| html! { <p>{ relation }</p> }) }
-            <p>{ holders(graph, it, &|id| node(dispatch, id)) }</p>
+            <p>{ holders(graph, it, &|id| marked_node(dispatch, id)) }</p>
         </section>
     }
 }

@@ -3,15 +3,13 @@
 use crate::kit::fields::{Field, on_submit, on_type};
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::state::shown::PanelProps;
 use crate::state::store::use_dispatch;
-use dynamo_session::session::{Action, Input};
+use dynamo_session::session::{Action, Input, Select};
 use dynamo_sim::Command;
 use dynamo_sim::script::Workload;
 use dynamo_words as say;
-use web_sys::Element;
 
-use crate::panels::meter::meter;
+use crate::kit::hooks::find;
 use crate::words::LOAD_FIELDS;
 
 /// Name, label and hint of each field, in the order of a script.
@@ -19,23 +17,28 @@ fn all_fields() -> impl Iterator<Item = (&'static str, &'static str, &'static st
     LOAD_FIELDS.into_iter().chain([("deletes", say::load::DELETES, say::load::DELETES_ABOUT)])
 }
 
+#[derive(PartialEq, Properties)]
+pub struct FormProps {
+    /// The workload that the switch would start.
+    pub next: Workload,
+    pub running: Option<Workload>,
+}
+
 /// The form for a workload.
 #[component]
-pub fn Load(props: &PanelProps) -> Html {
+pub fn Form(FormProps { next, running }: &FormProps) -> Html {
     let dispatch = &use_dispatch();
-    let (loads, now) = (&props.shown.run.index().loads, props.shown.view.moment);
     let stop = dispatch.callback::<MouseEvent>(Action::in_turn(Command::Workload(Workload::off())));
     // The text of the command has fields such as `clients=3`.
-    let fields = use_state_eq(|| {
-        let usual = loads.next_traffic(now).to_string() + " deletes=0";
+    let typed = use_state_eq(|| dispatch.session().selection.traffic.clone());
+    let fields = Option::clone(&typed).unwrap_or_else(|| {
+        let usual = running.unwrap_or(*next).to_string() + " deletes=0";
         let fields = usual.split(' ').skip(1).filter_map(|field| field.split_once('='));
         fields.map(|(_, text)| text.to_string()).take(all_fields().count()).collect::<Vec<String>>()
     });
     let error = use_state_eq(|| None::<(usize, String)>);
-    let top = use_node_ref();
     let start = {
         let (dispatch, fields, error) = (dispatch.clone(), fields.clone(), error.clone());
-        let top = top.clone();
         move || match read(&fields) {
             Ok(command) => {
                 error.set(None);
@@ -47,28 +50,26 @@ pub fn Load(props: &PanelProps) -> Html {
                 }
                 dispatch.dispatch(Action::in_turn(command));
                 // There the percentiles appear.
-                if let Some(top) = top.cast::<Element>() {
-                    top.scroll_into_view();
-                }
+                find("#view").inspect(|view| view.set_scroll_top(0));
             }
             Err(wrong) => error.set(Some(wrong)),
         }
     };
     html! {
-        <form class="form settings" onsubmit={on_submit(start)}>
-            <p class="hint" ref={top.clone()}>{ say::load::ABOUT }</p>
-            { meter(&props.shown) }
+        <form class="form traffic-form" aria-labelledby="traffic-form" onsubmit={on_submit(start)}>
+            <h2 id="traffic-form" tabindex="-1">{ "Random requests" }</h2>
             { for all_fields().enumerate().map(|(index, (name, label, hint))| {
                 let id = format!("load-{name}");
                 let wrong = error.as_ref().filter(|(at, _)| *at == index).map(|(_, it)| it.as_str());
                 let oninput = on_type({
-                    let fields = fields.clone();
+                    let (fields, typed, dispatch) = (fields.clone(), typed.setter(), dispatch.clone());
                     move |text| {
-                        let mut next = (*fields).clone();
+                        let mut next = fields.clone();
                         if let Some(field) = next.get_mut(index) {
                             *field = text;
                         }
-                        fields.set(next);
+                        typed.set(Some(next.clone()));
+                        dispatch.dispatch(Select::Traffic(next));
                     }
                 });
                 let field = Field { id: &id, label, error: wrong, hint, ..Field::default() };
@@ -77,9 +78,9 @@ pub fn Load(props: &PanelProps) -> Html {
                         aria-describedby={format!("{id}-more")} value={fields.get(index).cloned()} {oninput} />
                 })
             }) }
-            <div class="actions settings-submit">
-                <button type="submit" class="button is-main">{ if loads.is_live(now) { "Apply" } else { say::load::START } }</button>
-                if loads.at(now).is_some() { { tag::button("button", "Stop", stop) } }
+            <div class="actions">
+                <button type="submit" class="button is-main">{ if running.is_some_and(|it| it.is_unlimited()) { "Apply" } else { say::load::START } }</button>
+                if running.is_some() { { tag::button("button", "Stop", stop) } }
             </div>
         </form>
     }

@@ -1,0 +1,73 @@
+//! One panel is visible, and closing it returns to what it covered.
+
+use dynamo_core::NodeId;
+use dynamo_scene::Pick;
+use dynamo_session::selection::panel::Panel;
+use dynamo_session::selection::tab::Tab;
+use dynamo_session::selection::tool::Tool;
+use dynamo_session::session::{Explain, Playback, Select, Session};
+use dynamo_sim::EventId;
+use dynamo_sim::explain::Question;
+
+use super::driver::command;
+
+const NODE: Option<Pick> = Some(Pick::Node(NodeId(1)));
+const WHY: Explain = Explain::Why(Question::Event(EventId(3)));
+
+fn after(selects: &[Select]) -> Session {
+    let played = Session::default().reduce(command("c1 put basket milk")).at_result();
+    selects.iter().fold(played, |session, select| session.reduce(select.clone()))
+}
+
+fn seen(session: &Session) -> (Panel, Option<Pick>) {
+    (session.selection.panel(), session.selection.pick.clone())
+}
+
+#[test]
+fn the_way_back_passes_every_panel_that_was_covered() {
+    let opened = [Select::View(Tab::Replicas), Select::Tool(Some(Tool::Log)), Select::Pick(NODE)];
+    let mut session = after(&opened).reduce(WHY);
+    for panel in [Panel::Why, Panel::Inspector, Panel::Tool(Tool::Log)] {
+        assert_eq!(session.selection.panel(), panel);
+        session = session.reduce(Select::Close);
+    }
+    assert_eq!(
+        (seen(&session), session.selection.view),
+        ((Panel::View, None), Some(Tab::Replicas))
+    );
+}
+
+#[test]
+fn a_tool_opens_on_top_and_keeps_the_selection_and_the_time() {
+    let before = after(&[Select::Pick(NODE)]);
+    let session = before.reduce(WHY).reduce(Select::Tool(Some(Tool::Settings)));
+    assert_eq!(seen(&session), (Panel::Tool(Tool::Settings), NODE));
+    assert_eq!(session.playhead(), before.playhead());
+}
+
+#[test]
+fn a_row_of_the_log_keeps_the_log_and_stays_selected_after_its_details() {
+    let log = after(&[Select::Tool(Some(Tool::Log)), Select::Pick(NODE), Select::Close]);
+    let marked = log.reduce(Playback::Show(EventId(3), NODE));
+    assert_eq!(seen(&marked), (Panel::Tool(Tool::Log), NODE));
+    let details = marked.reduce(Select::Pick(NODE));
+    assert_eq!(seen(&details), (Panel::Inspector, NODE));
+    assert_eq!(seen(&details.reduce(Select::Close)), seen(&marked));
+}
+
+#[test]
+fn gossip_stays_on_the_node_whose_inspector_was_closed() {
+    let session = after(&[Select::View(Tab::Gossip), Select::Pick(NODE), Select::Close]);
+    assert_eq!(seen(&session), (Panel::View, NODE));
+    assert_eq!(seen(&session.reduce(Select::Close)), (Panel::View, None));
+}
+
+#[test]
+fn a_panel_fills_the_window_until_a_command_needs_the_ring() {
+    for opened in [Select::WholeView(Tab::Messages), Select::Tool(Some(Tool::Settings))] {
+        let session = after(&[opened, Select::Pick(NODE), Select::Fill(true), Select::Close]);
+        assert!(session.selection.fills_window());
+        assert!(!session.reduce(command("set w=1")).selection.fills_window());
+        assert!(!session.reduce(Select::Close).selection.fills_window());
+    }
+}

@@ -1,0 +1,87 @@
+//! The Traffic view of free play: the latency, the totals, and the form for a workload.
+
+mod form;
+
+use dynamo_check::audit::health::Outcome;
+use dynamo_core::Duration;
+use dynamo_lab::health::Interval;
+use dynamo_scene::cost::TARGET;
+use dynamo_session::shown::Shown;
+use dynamo_words as say;
+
+use super::durations::durations;
+use super::latency::Latency;
+use super::summary::remark;
+use crate::kit::prelude::*;
+use crate::kit::tag;
+use crate::kit::text::length;
+
+#[derive(PartialEq, Properties)]
+pub struct TrafficProps {
+    pub shown: Shown,
+    pub totals: Option<Html>,
+}
+
+#[component]
+pub fn Traffic(TrafficProps { shown, totals }: &TrafficProps) -> Html {
+    // The table reads every request, so it is not rendered while it is folded.
+    let is_open = use_state_eq(|| false);
+    let toggle = {
+        let is_open = is_open.clone();
+        move |_| is_open.set(!*is_open)
+    };
+    let (turn, has_requests) = (shown.in_turn(), !shown.view.requests.is_empty());
+    let (loads, now) = (&turn.run.index().loads, turn.view.moment);
+    let latency = match shown.report.clone() {
+        // The totals have the latency of both runs.
+        Some(report) if report.runs.len() > 1 => Html::default(),
+        Some(report) => html! { <Latency {report} /> },
+        None if has_requests => durations(shown),
+        None => remark(say::load::ABOUT.into()),
+    };
+    html! {
+        <div class="traffic">
+            { latency }
+            { totals.clone().unwrap_or_default() }
+            if has_requests {
+                <div class="percentiles">
+                    <button type="button" class="fold-button" aria-expanded={is_open.to_string()} onclick={toggle}>{ "Gets and puts separately" }</button>
+                    if *is_open { { percentiles(shown) } }
+                </div>
+            }
+            <form::Form next={loads.next_traffic(now)} running={loads.at(now)} />
+        </div>
+    }
+}
+
+/// The latency of gets and of puts, against the paper's target (2.2).
+fn percentiles(shown: &Shown) -> Html {
+    let [(gets, slow_gets), (puts, slow_puts)] = Interval::gets_and_puts(&shown.view);
+    let row = |name: &str, [of_gets, of_puts]: [String; 2]| {
+        html! { <tr><th scope="row">{ name }</th><td>{ of_gets }</td><td>{ of_puts }</td></tr> }
+    };
+    let both = |cell: &dyn Fn(&Interval) -> String| [cell(&gets), cell(&puts)];
+    let percentile = |thousandths| {
+        both(&|requests| match requests.percentile(thousandths) {
+            Some(micros) => length(Duration::micros(micros)),
+            None => say::health::TOO_FEW.into(),
+        })
+    };
+    let target = length(TARGET);
+    html! {
+        <>
+            <table class="table" aria-label={say::meter::TITLE}>
+                <thead><tr><td /><th scope="col">{ "Gets" }</th><th scope="col">{ "Puts" }</th></tr></thead>
+                <tbody>
+                    { row("Median", percentile(500)) }
+                    { row("p99", percentile(990)) }
+                    { row("p99.9", percentile(999)) }
+                    { row("Completed", both(&|requests| requests.requests().to_string())) }
+                    { row("Failed", both(&|requests| requests.counts[Outcome::Failed as usize].to_string())) }
+                    { row(&format!("Over {target}"), [slow_gets.to_string(), slow_puts.to_string()]) }
+                </tbody>
+            </table>
+            { tag::hint(format!("The paper's target is {target} at p99.9. The percentiles leave out failed requests.")) }
+        </>
+    }
+}
