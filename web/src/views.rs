@@ -18,6 +18,7 @@ mod traffic;
 pub(crate) mod versions;
 mod walk;
 
+use dynamo_scene::Pick;
 use dynamo_scene::svg::Picture;
 use dynamo_session::selection::tab::Tab;
 use dynamo_session::session::Select;
@@ -82,10 +83,15 @@ pub fn Views(props: &ViewsProps) -> Html {
         let traffic = (has_traffic || has_latency).then_some(Tab::Traffic);
         Tab::of(shown.mode).iter().copied().chain(traffic).collect()
     };
-    let bar = can_act.then(|| selection_bar(&shown, true));
+    // Only these views select without opening an inspector.
+    let has_selection = match shown.pick {
+        Some(Pick::Message(_)) => selected == Tab::Messages,
+        _ => matches!(selected, Tab::Versions | Tab::Messages | Tab::Gossip),
+    };
+    let bar = (*can_act && has_selection).then(|| selection_bar(&shown, true));
     let way_back = match can_close {
         true => tag::button(
-            "button is-small is-quiet",
+            "button is-small",
             say::common::CLOSE,
             dispatch.callback::<MouseEvent>(Select::Close),
         ),

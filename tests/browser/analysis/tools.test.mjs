@@ -62,10 +62,10 @@ journey("no list or menu shows a script keyword as a label", async ({ page }) =>
   for (const name of ["Settings", "Step and run until", "Find a counterexample", "Faults and partitions"]) {
     await tool(page, name);
   }
-  // Tools stay in the document once opened. Names of nodes and clients are their own labels.
+  // Tools stay in the document once opened. Numbers and the names of nodes and clients are their own labels.
   const options = await page.locator(".tool option, .speed option").evaluateAll((all) => all.map((it) => [it.value, it.text]));
   for (const keyword of ["rot", "clog", "contrary", "primaries-1", "lww"]) assert.ok(options.some(([value]) => value === keyword), keyword);
-  assert.deepEqual(options.filter(([value, label]) => value === label && /^(?![nc]\d+$)\S+$/.test(value)), []);
+  assert.deepEqual(options.filter(([value, label]) => value === label && /^(?![nc]?\d+$)\S+$/.test(value)), []);
 
   await onRing(page, "n1").press("Enter");
   await card(page).getByRole("button", { name: "More for n1" }).click();

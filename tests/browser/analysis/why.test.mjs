@@ -39,6 +39,8 @@ journey("a stale read is explained back to the cut, in words, in the diagram and
     const picture = page.getByRole("listbox", { name: /^Message diagram/ });
     await picture.locator("text.because-number").first().waitFor();
     await tool(page, "Log");
+    await page.locator(".log-rows .why").last().click();
+    await page.locator(".log-rows .step-number").last().waitFor();
     const numbers = await page.locator(".log-rows .step-number").allTextContents();
     assert.ok(numbers.includes(String(told.length)), numbers.join());
 

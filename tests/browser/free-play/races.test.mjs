@@ -45,7 +45,7 @@ journey("by keyboard: the same stale read", FREE, async ({ page }) => {
   await reach(page, page.getByRole("tab", { selected: true }));
   await page.keyboard.press("ArrowRight");
   await reach(page, page.getByRole("tabpanel").locator("[tabindex='0']:has(.rung)").last());
-  for (let presses = 0; !/→ n3 \(write\)/.test(await card(page).allInnerTexts()); presses += 1) {
+  for (let presses = 0; !/→ n3: write/.test(await page.locator(".selection-bar").allInnerTexts()); presses += 1) {
     assert.ok(presses < 10, "no write to n3");
     await page.keyboard.press("ArrowUp");
     await rendered(page);

@@ -102,7 +102,7 @@ journey("an embed with all controls reaches Settings and the form for traffic", 
   assert.match(await text(page), /workload/);
 });
 
-journey("an embed that is only watched has no form and no command in a view", { ...LAPTOP, hash: "?embed#free&controls=time&view=traffic" }, async ({ page }) => {
+journey("an embed that is only watched has no form and no command in a view", { ...LAPTOP, hash: "?embed&controls=time#free&view=traffic" }, async ({ page }) => {
   await page.evaluate(() => dynamo.act("c1 put basket milk"));
   await seek(page, 100_000);
   await page.getByRole("tabpanel").waitFor();

@@ -127,6 +127,7 @@ journey("Versions says who stores each version, and leads to its first write", a
   const writes = (await trace(page)).filter(({ event }) => event.DiskCompleted?.outcome.Updated);
   await panel.getByRole("region", { name: "Version C" }).getByRole("button", { name: /\d m?s$/ }).click();
   assert.equal((await moment(page)).micros, writes[2].moment.time);
+  await button(page, "Details").click();
   await card(page).getByRole("heading", { name: /^c2\.2 put/ }).waitFor();
 });
 
@@ -145,7 +146,7 @@ journey("a link, an embed, a lesson step and the keyboard select a view", { hash
   };
   assert.equal(await selected(page), "Versions");
   await page.getByRole("tab", { name: "Versions" }).press("ArrowLeft");
-  assert.equal(await selected(page), "Replicas");
+  assert.equal(await selected(page), "Traffic");
   await mode(page, "Merkle");
   await button(page, "Share").click();
   const link = await page.locator("#share-link").inputValue();

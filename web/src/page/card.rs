@@ -36,7 +36,9 @@ pub fn card(
     let beneath = match session.selection.panels().nth(1) {
         Some(Panel::Inspector) => None,
         _ if is_beside && wanted.is_staged => Some("Ring"),
-        Some(Panel::Tool(tool)) if regions.panel != Some(Part::Tool(tool)) => Some(tool.name()),
+        Some(Panel::Tool(tool)) if regions.find(|part| matches!(part, Part::Tool(_))).is_none() => {
+            Some(tool.name())
+        }
         _ if is_beside || session.selection.has_whole_view() => wanted.view.map(Tab::label),
         _ => None,
     };
@@ -80,8 +82,8 @@ fn Card(props: &CardProps) -> Html {
     });
     use_effect_with(inspected, move |inspected| {
         find(".card-room").inspect(|room| room.set_scroll_top(0));
-        if inspected.is_some() && follows {
-            focus_first(".inspector-head h2");
+        if inspected.is_some() && follows && !focus_first(".inspector-head h2[tabindex]") {
+            focus_first(".card-head button");
         }
     });
     let label = if shown.why.is_some() { say::why::WHY } else { say::room::SELECTED };

@@ -34,9 +34,9 @@ pub fn desk(
     let is_free = !is_lesson && session.chapter().is_none();
     let mut totals = totals(shown).filter(|_| !is_wide);
     // In the other modes, their own controls matter more.
-    let leading = totals.take_if(|_| {
-        is_free && session.selection.topic() == Topic::AllKeys && shown.open_chart().is_some()
-    });
+    let is_watched =
+        is_free && session.selection.topic() == Topic::AllKeys && shown.open_chart().is_some();
+    let leading = if is_watched { totals.take() } else { None };
     let after = html! { <div class="desk-after" data-say="off">{ views }{ totals.unwrap_or_default() }</div> };
     html! {
         <>

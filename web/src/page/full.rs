@@ -104,7 +104,9 @@ pub fn Page(props: &PageProps) -> Html {
     // The Load view has the same counts as the middle of the ring.
     let is_counted = room == Room::Wide && view == Some(Tab::Load);
     let editing = dispatch.workspace().editing(session.handle()).map(String::from);
-    let has_controls = regions.panel == Some(Part::Desk(Desk::Controls));
+    // The ring keeps its size while an explanation covers the controls.
+    let has_controls = regions.panel == Some(Part::Desk(Desk::Controls))
+        || is_wide && regions.panel == Some(Part::Card);
     let is_visible = regions.find(|part| matches!(part, Part::Tool(_))).is_some();
     let size = if is_wide { Size::Stage(is_staged) } else { Size::Window(fills_window) };
     let status = shown.status.clone().filter(|_| has_controls);

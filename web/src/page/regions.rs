@@ -170,8 +170,10 @@ impl Regions {
                         (Part::Ring, tool.or(views).or(wanted.has_totals.then_some(Part::Views)))
                     }
                 };
-                // So does an explanation, which refers to both the ring and the diagram.
-                let has_diagram = staged.is_some() || wanted.view == Some(Tab::Messages);
+                // So does an explanation, whose events the diagram and the log number.
+                let has_diagram = staged.is_some()
+                    || wanted.tool == Some(Tool::Log)
+                    || wanted.view == Some(Tab::Messages);
                 match wanted.panel == Panel::Why && has_diagram {
                     true => Regions { stage, panel: card, side, ..ring },
                     false => Regions { stage, panel, side: card.or(side), ..ring },

@@ -25,16 +25,19 @@ const PERCENTILES: [(u64, &str); 3] = [(500, "median"), (990, "p99"), (999, "p99
 #[derive(PartialEq, Properties)]
 pub struct LatencyProps {
     pub report: Rc<Report>,
+    /// Whether it leaves room for the totals, with one line of text.
+    #[prop_or_default]
+    pub is_brief: bool,
 }
 
 #[component]
-pub fn Latency(LatencyProps { report }: &LatencyProps) -> Html {
+pub fn Latency(LatencyProps { report, is_brief }: &LatencyProps) -> Html {
     let node = use_node_ref();
     let (width, _) = use_size(&node);
-    html! { <section ref={node} class="chart-view">{ histogram(report, (width - LEFT).max(100.0)) }</section> }
+    html! { <section ref={node} class="chart-view">{ histogram(report, (width - LEFT).max(100.0), *is_brief) }</section> }
 }
 
-fn histogram(report: &Report, width: f64) -> Html {
+fn histogram(report: &Report, width: f64, is_brief: bool) -> Html {
     let floor = TOP + (width * 0.3).clamp(100.0, 240.0).round();
     let (total, latencies) = report.latencies();
     let Some(&slowest) = latencies.iter().max() else {
@@ -94,10 +97,12 @@ fn histogram(report: &Report, width: f64) -> Html {
                 { for items.iter().map(element) }
             </svg>
             <p id={ID}>{ format!("Mean {}, slowest {}.", time(mean), time(slowest as f64)) }</p>
-            <p class="hint">
-                { "Bars count requests, on a logarithmic scale." }
-                if label.len() < PERCENTILES.len() { { " " }{ TOO_FEW_SAMPLES } }
-            </p>
+            if !is_brief {
+                <p class="hint">
+                    { "Bars count requests, on a logarithmic scale." }
+                    if label.len() < PERCENTILES.len() { { " " }{ TOO_FEW_SAMPLES } }
+                </p>
+            }
         </>
     }
 }

@@ -5,6 +5,7 @@ mod form;
 use dynamo_check::audit::health::Outcome;
 use dynamo_core::Duration;
 use dynamo_lab::health::Interval;
+use dynamo_lab::histogram::TOO_FEW_SAMPLES;
 use dynamo_scene::cost::TARGET;
 use dynamo_session::shown::Shown;
 use dynamo_words as say;
@@ -35,7 +36,7 @@ pub fn Traffic(TrafficProps { shown, totals }: &TrafficProps) -> Html {
     let latency = match shown.report.clone() {
         // The totals have the latency of both runs.
         Some(report) if report.runs.len() > 1 => Html::default(),
-        Some(report) => html! { <Latency {report} /> },
+        Some(report) => html! { <Latency {report} is_brief=true /> },
         None if has_requests => durations(shown),
         None => remark(say::load::ABOUT.into()),
     };
@@ -81,7 +82,7 @@ fn percentiles(shown: &Shown) -> Html {
                     { row(&format!("Over {target}"), [slow_gets.to_string(), slow_puts.to_string()]) }
                 </tbody>
             </table>
-            { tag::hint(format!("The paper's target is {target} at p99.9. The percentiles leave out failed requests.")) }
+            { tag::hint(format!("The paper's target is {target} at p99.9. The percentiles leave out failed requests. {TOO_FEW_SAMPLES}")) }
         </>
     }
 }

@@ -89,8 +89,8 @@ impl Selection {
     pub(crate) fn open_tool(&mut self, tool: Tool) {
         (self.tool, self.why, self.inspection) = (Some(tool), None, Inspection::Marked);
         self.filling.clear();
-        // The other tools refer to the ring.
-        self.fill_window(tool == Tool::Settings);
+        // These are long lists, while the others refer to the ring.
+        self.fill_window(matches!(tool, Tool::Settings | Tool::Log));
     }
 
     pub(crate) fn show_view(&mut self, view: Tab) {
