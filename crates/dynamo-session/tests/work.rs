@@ -8,6 +8,7 @@ mod browser;
 mod edits;
 mod lecture;
 mod random;
+mod removal;
 
 use browser::{Fake, Tab};
 use dynamo_session::course::loose_notes::LooseNote;

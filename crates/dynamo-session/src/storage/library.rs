@@ -3,6 +3,7 @@
 
 mod entry;
 mod recent;
+mod removal;
 mod summary;
 
 use std::cmp::Reverse;
@@ -12,6 +13,8 @@ pub use entry::{Content, Entry, Kind, Revision, revision};
 
 /// The start of the names of entries.
 const ENTRY: &str = "document.";
+/// Before an ID: the mark that this document of an earlier release was imported.
+const IMPORTED: &str = "imported.";
 /// The ID of the document that free play resumes: in this tab, and in a new one.
 pub(crate) const FREE_PLAY: &str = "free-play";
 /// So many documents without a text of the user's are kept.
@@ -76,7 +79,7 @@ pub struct Library {
     pub(crate) storage: Box<dyn Storage>,
     /// Entries that the browser has refused, each with the stored version that it follows.
     unstored: Vec<(Version, Entry)>,
-    deleted: Vec<Listed>,
+    deleted: Vec<removal::Deleted>,
     /// Keeps the IDs of two tabs apart.
     nonce: u32,
     clock: u64,
@@ -84,6 +87,11 @@ pub struct Library {
 
 fn name(id: &str) -> String {
     format!("{ENTRY}{id}")
+}
+
+/// The key whose value is the ID of the last document that was given this entry's name.
+fn holder_key(entry: &Entry) -> String {
+    format!("name.{}", revision(&entry.name()))
 }
 
 impl Library {
@@ -123,7 +131,8 @@ impl Library {
 
     /// All documents, the one that was changed last first.
     pub fn list(&self) -> Vec<Listed> {
-        let (mut all, mut ids) = (self.deleted.clone(), self.ids(Scope::Browser));
+        let mut all: Vec<Listed> = self.deleted.iter().map(|it| it.row.clone()).collect();
+        let mut ids = self.ids(Scope::Browser);
         ids.retain(|it| !self.is_unstored(it));
         ids.extend(self.unstored.iter().map(|it| it.0.id.clone()));
         all.retain(|it| !ids.contains(&it.id));
@@ -164,6 +173,10 @@ impl Library {
         let base = self.take_unstored(&base.id).unwrap_or(base);
         let (id, is_kept) = (base.id.clone(), entry.is_kept);
         let version = self.put(base, entry);
+        if old.is_none() {
+            // Undo may have led to an earlier state of a deleted document.
+            self.reattach(&id, &version.id);
+        }
         if old.is_none_or(|it| it.is_kept && !is_kept) || version.id != id {
             self.evict(&version.id);
         }
@@ -175,7 +188,7 @@ impl Library {
     fn number(&self, id: &str, entry: &mut Entry) {
         let remark = entry.remark.clone();
         for number in 2_u32.. {
-            let key = format!("name.{}", revision(&entry.name()));
+            let key = holder_key(entry);
             let holder = self.storage.read(Scope::Browser, &key).and_then(|it| self.get(&it));
             if holder.is_none_or(|it| it.name() != entry.name()) {
                 self.storage.write(Scope::Browser, &key, id);
@@ -217,44 +230,11 @@ impl Library {
         }
     }
 
-    /// Removes a document, unless it has changed since this version.
-    pub fn withdraw(&mut self, version: &Version) {
-        if self.get(&version.id).is_some_and(|it| it.revision == version.revision) {
-            let base = self.take_unstored(&version.id).unwrap_or_else(|| version.clone());
-            if self.stored(&base.id).is_some_and(|it| it.revision == base.revision) {
-                self.storage.remove(Scope::Browser, &name(&base.id));
-            }
-        }
-    }
-
-    /// Deletes a document, which may make room for those that are not stored.
-    pub(crate) fn delete(&mut self, id: &str) {
-        let Some(entry) = self.get(id) else { return };
-        self.withdraw(&Version { id: id.into(), revision: entry.revision });
-        self.deleted.retain(|it| it.id != id);
-        self.deleted.push(Listed { id: id.into(), entry, status: Status::Deleted });
-        self.retry();
-    }
-
-    /// The document that was deleted last.
-    pub(crate) fn last_deleted(&self) -> Option<String> {
-        self.deleted.last().map(|it| it.id.clone())
-    }
-
-    /// Undoes a deletion.
-    pub(crate) fn restore(&mut self, id: &str) {
-        let Some(index) = self.deleted.iter().position(|it| it.id == id) else { return };
-        let Listed { id, entry, .. } = self.deleted.remove(index);
-        let id = if self.is_unstored(&id) { self.new_id() } else { id };
-        self.put(Version { id, revision: entry.revision }, entry);
-        self.storage.remove(Scope::Browser, recent::EVICTABLE);
-    }
-
     /// Adds what an earlier release has stored, unless it was added before. Returns its ID.
     pub(crate) fn import(&mut self, entry: Entry) -> String {
         let version = Version { id: entry.revision.to_string(), revision: entry.revision };
         // The old key stays for its release, so a mark keeps a deleted document from returning.
-        let mark = format!("imported.{}", version.id);
+        let mark = format!("{IMPORTED}{}", version.id);
         if self.storage.read(Scope::Browser, &mark).is_none() {
             if self.get(&version.id).is_none() {
                 self.write(Some(&version), entry);

@@ -22,6 +22,13 @@ pub struct Fake {
     clock: Rc<Cell<u64>>,
 }
 
+impl Fake {
+    /// All that the tabs share.
+    pub fn shared(&self) -> BTreeMap<String, String> {
+        self.areas[Scope::Browser as usize].borrow().clone()
+    }
+}
+
 impl Storage for Fake {
     fn names(&self, scope: Scope) -> Vec<String> {
         self.areas[scope as usize].borrow().keys().cloned().collect()

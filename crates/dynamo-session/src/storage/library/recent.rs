@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use super::{FREE_PLAY, Library, RECENT, Scope, name};
+use super::{FREE_PLAY, Library, RECENT, Scope};
 use crate::sort::InOrder;
 
 /// The IDs of the documents that can be evicted, so that a click need not read all others. If two tabs
@@ -26,7 +26,7 @@ impl Library {
             count += usize::from(is_stored);
             let is_resumed = resumed.iter().flatten().any(|it| it == id);
             if count > RECENT && is_stored && !is_resumed && entry.content().is_ok() {
-                self.storage.remove(Scope::Browser, &name(id));
+                self.remove(id);
             } else {
                 left = left + id + " ";
             }
