@@ -2,17 +2,22 @@
 //!
 //! The text is the end of a file with branches: what follows the lesson's own script.
 
-use dynamo_sim::{Place, Saved, Script, Tree};
+use dynamo_sim::{Command, Moment, Place, Saved, Script, Tree};
 
 use super::Session;
 use crate::document::Edit;
 use crate::trace::order;
 
-/// A script with the commands that the shown branch of a file adds to its trunk, and no other branch.
+/// The commands that the shown branch of a file adds to its trunk.
+fn moves(file: &Saved) -> Vec<(Moment, Command)> {
+    let [added, _] = file.tree.apart(file.shown, Place::Trunk);
+    added.into_iter().filter_map(order::timed).collect()
+}
+
+/// A script with the [`moves`] of a file, and no other branch.
 fn grafted(trunk: Script, file: &Saved) -> Option<(Tree, Place)> {
     let (mut tree, mut place) = (Tree::new(trunk), Place::Trunk);
-    let [added, _] = file.tree.apart(file.shown, Place::Trunk);
-    for (at, command) in added.into_iter().filter_map(order::timed) {
+    for (at, command) in moves(file) {
         place = tree.act(place, at, command).ok()?;
     }
     Some((tree, place))
@@ -41,6 +46,16 @@ impl Session {
     pub fn homework(&self) -> Option<String> {
         let study = self.document.followed_lesson().filter(|study| study.is_at_exercise())?;
         (!self.is_lecture() && !self.is_trial()).then(|| format!("{}.{}", study.id, study.step + 1))
+    }
+
+    /// The student's commands in the open exercise, wherever the playhead is.
+    pub(crate) fn attempt_moves(&self) -> Vec<(Moment, Command)> {
+        if self.has_attempt() { moves(&self.autosave()) } else { Vec::new() }
+    }
+
+    /// Whether the student's own attempt has reached the goal at the playhead.
+    pub(crate) fn has_solved(&self) -> bool {
+        self.has_attempt() && self.is_step_over()
     }
 
     /// The attempt at the result of its last action, unless it has reached the goal.

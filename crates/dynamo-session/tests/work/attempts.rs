@@ -16,6 +16,7 @@ use crate::integration::driver::{command, script};
 
 const MERGE: &str = "#lesson=the-item-that-comes-back&step=5";
 const GET: &str = "c1 get basket";
+const SOLVING_PUT: &str = "c1 put basket \"eggs, jam\"";
 
 fn student(hash: &str) -> Tab {
     Tab::load(Fake::default(), hash, Arrival::Visit)
@@ -70,7 +71,7 @@ fn an_attempt_returns_with_its_exercise_and_is_no_document() {
 #[test]
 fn a_reload_during_the_last_move_plays_it_again() {
     let mut tab = student(MERGE);
-    tab.command(GET).change(|session| session.reduce(command("c1 put basket \"eggs, jam\"")));
+    tab.command(GET).change(|session| session.reduce(command(SOLVING_PUT)));
     assert!(results(tab.reload(Arrival::Reload)).right.is_empty());
     assert_eq!(results(tab.change(Session::at_result)).right, [5]);
     assert!(stored(&tab).is_empty());
@@ -121,4 +122,31 @@ fn an_old_link_keeps_its_attempt_after_the_teachers_edit() {
     teacher.change(|session| session.adding_steps(Some(0))).command("c1 get ledger");
     tab.reload(Arrival::Reload).command(SOLUTION[1]).command(SOLUTION[2]);
     assert_eq!(results(&tab).right, [7]);
+}
+
+#[test]
+fn moving_the_playhead_of_an_older_tab_writes_nothing() {
+    for moves in [&[GET][..], &[GET, SOLVING_PUT]] {
+        let mut older = student(MERGE);
+        for line in moves {
+            older.command(line);
+        }
+        let end = older.session.playhead();
+        older.another().follow(MERGE).command("crash n5");
+        let newer = older.storage.shared();
+        older.act(Playback::Rewind).act(Playback::Toggle).act(Playback::Pause);
+        assert_eq!(older.storage.shared(), newer);
+        assert_eq!(older.act(Playback::Seek(end)).storage.shared(), newer);
+    }
+}
+
+#[test]
+fn a_move_in_an_older_tab_is_stored() {
+    let [restart, give_up] = [Reader::StartsOver, Reader::GivesUp].map(Action::Read);
+    for action in [command("crash n4"), command(SOLVING_PUT), Action::Undo, restart, give_up] {
+        let mut older = student(MERGE);
+        older.command(GET).another().follow(MERGE).command("crash n5");
+        let resumed = script(&older.act(action).another().follow(MERGE).session);
+        assert!(!resumed.contains("crash n5"), "{resumed}");
+    }
 }

@@ -1,6 +1,6 @@
 //! Stores the attempt at the open exercise, and resumes it whenever that exercise is opened again.
 
-use dynamo_sim::Place;
+use dynamo_sim::{Command, Moment, Place};
 
 use super::Workspace;
 use crate::document::Handle;
@@ -14,8 +14,11 @@ const ATTEMPT: &str = "attempt.";
 pub(super) struct OpenExercise {
     document: Handle,
     name: String,
-    /// Its attempt in this tab. Only a change is stored, so an idle tab deletes nobody's work.
-    attempt: Option<String>,
+    /// The student's commands in this tab. Only a change of them is stored, so that a tab which is
+    /// idle or merely plays overwrites nobody's work.
+    moves: Vec<(Moment, Command)>,
+    /// Whether those commands have reached the goal. Watching that again is no news.
+    is_solved: bool,
 }
 
 impl Workspace {
@@ -25,27 +28,33 @@ impl Workspace {
         let (document, name) = (session.handle(), format!("{ATTEMPT}{homework}"));
         let has_acted =
             self.last.as_ref().is_some_and(|(old, _)| old.tree != session.document.tree);
-        let attempt = match before.filter(|open| open.document == document && open.name == name) {
-            // Frames of playback change nothing that is stored.
-            Some(open) if session.player.is_playing() && !has_acted => open.attempt,
-            Some(open) => {
-                let attempt = session.attempt_text();
-                if attempt != open.attempt {
-                    self.keep(&name, attempt.as_deref().unwrap_or_default());
+        self.exercise =
+            Some(match before.filter(|open| open.document == document && open.name == name) {
+                // Frames of playback change nothing that is stored.
+                Some(open) if session.player.is_playing() && !has_acted => open,
+                Some(mut open) => {
+                    let (moves, is_solved) = (session.attempt_moves(), session.has_solved());
+                    if moves != open.moves || is_solved && !open.is_solved {
+                        self.keep(&name, &session.attempt_text().unwrap_or_default());
+                        (open.moves, open.is_solved) = (moves, is_solved);
+                    }
+                    open
                 }
-                attempt
-            }
-            None => {
-                if session.document.place == Place::Trunk
-                    && let Some(text) = self.read(Scope::Browser, &name)
-                    && let Some(resumed) = session.with_attempt(&text)
-                {
-                    session = resumed;
+                None => {
+                    if session.document.place == Place::Trunk
+                        && let Some(text) = self.read(Scope::Browser, &name)
+                        && let Some(resumed) = session.with_attempt(&text)
+                    {
+                        session = resumed;
+                    }
+                    OpenExercise {
+                        document,
+                        name,
+                        moves: session.attempt_moves(),
+                        is_solved: session.has_solved(),
+                    }
                 }
-                session.attempt_text()
-            }
-        };
-        self.exercise = Some(OpenExercise { document, name, attempt });
+            });
         session
     }
 
