@@ -93,7 +93,8 @@
     try {
       const response = await fetch(location.href, { method: "HEAD", cache: "no-store", redirect: "manual", signal: AbortSignal.timeout(15_000) });
       if (response.status < 500) usualStatus ??= response.status;
-      if (response.ok || response.status === usualStatus) return wasReachable = true;
+      // After an activity's closing date, Moodle hides its files but still stores commits.
+      if (response.ok || [usualStatus, 404].includes(response.status)) return wasReachable = true;
     } catch {
       // No response.
     }

@@ -46,9 +46,9 @@ function player(record, flag) {
 
 // Serves a package's files. `outage` is "errors" while commits get a 503, "login" while every request is
 // redirected, "dropped" while commits lose their connection, and "silence" while all requests do.
-// `record` is what the server has stored.
+// `record` is what the server has stored. While `isClosed`, as after the closing date, it refuses only files.
 export async function moodle(files, record = {}, flag = "mod_scorm_useBeaconAPI") {
-  const site = { record, outage: undefined };
+  const site = { record, outage: undefined, isClosed: false };
   const server = createServer(async (request, response) => {
     const name = new URL(request.url, "http://localhost").pathname.slice(1);
     const changes = name === "commit" && await json(request).catch(() => ({}));
@@ -58,6 +58,7 @@ export async function moodle(files, record = {}, flag = "mod_scorm_useBeaconAPI"
     if (changes && site.outage) return response.writeHead(503).end();
     for (const [name, value] of Object.entries(changes)) record[name] = String(value);
     if (changes) return response.end("true");
+    if (site.isClosed) return response.writeHead(404).end();
     response.writeHead(200, { "content-type": name.endsWith(".js") ? "text/javascript" : "text/html", "cache-control": "no-store" });
     const course = `<!doctype html><title>Course</title><script>(${player})(${JSON.stringify(record)}, "${flag}")</script>
       <iframe src="index.html" width="1000" height="700"></iframe>`;

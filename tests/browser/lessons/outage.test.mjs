@@ -197,3 +197,22 @@ hostJourney("an answer that a hidden tab sent during an outage is sent again whe
     await until(() => String(grade(site)) === String(expected(10)));
   });
 });
+
+hostJourney("after the closing date, work is saved without a warning, and an outage still gets one", async (visit) => {
+  await attend(visit, { files }, async ({ site, page, launcher, lesson, fail, warning }) => {
+    await page.context().unrouteAll();
+    await launcher.waitForFunction(() => performance.getEntriesByType("resource").some((it) => it.initiatorType === "fetch"), null, { polling: 20 });
+    site.isClosed = true;
+    await Promise.all([page.waitForResponse((it) => it.status() === 404), report(lesson, 6)]);
+    await launcher.evaluate(() => fetch("scorm.js").then(() => {}));
+    assert.deepEqual([await warning.count(), grade(site)], [0, expected(6)]);
+    for (const [index, outage] of ["errors", "login", "dropped", "silence"].entries()) {
+      await fail(outage);
+      await report(lesson, 7 + index);
+      await warning.waitFor();
+      await fail();
+      await warning.waitFor({ state: "detached" });
+      assert.deepEqual(grade(site), expected(7 + index), outage);
+    }
+  });
+});
