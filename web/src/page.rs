@@ -14,6 +14,7 @@ mod header;
 mod help;
 mod interruption;
 mod keyboard;
+mod merge;
 mod notices;
 mod paper;
 mod regions;

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { unzipSync } from "fflate";
 import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { answer, button, card, clean, more, notice, step, tool, useSecondFallback } from "../helpers/page.mjs";
+import { answer, button, card, clean, more, notice, readAndGoOn, step, tool, useSecondFallback } from "../helpers/page.mjs";
 import { hosted } from "../helpers/hosted.mjs";
 import { platform, recorded } from "../helpers/scorm.mjs";
 import { BASE, opened } from "../helpers/support.mjs";
@@ -83,7 +83,7 @@ journey("the link, the iframe, the HTML file and the SCORM package each contain 
   await offline.context().close();
   await hosted(visit, platform(zip), async (host, frame) => {
     await isWhole(frame);
-    await button(frame, "Next").click();
+    await readAndGoOn(frame);
     await host.waitForFunction(() => window.API.cmi.core.lesson_status === "completed");
     assert.equal((await recorded(host)).core.score.raw, "100");
   });
@@ -116,7 +116,7 @@ journey("a lesson with named nodes is applied and played", FREE, async ({ page }
   for (const name of ["A", "C"]) await lesson(page).getByRole("checkbox", { name, exact: true }).check();
   await button(page, "Submit").click();
   await lesson(page).getByText("Incorrect: you need all right options and no others.").waitFor();
-  await button(page, "Next").click();
+  await readAndGoOn(page);
   await step(page);
   await page.getByRole("heading", { name: "Review questions" }).waitFor();
 });

@@ -82,7 +82,9 @@ async function walk([fragments, end]) {
         if (isExercise) await until(`${name}, step ${step}`, () => document.body.innerText.includes("Goal reached."));
         await check(`${name}, after step ${step}`);
       }
-      (await until(`${name}, step ${step}`, () => named("Next"))).click();
+      const next = await until(`${name}, step ${step}`, () => named("Next"));
+      one(".lesson-body").scrollTo(0, one(".lesson-end").offsetTop);
+      next.click();
       await rendered();
     }
   };

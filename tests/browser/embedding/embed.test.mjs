@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { eventually } from "../helpers/expect.mjs";
 import { frames, whileHeld } from "../helpers/frame-clock.mjs";
 import { hostJourney, journey } from "../helpers/journey.mjs";
-import { button, cleanInBothThemes, fits, menu, moment, notice, rested } from "../helpers/page.mjs";
+import { button, cleanInBothThemes, fits, menu, moment, notice, readAndGoOn, rested } from "../helpers/page.mjs";
 import { sample } from "../helpers/released.mjs";
 import { begun, openTab, serveText } from "../helpers/support.mjs";
 
@@ -78,7 +78,7 @@ for (const [width, height] of [[320, 480], [480, 400], [700, 400]]) {
     await rested(page);
     assert.ok(await seen(ring(page)) > 0.5);
     assert.equal(await seen(button(page, "Next")), 1);
-    await button(page, "Next").click();
+    await readAndGoOn(page);
     await page.getByRole("heading", { name: "A node crashes" }).waitFor();
     assert.equal(await seen(heading), 1);
   });

@@ -215,9 +215,14 @@ export async function step(page) {
     await page.evaluate((end) => dynamo.seek(end), END);
     await page.getByText("Goal reached.").waitFor();
   }
-  // In a low panel, Next first scrolls to the conclusion.
+  await readAndGoOn(page);
+}
+
+// Goes to the next step of a lesson. In a low panel, Next alone would first scroll to the end of the text.
+export async function readAndGoOn(page) {
+  await button(page, "Next").waitFor();
   await page.locator(".lesson-end").evaluate((end) => end.parentElement.scrollTo(0, end.offsetTop));
-  await next.click();
+  await button(page, "Next").click();
 }
 
 // Solves the exercise of "Hinted handoff".

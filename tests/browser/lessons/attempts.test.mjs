@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { hostJourney } from "../helpers/journey.mjs";
-import { button, settled, step, useSecondFallback } from "../helpers/page.mjs";
+import { button, readAndGoOn, settled, step, useSecondFallback } from "../helpers/page.mjs";
 import { solveClocks, statement } from "../helpers/problems.mjs";
 import { platform, responded } from "../helpers/scorm.mjs";
 import { eachSeed, randomIntegers } from "../helpers/seeds.mjs";
@@ -68,7 +68,7 @@ const ACTIVITIES = {
 
 /** @param {Frame} frame */
 async function next(frame) {
-  await button(frame, "Next").click();
+  await readAndGoOn(frame);
   await settled(frame);
 }
 

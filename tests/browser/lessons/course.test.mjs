@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { button, clean, END, go, rested, seek, text, tool, useSecondFallback } from "../helpers/page.mjs";
+import { button, clean, END, go, rested, seek, settled, text, tool, useSecondFallback } from "../helpers/page.mjs";
 import { opened } from "../helpers/support.mjs";
 
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
@@ -88,6 +88,8 @@ journey("a phone shows a task with its controls, both shares of a chart, and the
   await go(page, "lesson=the-hint-that-comes-home&step=3");
   await button(page, "c1 repeats its put").tap();
   for (const verdict of [".is-wrong", ".is-right"]) await expect(page.locator(`.lesson-answers > li:has(${verdict})`)).toBeInViewport(WHOLE);
+  await go(page, "lesson=one-difference-among-many-keys&step=5");
+  await expect(page.locator(".figure").getByText("B: milk, bread").first()).toBeInViewport(WHOLE);
   await go(page, "lesson=one-difference-among-many-keys&step=6");
   await expect(page.locator(".stage-field")).toContainText(/key\s*basket/);
   await go(page, "lesson=one-request-in-a-thousand&step=4");
@@ -107,6 +109,8 @@ journey("an attempt survives a reload with its merge and its fields, and Next sk
   await expect(page.locator(".has-siblings").getByText("milk, eggs, jam")).toBeInViewport(WHOLE);
   await value.fill("eggs");
   await button(page, "Merge siblings").tap();
+  await expect(page.locator(".merge").getByText(/have both changed “milk, eggs, bread”/)).toBeInViewport(WHOLE);
+  await expect(page.locator(".merge-brief blockquote")).toHaveCount(0);
   await button(page, "Edit as text").tap();
   await page.locator("#merge-text").fill("eggs, jam");
   await page.reload();
@@ -125,4 +129,25 @@ journey("an attempt survives a reload with its merge and its fields, and Next sk
   await expect(conclusion).toBeInViewport(WHOLE);
   await button(page, "Next").tap();
   await page.getByRole("heading", { name: "Semantic reconciliation" }).waitFor();
+});
+
+journey("Next scrolls to the end of an explanation before it leaves", { hash: "#lesson=what-a-vector-clock-knows&step=6", viewport: { width: 640, height: 300 } }, async ({ page }) => {
+  const end = page.locator(".lesson-body > .text-blocks > *").last();
+  await expect(end).not.toBeInViewport(WHOLE);
+  await button(page, "Next").click();
+  await expect(page.locator(".lesson-place")).toContainText("· 6 of");
+  await expect(end).toBeInViewport(WHOLE);
+});
+
+journey("the tour's merge has the text that it covers, and only then", { hash: "#chapter=conflicts", ...PHONE }, async ({ page }) => {
+  for (await rested(page); await page.locator(".merge").count() === 0;) {
+    await page.locator(".next").tap();
+    await settled(page);
+    await button(page, "Pause").waitFor({ state: "detached" });
+  }
+  const brief = page.locator(".merge-brief");
+  await expect(brief).toHaveText(await page.locator(".tour-text").textContent());
+  await expect(brief).toBeInViewport(WHOLE);
+  await page.setViewportSize({ width: 1280, height: 585 });
+  await expect(brief).toHaveCount(0);
 });

@@ -6,7 +6,7 @@ import { controlNames, follow, row } from "../helpers/exercises.mjs";
 import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
 import { markdown, NAMES } from "../helpers/lessons.mjs";
-import { button, END, go, seek, step } from "../helpers/page.mjs";
+import { button, END, go, seek } from "../helpers/page.mjs";
 
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
 const VERDICT = ".lesson-answers > li";
@@ -29,6 +29,17 @@ async function predictWrongly(page, section) {
   await seek(page, END);
   await page.getByText("Incorrect", { exact: true }).waitFor();
   await inView(page, `${VERDICT}, ${CONCLUSION}`);
+  await button(page, "Next").click();
+}
+
+async function readExplanation(page, section) {
+  const text = ".lesson-body > h2, .lesson-body > .text-blocks > *";
+  if (/^until /m.test(section)) {
+    await inView(page, text);
+    await button(page, "See what happens").click();
+    await seek(page, END);
+  }
+  await inView(page, text);
   await button(page, "Next").click();
 }
 
@@ -62,7 +73,7 @@ async function walk(page, name) {
       await isAt(number);
       if (isExercise(section)) await solve(page, section);
       else if (section.includes("\n- [x]")) await predictWrongly(page, section);
-      else await step(page);
+      else await readExplanation(page, section);
     });
   }
   await page.getByRole("heading", { name: "Review questions" }).waitFor();

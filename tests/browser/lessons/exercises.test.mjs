@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { controlNames, follow, row } from "../helpers/exercises.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { button, clean, tool } from "../helpers/page.mjs";
+import { button, clean, readAndGoOn, tool } from "../helpers/page.mjs";
 
 // A teacher's clicks, the result that they produce, the controls, and a student's clicks.
 const OWN = [
@@ -37,6 +37,6 @@ journey("a teacher's exercise has controls for the clicks of its solution", { ha
     await follow(page, clicks);
     await more?.(page);
     await page.getByText("Goal reached.").waitFor();
-    await button(page, "Next").click();
+    await readAndGoOn(page);
   }
 });

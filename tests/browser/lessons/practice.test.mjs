@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { hostJourney, journey } from "../helpers/journey.mjs";
-import { button, clean, fits, notice, onRing, text, tool } from "../helpers/page.mjs";
+import { button, clean, fits, notice, onRing, readAndGoOn, text, tool } from "../helpers/page.mjs";
 import { solveClocks, statement } from "../helpers/problems.mjs";
 import { hosted, spliceHost } from "../helpers/hosted.mjs";
 import { platform, recorded, responded } from "../helpers/scorm.mjs";
@@ -30,7 +30,7 @@ journey("a problem shows nothing of its run until it is answered, and keeps its 
   await onRing(page, "n5").waitFor();
   assert.match(await page.locator(".views").innerText(), /hint for n6/);
   await clean(page, "an answered problem");
-  await button(page, "Next").click();
+  await readAndGoOn(page);
   await page.getByRole("heading", { name: "Your score: 100%" }).waitFor();
   await button(page, "New problems").click();
   await button(page, "Submit").waitFor();
@@ -138,9 +138,9 @@ journey("a SCORM package gives each attempt its own problems, and reports each a
   const { suspend_data, interactions } = anna;
   const later = await attend({ core: { student_id: "anna", score: { raw: "50" } }, suspend_data, interactions }, async (frame) => {
     await frame.getByText("You earned 1 of 1 point.").waitFor();
-    await button(frame, "Next").click();
+    await readAndGoOn(frame);
     await solveClocks(frame, 1);
-    await button(frame, "Next").click();
+    await readAndGoOn(frame);
     await frame.getByRole("heading", { name: "Your score: 50%" }).waitFor();
   });
   const reported = Object.values(later.interactions);

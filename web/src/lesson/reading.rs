@@ -16,6 +16,7 @@ const HEIGHT: &str = "--point";
 
 const BODY: &str = ".lesson-body";
 const END: &str = ".lesson-end";
+const GOAL: &str = ".lesson-goal";
 const CONTROLS: &str = ".lesson-goal .exercise";
 /// The ring has room only for excerpts of them.
 const SIBLINGS: &str = ".lesson-goal .has-siblings";
@@ -40,7 +41,7 @@ pub fn use_reading_place(text: &NodeRef, now: ((Rc<str>, usize, bool), bool, boo
         request_height(is_new || *is_over);
         if is_new {
             rewind(&text);
-        } else if find(".lesson-goal").is_some() {
+        } else if find(GOAL).is_some() {
             reveal(".lesson-hints > :last-child", ".lesson-hints > :last-child");
         } else {
             reveal(VERDICT, END);
@@ -70,17 +71,22 @@ pub fn KeptInView(KeptInViewProps { children }: &KeptInViewProps) -> Html {
     html! { <div class="lesson-controls" ref={node}>{ children.clone() }</div> }
 }
 
-/// Scrolls on if the text after a verdict is cut off, and returns whether it has.
+/// Scrolls on if the text of the step is cut off, and returns whether it has.
 pub fn read_on() -> bool {
     let Some((body, hidden)) = find(BODY).zip(hidden(END)) else { return false };
-    // Less than its height, so that the reader keeps their place.
-    let page = f64::from(body.client_height()) - 3.0 * GAP;
-    let has_scrolled = hidden > 1.5 * GAP && scroll(&body, hidden.min(page));
+    // An exercise that already has its result ends in controls, which nobody has to read.
+    let is_cut_off = hidden > 1.5 * GAP && find(GOAL).is_none();
+    let has_scrolled = is_cut_off && scroll(&body, hidden.min(page_height(&body)));
     if has_scrolled {
         // Not every click moves the focus, and `focus.js` would scroll back to a focused heading.
         focus_first(".lesson-actions > .is-main");
     }
     has_scrolled
+}
+
+/// Less than the height of the text's panel, so that the reader keeps their place.
+fn page_height(body: &Element) -> f64 {
+    f64::from(body.client_height()) - 3.0 * GAP
 }
 
 /// How far the text has to scroll to show the end of a part.
@@ -95,17 +101,23 @@ fn scroll(body: &Element, distance: f64) -> bool {
     body.scroll_top() != before
 }
 
-/// Scrolls to the `last` part, as far as the start of the `first` stays in view.
+/// Scrolls to the `last` part, as far as the start of the `first` stays in view. Without a `first`,
+/// it passes over nothing that was not yet visible.
 fn reveal(first: &str, last: &str) -> Option<bool> {
-    let most = top(first).unwrap_or(f64::INFINITY) - top(BODY)? - GAP;
-    Some(scroll(&find(BODY)?, hidden(last)?.min(most)))
+    let body = find(BODY)?;
+    let most = match top(first) {
+        Some(first) => first - top(BODY)? - GAP,
+        None => page_height(&body),
+    };
+    Some(scroll(&body, hidden(last)?.min(most)))
 }
 
-/// The height of a task with its controls, or of a verdict with its conclusion, and of the buttons.
+/// The height of the buttons and of a task with its controls, a verdict with its conclusion, or else
+/// the whole text.
 fn needed_height() -> Option<f64> {
+    let start = top(BODY)? - f64::from(find(BODY)?.scroll_top());
     let text = match bottom(CONTROLS) {
         Some(controls) => {
-            let start = top(BODY)? - f64::from(find(BODY)?.scroll_top());
             // After a move, the heading makes way.
             let start = if find(".lesson-feedback").is_some() {
                 bottom(".lesson-body > h2")?
@@ -114,7 +126,7 @@ fn needed_height() -> Option<f64> {
             };
             bottom(SIBLINGS).unwrap_or(controls) - start
         }
-        None => bottom(END)? - top(VERDICT)? + GAP,
+        None => bottom(END)? - top(VERDICT).map_or(start, |verdict| verdict - GAP),
     };
     Some(text + GAP + f64::from(find(".lesson-actions")?.client_height()) + 2.0)
 }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use dynamo_lessons::{Act, Inline, Step};
+use dynamo_lessons::{Act, Block, Inline, Step};
 use dynamo_session::course::progress::lessons;
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::{Reader, Study};
@@ -99,7 +99,13 @@ pub fn LessonStep(props: &StepProps) -> Html {
         }
         </>
     };
-    let class = classes!("lesson", (is_first && study.step == 0).then_some("is-opening"));
+    let is_still = study.practice.is_none()
+        && lesson.steps.get(study.step).is_some_and(|step| step.act == Act::Read);
+    let class = classes!(
+        "lesson",
+        is_still.then_some("plays-nothing"),
+        (is_first && study.step == 0).then_some("is-opening")
+    );
     let article = |content: Html| html! { <article ref={&text} class={class.clone()} data-say="text" data-say-id={&place}>{ content }</article> };
     let framed = |body: Html, buttons: Html, exit: Html| {
         // `shell.css` shows the exit in one of its two places.
@@ -200,10 +206,10 @@ fn on(dispatch: &Dispatch, step: &Step, study: &Study, is_over: bool, is_playing
     };
     // Not `disabled`, which would drop the keyboard focus while the step plays.
     let is_waiting = is_playing && !is_over;
-    let (dispatch, has_verdict) = (dispatch.clone(), is_over && study.prediction.is_some());
+    let dispatch = dispatch.clone();
     let onclick = (!is_waiting).then(|| {
         Callback::from(move |_: MouseEvent| {
-            if !(has_verdict && read_on()) {
+            if !(is_over && read_on()) {
                 dispatch.dispatch(Action::Read(reader.clone()));
             }
         })
@@ -252,4 +258,13 @@ fn goal(dispatch: &Dispatch, step: &Step, study: &Study, points: Html, controls:
             { points }
         </div>
     }
+}
+
+/// The text of a step and its first `tips`, without any control.
+pub fn task(step: &Step, tips: usize) -> Html {
+    let mut blocks = step.text.clone();
+    for tip in step.hints.iter().take(tips) {
+        blocks.push(Block::Quote(vec![Block::Paragraph(tip.clone())]));
+    }
+    html! { <Text {blocks} /> }
 }

@@ -27,9 +27,10 @@ use open_link::OpenLink;
 use super::card::card;
 use super::clicker;
 use super::dialogs::{Open, dialog};
+use super::merge::merge_table;
 use super::notices::Notices;
 use super::regions::{self, Desk, More, Regions, Room, Wanted};
-use super::ring::{RingArea, merge_table};
+use super::ring::RingArea;
 use super::shell::{Parts, region, shell};
 use super::tools::{self, Tools};
 use crate::adapters::address;
@@ -254,7 +255,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
                 { quorums }
             </div>
         },
-        merge: merge_table(shown),
+        merge: merge_table(session, shown, &regions),
         notice: notes.unwrap_or_default(),
         actions: html! {
             if has_row {

@@ -14,9 +14,10 @@ use super::desk::{desk, totals};
 use super::dialogs::{self, Open, dialog};
 use super::header::Header;
 use super::interruption;
+use super::merge::merge_table;
 use super::notices::{Notices, use_unstored_progress};
 use super::regions::{Desk, Part, Regions, Room, Wanted};
-use super::ring::{RingArea, merge_table};
+use super::ring::RingArea;
 use super::shell::{Parts, shell};
 use super::tools::{self, Tools};
 use crate::adapters::back::use_back_button;
@@ -123,7 +124,7 @@ pub fn Page(props: &PageProps) -> Html {
         ring: html! {
             if !wanted.is_text_only { <RingArea session={session.clone()} shown={shown.clone()} {is_counted} notes={below_ring} /> }
         },
-        merge: merge_table(shown),
+        merge: merge_table(session, shown, &regions),
         notice: html! { <>{ notes.unwrap_or_default() }<ClusterStatus {status} place={Place::Stage} /></> },
         views: views.or(totals.map(|it| pane("", it, Html::default()))).unwrap_or_default(),
         chart: shown

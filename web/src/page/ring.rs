@@ -15,7 +15,6 @@ use dynamo_words as say;
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::panels::merge::MergeTable;
 use crate::platform::skip;
 use crate::stage::captions::Captions;
 use crate::stage::notes::Notes;
@@ -57,11 +56,6 @@ pub struct Power {
     pub on_switch: Callback<Command>,
     /// The nodes whose commands have yet to play.
     pub waiting: Vec<NodeId>,
-}
-
-/// The merge table, if it is open.
-pub fn merge_table(shown: &Shown) -> Html {
-    html! { if let Some(merging) = shown.merging.clone() { <MergeTable shown={shown.clone()} {merging} /> } }
 }
 
 /// The ring and its caption.

@@ -16,7 +16,7 @@ use dynamo_session::merge::unmerged;
 use dynamo_session::session::{Action, Merge};
 use dynamo_session::shown::Shown;
 use dynamo_words as say;
-pub use form::MergeTable;
+pub use form::{Brief, MergeTable};
 use yew::prelude::*;
 
 use crate::state::store::Dispatch;

@@ -137,7 +137,7 @@ pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html
 }
 
 /// A text with chips for its versions, and links for its terms.
-fn marked_up(shown: &Shown, text: &str) -> Html {
+pub fn marked_up(shown: &Shown, text: &str) -> Html {
     let text = unbroken(text);
     let drawn = |name: &str, has_value: bool| {
         let key = shown.focus.as_ref()?;

@@ -29,6 +29,17 @@ use crate::state::store::use_dispatch;
 const EXCERPT: usize = 140;
 /// Where the user decides what is still open.
 const OPEN: &str = ".merge .is-open input, .merge .is-open textarea, #merge-text";
+/// In a lower form, the cards need the room, and a [`Brief`] starts folded; in pixels.
+const HEIGHT_FOR_BRIEF: f64 = 576.0;
+
+/// The task of an exercise, or the text of the tour.
+#[derive(PartialEq)]
+pub struct Brief {
+    /// What stays visible when it is folded.
+    pub heading: String,
+    /// The rest.
+    pub text: Html,
+}
 
 /// The props of [`MergeTable`].
 #[derive(PartialEq, Properties)]
@@ -37,11 +48,13 @@ pub struct MergeTableProps {
     pub shown: Shown,
     /// The open merge.
     pub merging: Merging,
+    /// The text that the merge covers.
+    pub brief: Option<Brief>,
 }
 
 /// The siblings side by side, the result, and what it loses.
 #[component]
-pub fn MergeTable(MergeTableProps { shown, merging }: &MergeTableProps) -> Html {
+pub fn MergeTable(MergeTableProps { shown, merging, brief }: &MergeTableProps) -> Html {
     let Merging { read, key, ancestry, draft, .. } = merging;
     let (dispatch, node) = (use_dispatch(), use_node_ref());
     let (unfolded, was_submitted) = (use_state_eq(Vec::new), use_state_eq(|| false));
@@ -57,7 +70,7 @@ pub fn MergeTable(MergeTableProps { shown, merging }: &MergeTableProps) -> Html 
         paused_at.and_then(|_| Outlook::of(&session, read.client, key, &puts))
     });
     let outlook = (*outlook).as_ref();
-    let (width, _) = use_size(&node);
+    let (width, height) = use_size(&node);
     // A small embed scrolls as a whole, and the button that opened the merge was at its end.
     use_effect_with((node.clone(), width > 0.0), |(node, _)| rewind(node));
     // The layout depends only on the siblings, so that no choice or typed letter changes it.
@@ -141,6 +154,9 @@ pub fn MergeTable(MergeTableProps { shown, merging }: &MergeTableProps) -> Html 
     html! {
         <form id="merge-form" ref={node} class={classes!("merge", "pane", layout.class())} tabindex="-1" data-next={next} aria-label={say::merge::NAME} {onsubmit} {onkeydown}>
             <div class="pane-body">
+                if let Some(brief) = brief {
+                    <details class="fold merge-brief" open={height >= HEIGHT_FOR_BRIEF}><summary>{ &brief.heading }</summary>{ brief.text.clone() }</details>
+                }
                 <div class="merge-title">
                     <h2 tabindex="-1" data-focus="merge" data-say="text">{ title }</h2>
                     { div("merge-ancestor", None, ancestor(merging, &cards.choose, &chip_of)) }
