@@ -3,8 +3,9 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { hostJourney, journey } from "../helpers/journey.mjs";
-import { button, clean, END, seek, step, tool, useSecondFallback } from "../helpers/page.mjs";
+import { button, clean, END, readAndGoOn, seek, step, tool, useSecondFallback } from "../helpers/page.mjs";
 import { hosted } from "../helpers/hosted.mjs";
+import { markdown } from "../helpers/lessons.mjs";
 import { platform, recorded } from "../helpers/scorm.mjs";
 import { BASE, begun, DIST } from "../helpers/support.mjs";
 
@@ -96,8 +97,19 @@ hostJourney("SCORM: a copy in the playground and the next lesson say that they a
 hostJourney("SCORM: a student who returns to a solved exercise can go on", async (visit) => {
   await hosted(visit, platform(ZIP, { suspend_data: JSON.stringify({ step: 5, right: [5], best: 0.5 }) }), async (_, frame) => {
     await frame.getByText("You have already solved this exercise.").waitFor();
-    await button(frame, "Next").click();
+    await readAndGoOn(frame);
     await frame.getByRole("heading", { name: "Your score: 100% so far" }).waitFor();
+  });
+});
+
+hostJourney("SCORM: after an edit has moved a solved exercise, the ending leads to it", async (visit) => {
+  const state = { step: 6, is_done: true, right: [4, 101], responses: { 101: "b,d" }, best: 0.5 };
+  await hosted(visit, platform(ZIP, { suspend_data: JSON.stringify(state) }), async (page, frame) => {
+    await frame.getByText("so it has 50% for now").waitFor();
+    await button(frame, "Go to the open task").click();
+    await useSecondFallback(frame);
+    await page.waitForFunction(() => window.API.cmi.core.lesson_status === "completed");
+    assert.equal((await recorded(page)).core.score.raw, "100");
   });
 });
 
@@ -205,7 +217,7 @@ hostJourney("SCORM: hints and the question count, a prediction does not, and eac
     await button(frame, "Give me a tip").click();
     await frame.getByText("Worth 0.75 of 1 point.").waitFor();
     await useSecondFallback(frame);
-    await button(frame, "Next").click();
+    await readAndGoOn(frame);
     await page.waitForFunction(() => JSON.parse(window.API.cmi.suspend_data).is_done);
     assert.equal((await recorded(page)).core.lesson_status, "incomplete");
     for (const name of [/^The hint records/, /^The hint is kept/]) await frame.getByRole("checkbox", { name }).check();
@@ -230,7 +242,12 @@ journey("one of two right options is not enough, and the score survives a reload
   await page.getByText("Missed").waitFor();
   await page.getByRole("row", { name: "Question 1 0 of 1" }).waitFor();
   await tool(page, "Lessons");
+  await button(page, "Reset lesson progress").press("Enter");
+  await button(page.getByRole("dialog"), "Close").press("Enter");
+  await page.getByRole("button", { name: /^2\. .*score/ }).waitFor();
   await button(page, "Reset lesson progress").click();
+  await button(page, "Erase all progress").click();
+  await page.getByRole("dialog").waitFor({ state: "detached" });
   await button(page, "Close").click();
   await page.getByRole("row", { name: "Question 1 not answered" }).waitFor();
 });
@@ -241,4 +258,19 @@ journey("a prediction closes when Play has shown the answer", { hash: `#lesson=$
   const options = page.getByRole("list", { name: "What do you think?" });
   await options.getByText("Correct").waitFor();
   assert.equal(await options.locator("button:enabled").count(), 0);
+});
+
+journey("a lesson without questions is not called complete while an exercise is open", { hash: "#free" }, async ({ page }) => {
+  await tool(page, "Script");
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), button(page, "Open a file").click()]);
+  await chooser.setFiles({ name: "lesson.md", mimeType: "text/markdown", buffer: Buffer.from(markdown(LESSON).split("## Questions")[0]) });
+  await page.locator(".lesson").waitFor();
+  while (await page.locator(".lesson-score").count() === 0) await page.keyboard.press("PageDown");
+  await page.getByRole("heading", { name: "Not finished yet" }).waitFor();
+  await button(page, "Go to the open task").click();
+  await useSecondFallback(page);
+  await readAndGoOn(page);
+  await page.getByRole("heading", { name: "Lesson complete." }).waitFor();
+  await button(page, "Share").click();
+  await page.getByText(/keep “Maximum grade” at 100.* as a new activity/).waitFor();
 });

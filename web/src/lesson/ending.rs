@@ -30,8 +30,18 @@ pub fn ending(
     // Until then, Submit is the button that leads on.
     let is_answered =
         study.tasks.iter().all(|it| it.kind != TaskKind::Question || results.is_graded(it.number));
+    // A link, a key or a replaced package can lead past a task.
+    let open_step = results.open_step(study);
+    let onward = match open_step.filter(|_| is_answered) {
+        Some(step) => Some((
+            "Go to the open task".into(),
+            dispatch.callback(Action::Read(Reader::Turns(step))),
+        )),
+        None => next(dispatch, study),
+    };
     let title = match (&study.practice, questions.is_empty()) {
         (Some(_), _) => "Results",
+        (None, true) if open_step.is_some() => "Not finished yet",
         (None, true) => say::lesson::DONE_TITLE,
         (None, false) => say::lesson::QUESTIONS,
     };
@@ -66,7 +76,7 @@ pub fn ending(
         <>
             { tag::button("button", say::lesson::BACK, dispatch.callback::<MouseEvent>(Action::Read(Reader::Turns(study.step - 1)))) }
             { drill_button(dispatch, study).unwrap_or_default() }
-            if let Some((name, onclick)) = next(dispatch, study) {
+            if let Some((name, onclick)) = onward {
                 <button type="button" class={classes!("button", is_answered.then_some("is-main"))} data-next={is_answered.then_some("")} {onclick}>{ name }</button>
             }
         </>

@@ -100,6 +100,7 @@ pub fn summary(study: &Study, results: &Results, credit: Credit) -> Html {
         html! { <tr><th scope="row">{ &task.title }</th><td>{ points }</td></tr> }
     });
     let standing = Standing::of(&study.tasks, results);
+    let reported = (results.score(study) * 100.0).round();
     let is_kept =
         Results { best: None, ..results.clone() }.score(study) + 0.001 < results.score(study);
     html! {
@@ -116,7 +117,7 @@ pub fn summary(study: &Study, results: &Results, credit: Credit) -> Html {
                          seeing the solution costs the whole point. Predictions are not graded."
                     ) }
                 }
-                if credit == Credit::Reported && standing.open > 0 { { " Your course counts a task as 0 until you answer it." } }
+                if credit == Credit::Reported && standing.open > 0 { { format!(" Your course counts a task as 0 until you answer it, so it has {reported}% for now.") } }
                 if is_kept { { " Your higher score from an earlier visit is kept." } }
                 if credit == Credit::Private {
                     { if location::is_embedded() { " No learning platform has confirmed that it records this score." } else { " This score stays on this device and is not sent to a teacher." } }

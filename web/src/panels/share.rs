@@ -185,6 +185,7 @@ pub fn Share(props: &ShareProps) -> Html {
                             <button type="button" class="button" disabled={unsolved.is_some()} {onclick}>{ name }</button>
                         }) }
                     </div>
+                    { tag::hint(SCORM_ADVICE) }
                 </section>
             } else if study.is_none() && session.chapter().is_none() {
                 <section>
@@ -265,6 +266,7 @@ pub fn SharePractice(SharePracticeProps { practice, on_close }: &SharePracticePr
                     { package(say::author::HTML, Package::Html) }
                     <a class="button" href={address::with_fragment(Form::Paper, &practice.fragment())} target="_blank" rel="noopener">{ "Printable sheet and key" }</a>
                 </div>
+                { tag::hint(SCORM_ADVICE) }
             </section>
             <Builder {embedding} copied={copied.clone()} />
             { manual::link("grades.html#practice-problems", "Manual: assigning and grading practice problems") }
@@ -277,6 +279,7 @@ pub fn SharePractice(SharePracticeProps { practice, on_close }: &SharePracticePr
 const SAFE: usize = 2_000;
 const LINK: &str = "share-link";
 const NEW_LINK: &str = "Your edits have made a new link, to which students' results do not carry over. An earlier link still opens the lesson as it was.";
+const SCORM_ADVICE: &str = "In Moodle, keep “Maximum grade” at 100, and weight the activity in the gradebook. After an edit, upload the package as a new activity.";
 const FROM_THE_START: &str =
     "The link opens the whole lesson at its first step. Nothing is uploaded.";
 const WHOLE_DOCUMENT: &str =

@@ -7,7 +7,7 @@ use dynamo_lessons::Act;
 use serde::{Deserialize, Serialize};
 
 use crate::course::study::Study;
-use crate::course::task::Practice;
+use crate::course::task::{Practice, TaskKind};
 
 /// The share of an exercise's point that a hint costs. A solved exercise keeps at least as much.
 pub const HINT_COST: f64 = 0.25;
@@ -103,6 +103,13 @@ impl Results {
             true => is_graded || self.best >= Some(1.0),
             false => is_graded && !study.tasks.is_empty(),
         }
+    }
+
+    /// The index of the first step whose task keeps the lesson from being complete.
+    pub fn open_step(&self, study: &Study) -> Option<usize> {
+        let mut steps = study.tasks.iter().filter(|task| task.kind != TaskKind::Question);
+        let open = steps.find(|task| !self.is_graded(task.number))?;
+        (!self.is_complete(study)).then_some(open.number - 1)
     }
 
     /// The points that a task has earned, or can still earn.

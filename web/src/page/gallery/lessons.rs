@@ -11,9 +11,10 @@ use dynamo_session::shown::cover::TOPICS;
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_words as say;
 use itertools::Itertools;
-use yew::prelude::*;
 
 use super::picture::{Picture, Subject};
+use crate::kit::dialog::Dialog;
+use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::onward;
 use crate::platform::manual;
@@ -22,6 +23,7 @@ use crate::state::store::{Dispatch, use_dispatch};
 use crate::words;
 
 const PAPER: &str = "https://www.allthingsdistributed.com/files/amazon-dynamo-sosp2007.pdf";
+const FORGOTTEN: &str = "This erases your scores, attempts and finished chapters in this browser, and cannot be undone. Your own documents stay.";
 
 /// The props of [`Lessons`].
 #[derive(PartialEq, Properties)]
@@ -33,16 +35,20 @@ pub struct LessonsProps {
 /// The course, by topic.
 #[component]
 pub fn Lessons(props: &LessonsProps) -> Html {
-    let (dispatch, again) = (use_dispatch(), use_force_update());
+    let (dispatch, is_asking) = (use_dispatch(), use_state_eq(|| false));
     let mut number = 0;
-    let forgetful = dispatch.clone();
+    let ask = {
+        let is_asking = is_asking.setter();
+        Callback::from(move |is_open| is_asking.set(is_open))
+    };
+    let (forgetful, asked) = (dispatch.clone(), ask.clone());
     let forget = Callback::from(move |_: MouseEvent| {
         progress::forget();
         // In an embed, the results belong to the host.
         if !location::is_embedded() {
             forgetful.dispatch(Action::ForgetResults);
         }
-        again.force_update();
+        asked.emit(false);
     });
     let progress = progress::read();
     html! {
@@ -66,9 +72,15 @@ pub fn Lessons(props: &LessonsProps) -> Html {
             }) }
             <p class="actions">
                 { tag::button("button is-small", say::author::EDIT, props.on_edit.clone()) }
-                { tag::button("button is-small", say::lesson::FORGET, forget) }
+                { tag::button("button is-small", say::lesson::FORGET, ask.reform(|_: MouseEvent| true)) }
                 <a class="link" href="?print" target="_blank" rel="noopener">{ say::paper::LINK }</a>
             </p>
+            if *is_asking {
+                <Dialog id="forget" title="Reset lesson progress?" on_close={ask.reform(|()| false)}>
+                    { tag::hint(FORGOTTEN) }
+                    { tag::button("button is-main", "Erase all progress", forget) }
+                </Dialog>
+            }
         </div>
     }
 }
