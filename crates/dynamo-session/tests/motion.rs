@@ -8,6 +8,7 @@ mod times;
 use dynamo_scene::layout::Size;
 use dynamo_scene::{Item, Shape};
 use dynamo_session::commands::presets::Preset;
+use dynamo_session::document::player::Speed;
 use dynamo_session::session::{Action, Clock, Input, Playback, Session, Touring};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::trace::order::Way;
@@ -165,6 +166,21 @@ fn with_reduced_motion_each_caption_has_a_still() {
         let stills = std::iter::successors(Some(before.reduce(action.clone())), next);
         let texts = stills.map(|still| caption(&still)).dedup().collect_vec();
         assert_eq!(texts, Recording::of(&before, action).texts());
+    }
+}
+
+#[test]
+fn with_reduced_motion_traffic_keeps_the_chosen_speed() {
+    let free = Session::default();
+    let endless = free.document.run.index().loads.next_traffic(free.playhead());
+    let endless = Action::in_turn(dynamo_sim::Command::Workload(endless));
+    for traffic in [endless, command("workload rate=5 length=30s")] {
+        let playing = free.reduce(traffic);
+        for (speed, micros) in [(Speed::Fixed(10, 1), 9_000_000), (Speed::Fixed(1, 5), 180_000)] {
+            let before = playing.reduce(Playback::Speed(speed));
+            let passed = before.reduce(Clock::Still).playhead().time.since(before.playhead().time);
+            assert_eq!(passed.as_micros(), micros);
+        }
     }
 }
 

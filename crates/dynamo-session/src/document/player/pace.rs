@@ -181,14 +181,30 @@ impl Player {
             self.advance(moment, moment.time >= run.limit());
             return run;
         }
-        let run = self.unscheduled_still(document, run);
+        let run = self.unscheduled_still(document, run, habits.speed);
         self.read_on(&run, now, STILL_FRAME.into());
         run
     }
 
-    fn unscheduled_still(&mut self, document: &Document, run: SharedRun) -> SharedRun {
-        if self.is_live(&document.run) {
-            let time = self.playhead().time + Duration::millis(STILL_FRAME.into());
+    /// Under traffic, stills keep the chosen speed. Otherwise each shows the next caption.
+    fn unscheduled_still(
+        &mut self,
+        document: &Document,
+        run: SharedRun,
+        speed: Speed,
+    ) -> SharedRun {
+        let is_live = self.is_live(&document.run);
+        let is_loaded = is_live || run.index().loads.at(self.playhead()).is_some();
+        let rate = match speed {
+            Speed::Fixed(simulated, real) if is_loaded => {
+                Some(f64::from(simulated) / f64::from(real))
+            }
+            _ => is_live.then_some(1.0),
+        };
+        if let Some(rate) = rate {
+            self.rate = Rate(rate);
+            let micros = rate * f64::from(STILL_FRAME) * 1_000.0;
+            let time = self.playhead().time + Duration::micros(micros.round() as u64);
             let run = run.known_to(time);
             let end = self.end_of_run(document, &run, time);
             self.advance(Moment::at(end.unwrap_or(time)), end.is_some());
