@@ -145,3 +145,18 @@ journey("runs that differ in two settings have a row for each", { hash: "#free" 
   await rested(page);
   assert.equal((await rows(page, DIFFERENCES)).filter(([what]) => what === "Setting").length, 2);
 });
+
+journey("the tables of a comparison break no word", { hash: "#free", viewport: { width: 1024, height: 700 } }, async ({ page }) => {
+  await tool(page, "Branches and comparison");
+  await page.getByRole("button", { name: "Compare with a copy" }).click();
+  await table(page, COUNTS).getByText("Unmodified copy").waitFor();
+  const broken = await page.locator(".twin-run, .twins tbody th").evaluateAll((all) => all.flatMap(({ firstChild }) =>
+    [...firstChild.data.matchAll(/\w+/g)].filter(({ 0: word, index }) => {
+      const range = new Range();
+      range.setStart(firstChild, index);
+      range.setEnd(firstChild, index + word.length);
+      return range.getClientRects().length > 1;
+    }).map(([word]) => word)));
+  assert.deepEqual(broken, []);
+  assert.ok(await page.locator(".twins").evaluate((it) => it.scrollWidth <= it.clientWidth));
+});

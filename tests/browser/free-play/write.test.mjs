@@ -101,3 +101,15 @@ journey("an answer with many values shows them all, and the list of what a clien
   await card(page).getByRole("heading", { name: "c1.12 get cart" }).waitFor();
   for (const value of "0123456789") await card(page).getByText(value, { exact: true }).first().waitFor();
 });
+
+journey("Merge stays whole below the open options", { hash: "#free" }, async ({ page }) => {
+  await page.getByRole("button", { name: "Create a conflict" }).click();
+  await page.getByRole("button", { name: "Put both" }).click();
+  await page.locator("#merge-open").waitFor();
+  for (const [width, height] of [[1366, 641], [1280, 585], [390, 664]]) {
+    await page.setViewportSize({ width, height });
+    await page.locator(width < 800 ? ".is-compact .more" : ".is-column .more").evaluate((it) => { it.open = true; });
+    const clipped = await page.locator("#merge-open").evaluate((it) => it.getBoundingClientRect().bottom - it.closest(".pane").getBoundingClientRect().bottom);
+    assert.ok(clipped <= 0, `${clipped} px at ${width}×${height}`);
+  }
+});
