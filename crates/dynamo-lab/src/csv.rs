@@ -4,7 +4,7 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use crate::picture::Picture;
+use crate::picture::{PERCENTILES, Picture};
 use crate::questions::Shows;
 use crate::result::CellResult;
 
@@ -65,7 +65,11 @@ pub fn points(shows: Shows, picture: &Picture, results: &[CellResult]) -> String
     let mut rows = Vec::from([header]);
     for (line, places) in picture.chart.lines.iter().zip(&picture.places) {
         let metric = match shows {
-            Shows::Percentiles(_) => format!("{} {}", picture.chart.y.title, line.name),
+            Shows::Percentiles(_) => {
+                let known = PERCENTILES.iter().find(|(name, ..)| *name == line.name);
+                let short = known.map_or(line.name.as_str(), |(_, short, _)| short);
+                format!("{} {short}", picture.chart.y.title)
+            }
             _ => picture.chart.y.title.clone(),
         };
         for (mark, place) in line.marks.iter().zip(places) {

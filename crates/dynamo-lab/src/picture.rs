@@ -1,5 +1,7 @@
 //! Results as a chart. Each of its points knows the run and the event that show it.
 
+mod labels;
+
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -13,6 +15,12 @@ use crate::histogram::{Example, Histogram, share_range};
 use crate::measure::Measure;
 use crate::questions::{Published, Shows};
 use crate::result::CellResult;
+#[doc(hidden)]
+pub use labels::combination;
+
+/// The curves of a chart of latencies: name, name in CSV, and thousandths.
+pub(crate) const PERCENTILES: [(&str, &str, u64); 3] =
+    [("Median", "p50", 500), ("99th percentile", "p99", 990), ("99.9th percentile", "p99.9", 999)];
 
 /// Groups into which the reads of a curve are put by their time.
 const GROUPS: u64 = 12;
@@ -141,9 +149,9 @@ fn failed(measure: Measure, results: &[CellResult]) -> String {
     let cells = results.iter().filter_map(|result| {
         let (failed, all) = result.failed(measure);
         let share = percent(ratio(failed.total(), all));
-        (failed.total() > 0).then(|| say::lab::failed_of(name(&result.cell), share))
+        (failed.total() > 0).then(|| say::lab::failed_of(combination(&result.cell), share))
     });
-    let cells = cells.collect::<Vec<_>>().join(", ");
+    let cells = cells.collect::<Vec<_>>().join("; ");
     let cells = if cells.is_empty() { say::common::NONE } else { &cells };
     say::lab::failed(failures(measure), cells)
 }
@@ -178,13 +186,16 @@ fn staleness(results: &[CellResult], published: &[Published]) -> Picture {
         }
         dots
     };
-    let lines = results.iter().enumerate().map(|(cell, it)| (name(&it.cell), dots(cell, it)));
+    let lines =
+        results.iter().enumerate().map(|(cell, it)| (combination(&it.cell), dots(cell, it)));
     let mut picture = of_times(lines.collect(), say::lab::SINCE_WRITE, say::lab::STALE);
-    let is_shown = |it: &&Published| results.iter().any(|result| name(&result.cell) == it.cell);
-    for it in published.iter().filter(is_shown) {
+    for it in published {
+        let Some(ours) = results.iter().find(|result| name(&result.cell) == it.cell) else {
+            continue;
+        };
         let Some(fresh) = it.fresh else { continue };
         let x = (fresh as f64).max(AT_ONCE);
-        let title = say::lab::published_fresh(it.cell, time(fresh as f64));
+        let title = say::lab::published_fresh(combination(&ours.cell), time(fresh as f64));
         picture.chart.published.push(Mark { x, y: 0.001, low: 0.001, high: 0.001, title });
     }
     let shares = picture.chart.lines.iter().flat_map(|line| &line.marks).map(|mark| mark.y);
@@ -226,14 +237,15 @@ fn up_to(measure: Measure, results: &[CellResult]) -> Picture {
         }
         dots
     };
-    let lines = results.iter().enumerate().map(|(cell, it)| (name(&it.cell), dots(cell, it)));
-    let title = match measure {
-        Measure::Hint => say::lab::HINTS_HOME,
-        Measure::News => say::lab::NEWS_KNOWN,
-        Measure::Spread => say::lab::REPLICAS_EQUAL,
-        _ => say::lab::DONE,
+    let lines =
+        results.iter().enumerate().map(|(cell, it)| (combination(&it.cell), dots(cell, it)));
+    let (since, title) = match measure {
+        Measure::Hint => ("Time since the hint was stored", say::lab::HINTS_HOME),
+        Measure::News => ("Time since the first node knew", say::lab::NEWS_KNOWN),
+        Measure::Spread => (say::lab::SINCE_WRITE, say::lab::REPLICAS_EQUAL),
+        _ => (say::lab::TIME, say::lab::DONE),
     };
-    of_times(lines.collect(), say::lab::TIME, title)
+    of_times(lines.collect(), since, title)
 }
 
 /// Shares over time.
@@ -248,7 +260,7 @@ fn of_times(lines: Vec<(String, Vec<Dot>)>, x: &str, y: &str) -> Picture {
 
 /// The percentiles of each cell.
 fn percentiles(measure: Measure, results: &[CellResult], published: &[Published]) -> Picture {
-    let line = |(says, thousandths): (&str, u64)| {
+    let line = |(says, _, thousandths): (&str, &str, u64)| {
         let dots = results.iter().enumerate().filter_map(|(cell, result)| {
             let all: Histogram = result.of(measure);
             let point = all.estimate(thousandths)?;
@@ -261,12 +273,11 @@ fn percentiles(measure: Measure, results: &[CellResult], published: &[Published]
         });
         (says.to_string(), dots.collect())
     };
-    let lines: Vec<(String, Vec<Dot>)> =
-        [("p50", 500), ("p99", 990), ("p99.9", 999)].map(line).into();
+    let lines: Vec<(String, Vec<Dot>)> = PERCENTILES.map(line).into();
     let published = published.iter().filter_map(|it| {
         let cell = results.iter().position(|result| name(&result.cell) == it.cell)?;
         let y = if measure == Measure::Put { it.put } else { it.get } as f64;
-        let title = say::lab::published_percentile(it.cell, time(y));
+        let title = say::lab::published_percentile(combination(&results[cell].cell), time(y));
         Some(Mark { x: cell as f64, y, low: y, high: y, title })
     });
     let published: Vec<Mark> = published.collect();
@@ -283,7 +294,8 @@ fn percentiles(measure: Measure, results: &[CellResult], published: &[Published]
     let mut picture = draw(cells(results), y, lines, &|dot| {
         let high = if dot.range.1 < f64::MAX { time(dot.range.1) } else { "∞".to_string() };
         let result = &results[dot.place.cell];
-        let says = say::lab::share_at(name(&result.cell), time(dot.y), time(dot.range.0), high);
+        let says =
+            say::lab::share_at(combination(&result.cell), time(dot.y), time(dot.range.0), high);
         match result.failed(measure) {
             (failed, all) if failed.total() > 0 => {
                 say::lab::and_failed(says, percent(ratio(failed.total(), all)))
@@ -344,7 +356,7 @@ fn by_first_axis(
             firsts.push(first);
             firsts.len() - 1
         });
-        let others = name(result.cell.get(1..).unwrap_or_default());
+        let others = combination(result.cell.get(1..).unwrap_or_default());
         let line = lines.iter().position(|(name, _)| *name == others).unwrap_or_else(|| {
             lines.push((others, Vec::new()));
             lines.len() - 1
@@ -359,9 +371,9 @@ fn by_first_axis(
     let ticks = [0.0, 0.25, 0.5, 0.75, 1.0].map(|it| (it * to, unit.show(it * to))).into();
     let y = Scale { title: title.to_string(), from: 0.0, to, is_log: false, ticks };
     let axis =
-        results.first().and_then(|result| result.cell.first()).map(|(name, _)| name.as_str());
-    let x = categories(axis.unwrap_or_default(), firsts.iter().map(ToString::to_string));
-    draw(x, y, lines, &|dot| dot.says(name(&results[dot.place.cell].cell), unit))
+        results.first().and_then(|result| result.cell.first()).map(|(name, _)| labels::axis(name));
+    let x = categories(axis.unwrap_or_default(), firsts.into_iter().map(labels::value));
+    draw(x, y, lines, &|dot| dot.says(combination(&results[dot.place.cell].cell), unit))
 }
 
 fn draw(
@@ -385,10 +397,10 @@ fn draw(
 
 /// The cells one beside the other.
 fn cells(results: &[CellResult]) -> Scale {
-    let names = results.first().map(|it| it.cell.iter().map(|(name, _)| name.as_str()));
+    let names = results.first().map(|it| it.cell.iter().map(|(name, _)| labels::axis(name)));
     let title = names.map(|names| names.collect::<Vec<_>>().join(", ")).unwrap_or_default();
     let values = results.iter().map(|result| {
-        result.cell.iter().map(|(_, value)| value.as_str()).collect::<Vec<_>>().join(" ")
+        result.cell.iter().map(|(_, value)| labels::value(value)).collect::<Vec<_>>().join(", ")
     });
     categories(&title, values)
 }

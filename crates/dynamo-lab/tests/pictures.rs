@@ -60,6 +60,11 @@ fn every_question_has_a_chart_whose_points_open_a_run() {
         let picture = picture(question.shows, &results, question.published);
         let name = question.name;
         assert_eq!(picture.chart.lines.len(), picture.places.len(), "{name}");
+        let curves = picture.chart.lines.iter().map(|line| &line.name);
+        for text in curves.chain([&picture.chart.x.title]) {
+            let has_keyword = text.replace(" = ", "").contains('=');
+            assert!(!has_keyword && !text.starts_with(char::is_lowercase), "{name}: {text}");
+        }
         let places: Vec<_> = picture.places.iter().flatten().collect();
         assert!(places.len() >= 2, "{name} has {} points", places.len());
         let place = places[places.len() - 1];
@@ -86,7 +91,9 @@ fn a_chart_of_what_succeeded_says_how_much_failed() {
     let mut study = Study::new(experiment);
     study.step(1_000_000, 2);
     let took = picture(Shows::Percentiles(Measure::Put), study.results(), &[]);
-    let says = format!("Failed or timed-out writes: 100% with w=3. {TOO_FEW_SAMPLES}");
+    let csv = dynamo_lab::csv::points(Shows::Percentiles(Measure::Put), &took, study.results());
+    assert!(csv.starts_with("w,runs,metric,") && csv.contains(",Write latency p50,"), "{csv}");
+    let says = format!("Failed or timed-out writes: 100% with W = 3. {TOO_FEW_SAMPLES}");
     assert_eq!(took.failed, Some(says));
     let points = took.chart.lines.iter().map(|line| line.marks.len());
     assert_eq!(points.collect::<Vec<_>>(), [1, 0, 0], "enough samples for the median only");
@@ -110,7 +117,7 @@ fn no_observed_stale_read_is_not_plotted_as_a_rate() {
     let results = studied(&QUESTIONS[0], 50, 1_000_000);
     let chart = picture(Shows::Staleness, &results, &[]).chart;
     assert_eq!(chart.y.ticks[0], (chart.y.from, "none".into()), "zero has a row of its own");
-    let overlapping = chart.lines.iter().position(|it| it.name == "r=2 w=2").expect("a line");
+    let overlapping = chart.lines.iter().position(|it| it.name == "R = 2, W = 2").expect("a line");
     for mark in &chart.lines[overlapping].marks {
         assert!(mark.title.contains(": none observed in "), "{}", mark.title);
     }

@@ -119,7 +119,7 @@ journey("a built-in question can use the current cluster", SLOW, async ({ page }
   await room(page).getByRole("switch", { name: "Use the current cluster" }).click();
   await said(page).getByText("Based on 200 runs.").waitFor(SLOW);
   // Two hops for the client, two for the other replica, and a disk.
-  await room(page).getByRole("button", { name: /^p50, r=2: 20 ms/ }).waitFor();
+  await room(page).getByRole("button", { name: /^Median, R = 2: 20 ms/ }).waitFor();
 });
 
 journey("a question grows a curve, and a point opens the run that shows it", SLOW, async ({ page }) => {
@@ -136,7 +136,7 @@ journey("a question grows a curve, and a point opens the run that shows it", SLO
   await points(page).first().focus();
   await page.keyboard.press("End");
   const name = await page.evaluate(() => document.activeElement.getAttribute("aria-label"));
-  const [, millis] = /^p99\.9, r=3: (\d+) ms \(\d+ ms to \d+ ms\)$/.exec(name) ?? assert.fail(name);
+  const [, millis] = /^99\.9th percentile, R = 3: (\d+) ms \(\d+ ms to \d+ ms\)$/.exec(name) ?? assert.fail(name);
   await page.keyboard.press("Enter");
   await card(page).getByRole("heading", { name: "Why?" }).waitFor();
   assert.match(await text(page), /^# How long does a read take\?: a sample run$/m);
@@ -279,7 +279,7 @@ journey("a chart has legible colours and is exported with its data, in both them
     await viewer.goto(`data:image/svg+xml,${encodeURIComponent(svg.text)}`);
     assert.equal(await viewer.locator("script, style, parsererror").count(), 0);
     const texts = await viewer.locator("text").allTextContents();
-    for (const it of ["=1+1 <script>alert(1)</script>", "clients=7", "Siblings per read"]) assert.ok(texts.includes(it), it);
+    for (const it of ["=1+1 <script>alert(1)</script>", "Clients = 7", "Siblings per read"]) assert.ok(texts.includes(it), it);
     const inFile = await viewer.locator("svg").evaluate(seriesColours, "rect");
     assert.ok(inFile.count === 7 && inFile.contrast >= 3, JSON.stringify({ colorScheme, inFile }));
     await viewer.close();
@@ -302,7 +302,22 @@ journey("the run on the stage is a question, too, and wrong input is answered", 
   await said(page).getByText(/^Based on 800 runs\.$/).waitFor();
   await room(page).locator("summary").click();
   // A constant latency leaves no doubt: four hops, and a disk.
-  await room(page).getByRole("row", { name: /^p50 latency=constant-1ms r=2: 4\.3 ms \(4\.3 ms to 4\.3 ms\)$/ }).waitFor();
+  await room(page).getByRole("row", { name: /^Median Latency = constant-1ms, R = 2: 4\.3 ms \(4\.3 ms to 4\.3 ms\)$/ }).waitFor();
+});
+
+journey("a run without a get is asked about its writes, or told what it lacks", { hash: "#free" }, async ({ page }) => {
+  await ask(page, "Put");
+  await tool(page, "Laboratory");
+  await question(page).selectOption({ label: "Experiment on the current run" });
+  await page.getByLabel("Metric").selectOption({ label: "Stale reads" });
+  await page.getByRole("alert").getByText("This run has no get.").waitFor();
+  assert.equal(await button(page, "Run experiment").count(), 0);
+  await question(page).selectOption("tune");
+  await question(page).selectOption({ label: "Experiment on the current run" });
+  await press(page, "Run experiment");
+  await room(page).getByRole("button", { name: /^Median, W = 3: \d+ ms/ }).waitFor();
+  await page.getByLabel("Metric").selectOption({ label: "Hint delivery time" });
+  await room(page).getByText("These runs have no data for this metric.").waitFor();
 });
 
 const OWN = `dynamo 1
@@ -323,12 +338,12 @@ journey("an engineer chooses W for the run on the stage", async ({ page }) => {
   await page.getByLabel("Metric").selectOption({ label: "Write latency" });
   await room(page).getByRole("button", { name: "Run experiment" }).click();
   await said(page).getByText(/^Based on 600 runs\.$/).waitFor();
-  await room(page).getByText(/^Failed or timed-out writes: .*\d\d% with w=3\./).waitFor();
-  await room(page).getByRole("button", { name: /^p99, w=1: [\d.]+ ms \([\d.]+ ms to [\d.]+ ms\)/ }).waitFor();
+  await room(page).getByText(/^Failed or timed-out writes: .*\d\d% with W = 3\./).waitFor();
+  await room(page).getByRole("button", { name: /^99th percentile, W = 1: [\d.]+ ms \([\d.]+ ms to [\d.]+ ms\)/ }).waitFor();
 
   // The same runs show something else at once; other values need other runs.
   await page.getByLabel("Metric").selectOption({ label: "Failed or timed-out writes" });
-  await room(page).getByRole("button", { name: /^w=3: \d\d% / }).waitFor();
+  await room(page).getByRole("button", { name: /^W = 3: \d\d% / }).waitFor();
   await page.getByLabel("Parameters to vary").fill("w=2..3");
   await room(page).getByRole("button", { name: "Run experiment" }).waitFor();
 });

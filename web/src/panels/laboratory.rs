@@ -3,6 +3,7 @@
 
 mod chart;
 mod export;
+mod needs;
 mod numbers;
 mod open;
 mod phase;
@@ -30,6 +31,7 @@ use crate::kit::tag;
 use crate::state::shown::PanelProps;
 use crate::state::store::use_dispatch;
 use chart::{Frame, chart};
+use needs::missing_request;
 use numbers::{numbers, published};
 use phase::Phase;
 use runner::use_runner;
@@ -37,10 +39,14 @@ use tune::Tune;
 
 /// Runs of each combination when somebody asks about the shown run.
 const SEEDS: u64 = 200;
+/// A chart that is still empty after this many runs of each combination gives way to the reason.
+const ENOUGH_SEEDS: u64 = 30;
 /// The choice that asks about the shown run.
 const THIS_RUN: &str = "this-run";
 /// The choice "Choose N, R and W".
 const TUNE: &str = "tune";
+/// What varies until the user types something else.
+const VARY_R: &str = "r=1..3";
 
 /// What can be drawn of any run.
 const DRAWN: [(&str, &str, Shows); 12] = [
@@ -99,7 +105,7 @@ pub fn Laboratory(props: &PanelProps) -> Html {
     let form = use_state_eq(|| Form {
         question: TUNE.into(),
         own_cluster: false,
-        vary: "r=1..3".into(),
+        vary: VARY_R.into(),
         drawn: DRAWN[1].0.into(),
     });
     let running = use_mut_ref(|| None::<Running>);
@@ -115,6 +121,7 @@ pub fn Laboratory(props: &PanelProps) -> Html {
         let (form, seen, running, shown) =
             (form.clone(), seen.clone(), running.clone(), props.shown.clone());
         Callback::from(move |next: Form| {
+            let next = fitted(next, shown.run.get().script());
             running.replace(None);
             // A built-in question begins at once; one's own has to be written first.
             let begins = question(&next.question).is_some();
@@ -139,10 +146,15 @@ pub fn Laboratory(props: &PanelProps) -> Html {
         Seen::Stopped if !is_same => Seen::Nothing,
         now => now.clone(),
     };
+    let missing = missing(&form, run.get().script());
     let press = {
         let (form, seen, now) = (form.clone(), seen.clone(), now.clone());
         let (running, shown) = (running.clone(), props.shown.clone());
-        move || seen.set(pressed(&shown, &form, &now, &running))
+        move || {
+            if missing.is_none() || now == Seen::Going {
+                seen.set(pressed(&shown, &form, &now, &running));
+            }
+        }
     };
     let error = match &now {
         Seen::Wrong(wrong) => Some(wrong.as_str()),
@@ -171,11 +183,11 @@ pub fn Laboratory(props: &PanelProps) -> Html {
                         { tag::hint(cluster(script, &read(axes).unwrap_or_default())) }
                     }
                     if form.question == THIS_RUN {
-                        { own(&form, error) }
+                        { own(&form, error, missing) }
                     } else if let Some(error) = error {
                         <p class="error" role="alert">{ error }</p>
                     }
-                    <div class="actions">{ phase.button(say::lab::START) }{ phase.progress("") }</div>
+                    <div class="actions" hidden={missing.is_some() && now != Seen::Going}>{ phase.button(say::lab::START) }{ phase.progress("") }</div>
                 }
             </form>
             <div class="lab-results" hidden={is_tuning} ref={room}>
@@ -190,7 +202,7 @@ pub fn Laboratory(props: &PanelProps) -> Html {
 }
 
 /// What varies in the shown run, and what is drawn of it.
-fn own(form: &UseStateHandle<Form>, error: Option<&str>) -> Html {
+fn own(form: &UseStateHandle<Form>, error: Option<&str>, missing: Option<&str>) -> Html {
     let vary = Field {
         id: "lab-vary",
         label: say::lab::VARY,
@@ -198,7 +210,8 @@ fn own(form: &UseStateHandle<Form>, error: Option<&str>) -> Html {
         hint: say::lab::VARY_HINT,
         ..Field::default()
     };
-    let drawn = Field { id: "lab-drawn", label: say::lab::DRAW, ..Field::default() };
+    let drawn =
+        Field { id: "lab-drawn", label: say::lab::DRAW, error: missing, ..Field::default() };
     let oninput = on_type({
         let form = form.clone();
         move |vary| form.set(Form { vary, ..(*form).clone() })
@@ -219,6 +232,24 @@ fn own(form: &UseStateHandle<Form>, error: Option<&str>) -> Html {
     }
 }
 
+/// Why the shown run cannot have the chosen metric. A varied share of reads may supply its requests.
+fn missing(form: &Form, script: &Script) -> Option<&'static str> {
+    let varies_reads = read(&form.vary).is_ok_and(|axes| axes.iter().any(|it| it.name == "reads"));
+    missing_request(shows(form), script).filter(|_| form.question == THIS_RUN && !varies_reads)
+}
+
+/// Asks about the writes of a run that has no reads.
+fn fitted(mut form: Form, script: &Script) -> Form {
+    let (writes, _, write_latency) = DRAWN[2];
+    if missing(&form, script).is_some() && missing_request(write_latency, script).is_none() {
+        form.drawn = writes.into();
+        if form.vary == VARY_R {
+            form.vary = "w=1..3".into();
+        }
+    }
+    form
+}
+
 fn shows(form: &Form) -> Shows {
     let drawn = DRAWN.iter().find(|(name, ..)| *name == form.drawn).unwrap_or(&DRAWN[0]);
     question(&form.question).map_or(drawn.2, |question| question.shows)
@@ -229,6 +260,15 @@ fn results(running: &Running, shows: Shows, frame: &Frame) -> Html {
     let results = study.results();
     let theirs = running.published;
     let picture = Rc::new(picture(shows, results, theirs));
+    if study.seeds() >= ENOUGH_SEEDS.min(running.seeds) && picture.places.iter().all(Vec::is_empty)
+    {
+        let reason = match (shows, &picture.failed) {
+            (Shows::Mean(_), Some(reason)) => reason.clone(),
+            (_, Some(failed)) => format!("{} {failed}", say::lab::NO_SAMPLES),
+            (_, None) => say::lab::NO_SAMPLES.into(),
+        };
+        return tag::hint(reason);
+    }
     let runs = Rc::new(results.iter().map(|it| it.run.clone()).collect::<Vec<_>>());
     let download = |label: &str, ending: &'static str, text: Box<dyn Fn() -> String>| {
         let (title, dispatch) = (running.title.clone(), frame.dispatch.clone());

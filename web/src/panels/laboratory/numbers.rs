@@ -1,7 +1,7 @@
 //! The numbers of a chart as a table, and published ones beside ours.
 
 use dynamo_lab::experiment::name;
-use dynamo_lab::picture::{Picture, percent, time};
+use dynamo_lab::picture::{Picture, combination, percent, time};
 use dynamo_lab::questions::Published;
 use dynamo_lab::{CellResult, Measure};
 use dynamo_words as say;
@@ -42,7 +42,7 @@ pub fn published(results: &[CellResult], theirs: &[Published]) -> Html {
         });
         Some(html! {
             <tr key={it.cell}>
-                <th scope="row">{ it.cell }</th>
+                <th scope="row">{ combination(&ours.cell) }</th>
                 <td>{ took(Measure::Get, it.get) }</td>
                 <td>{ took(Measure::Put, it.put) }</td>
                 if let Some(fresh) = fresh { <td>{ fresh }</td> }
