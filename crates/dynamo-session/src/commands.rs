@@ -10,4 +10,5 @@ pub mod plan;
 pub mod presets;
 pub mod proposal;
 pub mod routing;
+pub mod settings;
 pub mod versioning;

@@ -2,13 +2,11 @@
 
 pub mod labels;
 pub mod search;
-mod settings;
 pub mod until;
 
 use dynamo_sim::recorded::Difference;
 use dynamo_sim::{BranchError, Place, Tree};
 use dynamo_words as say;
-pub use settings::*;
 
 /// The warnings about a lesson file, as sentences.
 pub fn unused_lines(markdown: &str) -> Vec<String> {

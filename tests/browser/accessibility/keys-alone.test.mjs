@@ -87,7 +87,7 @@ journey("with the keyboard alone: settings, a load of clients, and a new run fro
   await type(page, "N", "4", { enter: true });
   await type(page, "R", "1", { enter: true });
   await type(page, "W", "3", { enter: true });
-  for (const name of ["Failure detection", "Intervals", "Storage", "Repartition the running cluster"]) {
+  for (const name of ["Failure detection", "Intervals", "Storage", "Partitioning"]) {
     await reach(page, page.locator(".settings-group > summary", { hasText: name }));
     await page.keyboard.press("Enter");
   }

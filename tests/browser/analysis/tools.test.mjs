@@ -38,14 +38,16 @@ journey("a tool gets the focus, and the arrow keys switch its tabs", FREE, async
   await page.getByRole("tabpanel", { name: "Practice" }).waitFor();
 });
 
-journey("a new cluster starts from the current settings, or from their defaults", FREE, async ({ page }) => {
+journey("a new cluster starts from the current settings, or from those with which it began", FREE, async ({ page }) => {
   await openAt(page, "setup nodes=5 read-repair=off\nat 0s set loss=0.1\nuntil 2s", 1_000_000);
   await tool(page, "Settings");
   await button(page, "Start new run").click();
   assert.match(await text(page), /^setup .* loss=0.1 read-repair=off$/m);
-  await button(page, "Restore their defaults").click();
+  await page.getByRole("textbox", { name: "Loss rate" }).fill("0.2");
+  await button(page, "Apply").click();
+  await button(page, "Restore all").click();
   await button(page, "Start new run").click();
-  assert.doesNotMatch(await text(page), /read-repair/);
+  assert.match(await text(page), /^setup .* loss=0.1 read-repair=off$/m);
 });
 
 journey("a replay on a smaller cluster names the actions that no longer apply", FREE, async ({ page }) => {

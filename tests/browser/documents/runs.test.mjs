@@ -292,7 +292,7 @@ journey("every run to watch is one click away, breaks no promise, and leads to t
     const next = page.getByRole("button", { name: /^Next: / });
     assert.deepEqual(await next.allTextContents(), titles.slice(index + 1, index + 2).map((title) => `Next: ${title}`));
     await tool(page, "Checks");
-    const checks = page.getByRole("region", { name: "Checks" }).getByRole("listitem");
+    const checks = page.getByRole("region", { name: "Checks" }).getByRole("listitem", { includeHidden: true });
     assert.ok(await checks.count() > 5);
     assert.equal(await page.locator(".finding[data-status=violated]").count(), 0, title);
   }

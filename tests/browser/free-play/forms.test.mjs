@@ -110,7 +110,7 @@ journey("Settings warns when zones are too far apart for the timeouts, and raise
   await page.locator("#set-zone-latency").fill("lognormal-40ms-60ms");
   await button(page, "Raise timeouts").click();
   await expect(button(page, "Raise timeouts")).toHaveCount(0);
-  await page.locator(".settings-submit .is-main").click();
+  await page.locator(".settings-panel .is-main").click();
   await rendered(page);
   for (const verb of ["Put", "Put", "Get"]) await perform(page, verb);
   await answer(page).getByText(/^Get succeeded/).waitFor();

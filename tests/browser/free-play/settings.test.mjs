@@ -1,8 +1,9 @@
 // What changes while a run goes on, and what only a new run can have.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { allSettings, answer, button, facts, seek, text, tool, trace } from "../helpers/page.mjs";
+import { allSettings, answer, button, facts, onRing, seek, text, tool, trace } from "../helpers/page.mjs";
 import { opened, openTab } from "../helpers/support.mjs";
 
 const undo = (page) => page.getByRole("button", { name: "Undo" }).click();
@@ -92,6 +93,7 @@ journey("a wrong value is told what it can be, and nothing typed is lost", async
 });
 
 journey("every setting has a word and says what the paper has", async ({ page }) => {
+  await openHashedRing(page);
   await allSettings(page);
   const hints = await page.locator("[id^=set-]:not(#set-preset-more) .hint").allTextContents();
   assert.ok(hints.length >= 28, `${hints.length}`);
@@ -103,17 +105,17 @@ journey("N and the strategy change while the run goes on: told by gossip, drawn 
   await seek(page, 8_000_000);
   await allSettings(page);
   await set(page, "N", "4");
-  await page.locator("#strategy").selectOption("1: T tokens, partition by token");
-  await page.locator("#strategy-tokens").fill("0");
-  await page.getByRole("button", { name: "Change the strategy" }).click();
+  await page.locator("#set-strategy").selectOption("1: T tokens, partition by token");
+  await page.locator("#set-tokens").fill("0");
+  await button(page, "Apply").click();
   await page.getByRole("alert").getByText("Expected a number from 1 to 256.").waitFor();
-  await page.locator("#strategy-tokens").fill("4");
-  await page.getByRole("button", { name: "Change the strategy" }).click();
+  await page.locator("#set-tokens").fill("4");
+  await button(page, "Apply").click();
   assert.match(await text(page), /replicas 4\n.*strategy 1 tokens=4\n/);
   await seek(page, 30_000_000);
   assert.equal((await facts(page, "ChangeInEffect")).length, 10, "both at five nodes");
   assert.equal(await page.getByRole("button", { name: /in the preference list of basket/ }).count(), 4);
-  assert.equal(await page.locator("#strategy").inputValue(), "1");
+  assert.equal(await page.locator("#set-strategy").inputValue(), "1");
 });
 
 journey("what holds for a whole run begins a new one, without the acts or with them", async ({ page }) => {
@@ -202,6 +204,57 @@ journey("settings in the closed sections of a new cluster take effect, and their
   await page.getByText("R: Expected a number from 1 to N = 1, or one, quorum or all.").waitFor();
 });
 
+const field = (page, name) => page.getByRole("textbox", { name, exact: true });
+
+journey("a search finds labels and keywords, and keeps what was typed", { hash: "#free" }, async ({ page }) => {
+  await tool(page, "Settings");
+  await field(page, "W").fill("3");
+  const labels = page.locator(".settings-row label:visible");
+  await page.getByRole("searchbox").fill("nonsense");
+  await page.getByText("No setting has this label or keyword.").waitFor();
+  await page.getByRole("searchbox").fill("hint");
+  await expect(labels).toHaveText(["Hint delivery interval", "Hinted handoff", "Hint window"]);
+  await page.getByRole("searchbox").fill("answer-within");
+  await onRing(page, "n2").press("Enter");
+  await expect(labels).toHaveCount(0);
+  await page.keyboard.press("Escape");
+  await expect(labels).toHaveText(["Replica timeout"]);
+  await set(page, "Replica timeout", "30ms");
+  assert.match(await text(page), /set w=3\n.*set answer-within=30ms\n/);
+});
+
+journey("a field takes one line, and its help moves nothing", { hash: "#free", viewport: { width: 1280, height: 585 } }, async ({ page }) => {
+  await allSettings(page);
+  const boxes = () => page.locator(".settings-row, .settings-help").evaluateAll((all) => all.map((it) => [it.offsetTop, it.offsetHeight]));
+  const before = await boxes();
+  assert.equal(new Set(before.slice(0, -1).map(([, height]) => height)).size, 1);
+  for (const [name, help] of [["Latency", "One-way message latency"], ["Nodes", "From 1 to 64"]]) {
+    await field(page, name).fill("7");
+    await page.getByRole("note").getByText(help).waitFor();
+    assert.deepEqual(await boxes(), before);
+  }
+});
+
+journey("changed settings are marked, and return to the values with which the cluster began", { hash: "#free" }, async ({ page }) => {
+  await allSettings(page);
+  const marked = page.locator(".settings-row.is-changed label");
+  await expect(marked).toHaveCount(0);
+  await expect(page.getByRole("button", { name: /^Restore/ })).toHaveCount(0);
+  await page.getByRole("switch", { name: "Sloppy quorum" }).click();
+  await set(page, "Client timeout", "1s");
+  await set(page, "Tokens", "8");
+  await expect(marked).toHaveText(["Quorum", "Client timeout", "Tokens"]);
+  await button(page, "Restore Client timeout to 500ms").press("Enter");
+  await expect(field(page, "Client timeout")).toBeFocused();
+  await page.keyboard.press("Enter");
+  await expect(marked).toHaveText(["Quorum", "Tokens"]);
+  await button(page, "Restore all").click();
+  await page.getByText("2 changes are not applied yet.").waitFor();
+  await button(page, "Apply").click();
+  await expect(marked).toHaveCount(0);
+  assert.match(await text(page), /tokens=8\n.*set client-timeout=500ms\n.*set mode=sloppy\n.*strategy 1 tokens=1\n/);
+});
+
 // Every render then seems to exceed Yew's time slice, and input overtakes the timer that resumes it.
 const slowRenders = (page) => page.evaluate(() => {
   const [now, later] = [Date.now, setTimeout];
@@ -227,13 +280,13 @@ journey("a deferred render resets neither a choice nor pasted text", { frame: 0,
   await slowRenders(page);
   for (const micros of [200_000, 1_500_000]) await page.evaluate((micros) => dynamo.seek(micros), micros);
   // As for a choice from the open list, microtasks run between the two events.
-  await page.locator("#strategy").evaluate(async (select) => {
+  await page.locator("#set-strategy").evaluate(async (select) => {
     select.value = "1";
     select.dispatchEvent(new Event("input", { bubbles: true }));
     await new Promise(requestAnimationFrame);
     select.dispatchEvent(new Event("change", { bubbles: true }));
   });
-  await page.locator("#strategy-tokens").selectText();
+  await page.locator("#set-tokens").selectText();
   await page.evaluate(() => dynamo.seek(3_500_000));
   await page.keyboard.insertText("4");
   await page.keyboard.press("Enter");

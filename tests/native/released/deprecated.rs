@@ -25,6 +25,8 @@ fn deprecated_items_still_work() {
     assert_eq!(dynamo_words::compare::with("A"), "Compare with “A”");
     assert!(dynamo_words::root_cause::without_ring("n2").starts_with("n2 was wiped"));
     assert!(dynamo_words::mismatch::client_timeout(1, 2, 3).ends_with("client-timeout=3."));
+    assert_eq!(dynamo_words::settings::strategy_under_way("it"), "In progress: it.");
+    assert_eq!(dynamo_words::new_run::MORE, "More settings");
     assert_eq!(dynamo_words::document::LANGUAGE, "en");
     assert_eq!(dynamo_words::play::stored("8 ms"), "Put succeeded in 8 ms.");
     assert!(dynamo_words::controls::blocked("It", "n3").starts_with("It is waiting for n3"));

@@ -3,7 +3,7 @@
 use dynamo_scene::words::instant;
 use dynamo_session::session::Playback;
 use dynamo_session::shown::Shown;
-use dynamo_session::trace::findings::Findings;
+use dynamo_session::trace::findings::{FindingRow, Findings, Verdict};
 use dynamo_session::trace::problems;
 use dynamo_sim::EventId;
 use dynamo_sim::explain::Question;
@@ -23,8 +23,8 @@ use gloo_timers::callback::Interval;
 /// Milliseconds between the replays for two results.
 const CONFIRM_EVERY: u32 = 100;
 
-/// The checks, each with the events that violated it. They are updated at every event. A long run
-/// is read in parts.
+/// The verdict and the checks that need attention, with the others folded below. They are updated at
+/// every event. A long run is read in parts.
 #[component]
 pub fn Checks(props: &PanelProps) -> Html {
     let shown = &props.shown;
@@ -55,27 +55,49 @@ pub fn Checks(props: &PanelProps) -> Html {
     });
     let mut warnings = warnings.sentences(timeouts.as_deref());
     warnings.extend(stopped_clocks(shown.run.get().script()));
+    warnings.extend(problems::cut_short(&shown.run));
+    let list = |is_listed: &dyn Fn(&FindingRow) -> bool| {
+        let listed = rows.iter().flatten().filter(|row| is_listed(row));
+        html! { <ul class="plain findings">{ for listed.map(|row| finding(shown, dispatch, row)) }</ul> }
+    };
+    // An empty fold is only hidden, so that it stays open through playback.
+    let fold = |status: &str, title: &str| {
+        let count = rows.iter().flatten().filter(|row| row.status == status).count();
+        html! {
+            <details class="fold" hidden={count == 0}>
+                <summary>{ format!("{title} ({count})") }</summary>
+                { list(&|row| row.status == status) }
+            </details>
+        }
+    };
     html! {
         <>
+            if let Some(Verdict { status, title, detail }) = rows.as_deref().map(Verdict::of) {
+                <p class="checks-verdict" data-status={status}><b>{ title }</b>{ " " }{ detail }</p>
+            } else {
+                <p class="checks-verdict" data-late="">{ say::finding::READING }</p>
+            }
             { for warnings.iter().map(|text| html! { <p class="error">{ text }</p> }) }
-            if let Some(text) = problems::cut_short(&shown.run) { <p class="error">{ text }</p> }
-            if reads { <p class="nothing" data-late="">{ say::finding::READING }</p> }
-            <ul class="plain findings">
-                { for rows.iter().flatten().map(|row| html! {
-                    <li key={row.name} class="finding" data-check={row.name} data-status={row.status}>
-                        <p class="finding-head"><b>{ row.title }</b><span class="pill">{ row.word }</span></p>
-                        <p>{ tag::with_code(&row.sentence) }</p>
-                        if row.status != "ok" { { tag::hint(row.about) } }
-                        if !row.guilty.is_empty() {
-                            { tag::hint(woven(
-                                [row.guilty.iter().map(|id| guilty(shown, dispatch, *id)).collect()],
-                                |[events]| say::finding::broken_at(events),
-                            )) }
-                        }
-                    </li>
-                }) }
-            </ul>
+            { list(&FindingRow::needs_attention) }
+            { fold("not-yet-due", "Too early to tell") }
+            { fold("ok", "Holding so far") }
         </>
+    }
+}
+
+fn finding(shown: &Shown, dispatch: &Dispatch, row: &FindingRow) -> Html {
+    html! {
+        <li key={row.name} class="finding" data-check={row.name} data-status={row.status}>
+            <p class="finding-head"><b>{ row.title }</b>if row.needs_attention() { <span class="pill">{ row.word }</span> }</p>
+            <p>{ tag::with_code(&row.sentence) }</p>
+            if !row.guilty.is_empty() {
+                { tag::hint(woven(
+                    [row.guilty.iter().map(|id| guilty(shown, dispatch, *id)).collect()],
+                    |[events]| say::finding::broken_at(events),
+                )) }
+            }
+            if row.status != "ok" { { tag::fold("What it checks", tag::hint(row.about)) } }
+        </li>
     }
 }
 

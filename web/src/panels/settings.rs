@@ -1,23 +1,31 @@
 //! The form with all settings. Its changes apply to the running cluster, or start a new run.
 
-use dynamo_session::commands::forms;
+mod draft;
+mod row;
+
+use std::rc::Rc;
+
+use dynamo_session::commands::settings::{Values, help, is_live, matches};
 use dynamo_session::session::{Action, Navigate};
 use dynamo_session::trace::timeouts::{Misfit, misfit};
-use dynamo_sim::script::{SETTINGS, SettingGroup, SettingSpec};
-use dynamo_sim::{Script, Seed, Setup};
+use dynamo_sim::script::{SETTINGS, SettingGroup, SettingSpec, standard_term};
+use dynamo_sim::{Script, Seed};
 use dynamo_words as say;
-use yew::prelude::*;
 
-use crate::kit::fields::{Field, on_choose, on_submit};
+use crate::kit::fields::{Field, on_choose, on_submit, on_type};
 use crate::kit::pane::pane;
+use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::length;
-use crate::panels::setting_fields::{Draft, grouped, is_live, use_draft};
-use crate::panels::strategy::StrategyForm;
 use crate::state::shown::PanelProps;
 use crate::state::store::{Dispatch, use_dispatch};
+use draft::{Draft, use_draft};
+use row::{in_words, row};
 
 const APPLY: &str = "Apply";
+const SEARCH: &str = "Search settings";
+/// The name of the list of presets, which is a field but no setting.
+const PRESET: &str = "preset";
 
 /// The settings at the top of the form. All others are in sections that are closed at first.
 const COMMON: [&str; 7] = ["nodes", "n", "r", "w", "mode", "latency", "loss"];
@@ -30,45 +38,24 @@ const PRESETS: [(&str, [&str; 3]); 3] = [
     (say::new_run::NEVER_REFUSE, ["N", "N", "1"]),
 ];
 
-fn is_rare(spec: &SettingSpec) -> bool {
-    !COMMON.contains(&spec.name)
-}
-
 /// The settings as they are at the current moment.
 #[component]
 pub fn Settings(PanelProps { shown }: &PanelProps) -> Html {
-    let footer = use_memo((), |()| gloo_utils::document().create_element("div").ok());
-    let Some(footer) = Option::clone(&footer) else { return Html::default() };
-    let settings = &shown.view.settings;
-    let live = SETTINGS.iter().filter(|spec| spec.field.is_none());
+    let run = shown.run.get();
     let props = FormProps {
-        current: settings.over(&shown.run.get().script().setup),
-        live: live.filter_map(|it| Some((it.name, it.current(settings)?.describe().1))).collect(),
+        initial: Rc::new(Values::initial(&run.script().setup)),
+        current: Rc::new(Values::current(&run.script().setup, &shown.view)),
         members: shown.view.newest().ring.members().len(),
-        footer: footer.clone(),
     };
-    let body = html! {
-        <>
-            <Form ..props />
-            <details class="settings-group">
-                <summary>{ say::new_run::WHERE_KEYS_LIE }</summary>
-                <StrategyForm shown={shown.clone()} />
-            </details>
-        </>
-    };
-    pane("tool-body", body, Html::VRef(footer.into()))
+    html! { <Form ..props /> }
 }
 
 /// A component, so that the fields are not rendered again at every event.
 #[derive(PartialEq, Properties)]
 struct FormProps {
-    /// The setup with the live settings as they are now.
-    current: Setup,
-    /// The values of the settings that are no part of a setup.
-    live: Vec<(&'static str, String)>,
+    initial: Rc<Values>,
+    current: Rc<Values>,
     members: usize,
-    /// Where the main buttons go. Another form follows this one in the body of the pane.
-    footer: web_sys::Element,
 }
 
 /// What a button of the form does.
@@ -82,11 +69,11 @@ enum Use {
 
 fn submit(how: Use, draft: &Draft, dispatch: &Dispatch, members: usize) -> Option<()> {
     let script = dispatch.session().document.run.get().script().clone();
-    let commands = draft.commands(members, |spec| how == Use::Apply || spec.field.is_none())?;
+    let commands = draft.commands(members, how != Use::Apply)?;
     match how {
         Use::Apply => {}
         Use::Start => {
-            dispatch.dispatch(Navigate::NewRun(Box::new(draft.apply(draft.base.clone())?)))
+            dispatch.dispatch(Navigate::NewRun(Box::new(draft.apply(draft.current.setup.clone())?)))
         }
         Use::Replay | Use::NextSeed => {
             let mut setup = draft.apply(script.setup.clone())?;
@@ -104,84 +91,141 @@ fn submit(how: Use, draft: &Draft, dispatch: &Dispatch, members: usize) -> Optio
 }
 
 #[component]
-fn Form(FormProps { current, live, members, footer }: &FormProps) -> Html {
+fn Form(FormProps { initial, current, members }: &FormProps) -> Html {
     let dispatch = use_dispatch();
-    let draft = use_draft("set", current.clone()).with_live(live.clone());
+    let draft = use_draft(initial.clone(), current.clone());
+    let (query, focused) = (use_state_eq(String::new), use_state_eq(|| None));
+    let on_focus = focused.setter().to_callback();
+    use_effect_with((*draft.errors).clone(), |errors| {
+        for (name, _) in errors {
+            unfold(name);
+        }
+    });
     let run = {
         let (draft, members) = (draft.clone(), *members);
         Callback::from(move |how| _ = submit(how, &draft, &dispatch, members))
     };
-    let fixed = draft.changed().find(|spec| !is_live(spec));
-    let main = if fixed.is_some() { Use::Start } else { Use::Apply };
+    let pending = draft.pending();
+    let main = if pending.iter().all(|spec| is_live(spec)) { Use::Apply } else { Use::Start };
     let button = |name: &'static str, how: Use| {
-        let is_off = how == Use::Apply && fixed.is_some();
+        let is_off = how == Use::Apply && main != Use::Apply;
         let onclick = (how != main && !is_off).then(|| run.reform(move |_: MouseEvent| how));
         html! {
             <button type={if how == main { "submit" } else { "button" }} form="settings" {onclick}
-                class={classes!("button", (how == main).then_some("is-main"))} aria-disabled={is_off.then_some("true")}>{ name }</button>
+                class={classes!("button", (how == main && !pending.is_empty()).then_some("is-main"))} aria-disabled={is_off.then_some("true")}>{ name }</button>
         }
     };
     let onsubmit = on_submit({
         let run = run.clone();
         move || run.emit(main)
     });
-    let field = |spec| draft.field(spec);
-    let restore_defaults = {
-        let draft = draft.clone();
-        Callback::from(move |_| {
-            let defaults = Setup::default();
-            let is_reset = |it: &&SettingSpec| {
-                it.field.is_some() && is_rare(it) && it.group != SettingGroup::Placement
-            };
-            let names = SETTINGS.iter().filter(is_reset).map(|spec| spec.name);
-            draft
-                .edit(&names.map(|name| (name, forms::value(&defaults, name))).collect::<Vec<_>>());
-        })
+    let is_searching = !query.trim().is_empty();
+    // No search hides a wrong field, also while it is being corrected.
+    let is_kept = |name| draft.error(name).is_some() || *focused == Some(name);
+    let is_found =
+        |spec: &SettingSpec| !is_searching || is_kept(spec.name) || matches(spec, &query);
+    let rows = |specs: &[&'static SettingSpec]| -> Html {
+        specs.iter().map(|spec| row(&draft, spec, is_found(spec), &on_focus)).collect()
     };
-    let section = |(title, specs): (&'static str, Vec<&'static SettingSpec>)| {
+    let section = |(group, title): &(SettingGroup, &'static str)| {
+        let specs = SETTINGS.iter().filter(|it| it.group == *group && !COMMON.contains(&it.name));
+        let specs: Vec<_> = specs.collect();
+        let changed = specs.iter().filter(|spec| draft.is_changed(spec.name)).count();
         html! {
-            <details class="settings-group" open={specs.iter().any(|it| draft.is_wrong(it))}>
-                <summary>{ title }</summary>
-                { for specs.into_iter().map(field) }
+            <details class="fold settings-group" open={is_searching} hidden={!specs.iter().any(|spec| is_found(spec))}>
+                <summary>{ *title }<small>{ (changed > 0).then(|| format!("{changed} changed")) }</small></summary>
+                { rows(&specs) }
             </details>
         }
     };
-    let buttons = html! {
-        <div class="actions settings-submit">
-            // The wrong field may be out of view.
-            { for draft.errors(|_| true).iter().map(|error| html! { <p class="error">{ error }</p> }) }
-            { timeout_warning(&draft).unwrap_or_default() }
-            if let Some(spec) = fixed {
-                { tag::hint(format!("“{}” needs a new run. {}", spec.label(), say::new_run::UNDO_ABOUT)) }
-            }
-            { button(APPLY, Use::Apply) }
-            { button(say::new_run::START, Use::Start) }
-        </div>
-    };
-    html! {
-        <form id="settings" class="form settings" {onsubmit}>
-            { tag::hint(say::settings::ABOUT) }
-            <div class="settings-common">
-                { for COMMON.into_iter().filter_map(SettingSpec::find).map(field) }
-                { presets(&draft) }
-            </div>
-            <div>
-                { tag::heading(say::new_run::MORE) }
-                { for grouped(is_rare).map(section) }
-            </div>
-            <div class="actions">
-                { tag::button("button", say::toolbox::RESTORE_DEFAULTS, restore_defaults) }
+    let common: Vec<_> = COMMON.into_iter().filter_map(SettingSpec::find).collect();
+    let has_presets = say::new_run::PRESET.contains(&query.trim().to_ascii_lowercase());
+    let is_none_found = !has_presets && !SETTINGS.iter().any(is_found);
+    let body = html! {
+        <form id="settings" {onsubmit}>
+            <p class="nothing" role="status">{ is_none_found.then_some("No setting has this label or keyword.") }</p>
+            { rows(&common) }
+            <div class="settings-row" hidden={!has_presets} onfocusin={on_focus.reform(|_| Some(PRESET))}>{ presets(&draft) }</div>
+            { for SettingGroup::ALL.iter().map(section) }
+            <div class="actions" hidden={is_searching && pending.is_empty()}>
                 { button(say::settings::SAME_ACTS, Use::Replay) }
                 { button(say::new_run::SAME_ACTS_NEXT_SEED, Use::NextSeed) }
             </div>
-            { create_portal(buttons, footer.clone()) }
         </form>
+    };
+    let errors = draft.errors.iter().filter_map(|(name, error)| {
+        let text = say::form::labelled(SettingSpec::find(name)?.label(), error);
+        Some(html! { <p class="error">{ text }</p> })
+    });
+    let footer = html! {
+        <>
+            // The wrong field may be out of view.
+            { for errors }
+            { timeout_warning(&draft).unwrap_or_default() }
+            { help_box(&draft, *focused) }
+            <div class="actions">{ button(APPLY, Use::Apply) }{ button(say::new_run::START, Use::Start) }</div>
+        </>
+    };
+    let search = query.setter();
+    html! {
+        <div class="settings-panel">
+            <div class="settings-search" onfocusin={on_focus.reform(|_| None)}>
+                <input id="settings-search" type="search" class="input" aria-label={SEARCH} placeholder={SEARCH} spellcheck="false"
+                    autocapitalize="none" value={(*query).clone()} oninput={on_type(move |text| search.set(text))} />
+                { restore_all(&draft) }
+            </div>
+            { pane("tool-body", body, footer) }
+        </div>
+    }
+}
+
+/// Opens the section of a setting. Rendering `open` would close it again once its error is corrected.
+fn unfold(name: &str) -> Option<()> {
+    let field = gloo_utils::document().get_element_by_id(&format!("set-{name}"))?;
+    field.closest("details").ok()??.set_attribute("open", "").ok()
+}
+
+/// Puts all fields back, if any has been changed.
+fn restore_all(draft: &Draft) -> Option<Html> {
+    let (draft, edits) = (draft.clone(), draft.restoration());
+    (!edits.is_empty()).then(|| tag::button("link", "Restore all", move |_| draft.edit(&edits)))
+}
+
+/// Explains the field that last had the focus, below what remains to be applied.
+fn help_box(draft: &Draft, focused: Option<&'static str>) -> Html {
+    let pending = draft.pending();
+    let state = match (pending.iter().find(|spec| !is_live(spec)), pending.len()) {
+        (Some(fixed), _) => format!("“{}” needs a new run.", fixed.label()),
+        (None, 0) => String::new(),
+        (None, 1) => "1 change is not applied yet.".into(),
+        (None, count) => format!("{count} changes are not applied yet."),
+    };
+    let text = match focused.and_then(SettingSpec::find) {
+        Some(spec) => {
+            let initial = draft.initial.text(spec.name);
+            let began = match draft.is_changed(spec.name) {
+                true => format!("Began as {}. ", in_words(spec, &initial)),
+                false => String::new(),
+            };
+            format!("`{}` {began}{}", standard_term(spec.name), help(spec, &initial))
+        }
+        None if focused == Some(PRESET) => say::new_run::PRESET_ABOUT.into(),
+        None => format!("{} {}", say::settings::ABOUT, say::new_run::UNDO_ABOUT),
+    };
+    html! {
+        <div class="pane settings-help">
+            // With a new key, each text starts at its top.
+            <div key={focused.unwrap_or_default()} class="pane-body" tabindex="0" role="note">
+                <b>{ state }</b>
+                { tag::hint(tag::with_code(&text)) }
+            </div>
+        </div>
     }
 }
 
 /// Warns that the network in the form is too slow for its timeouts, and offers longer ones.
 fn timeout_warning(draft: &Draft) -> Option<Html> {
-    let setup = draft.applied(draft.base.clone()).ok()?;
+    let setup = draft.applied(draft.current.setup.clone()).ok()?;
     let Misfit { round_trip, fields } = misfit(&setup)?;
     let text = format!(
         "A round trip to a replica can take {}, but times out after {}. Healthy nodes will be suspected.",
@@ -217,7 +261,6 @@ fn presets(draft: &Draft) -> Html {
         id: "set-preset",
         label: say::new_run::PRESET,
         hint: say::new_run::PRESET_ABOUT,
-        class: "is-wide",
         ..Field::default()
     };
     field.around(html! {

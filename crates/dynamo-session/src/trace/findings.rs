@@ -26,6 +26,51 @@ pub struct FindingRow {
     pub guilty: Vec<EventId>,
 }
 
+impl FindingRow {
+    /// Whether the check has found something, even if the settings allow it.
+    pub fn needs_attention(&self) -> bool {
+        !matches!(self.status, "ok" | "not-yet-due")
+    }
+}
+
+/// What all checks together say.
+#[derive(Debug, PartialEq)]
+pub struct Verdict {
+    /// The worst status among those that need attention, or else `ok`.
+    pub status: &'static str,
+    /// The answer.
+    pub title: String,
+    /// What it means.
+    pub detail: &'static str,
+}
+
+impl Verdict {
+    /// The verdict on results that are ordered from the worst.
+    pub fn of(rows: &[FindingRow]) -> Verdict {
+        let status =
+            rows.first().filter(|row| row.needs_attention()).map_or("ok", |row| row.status);
+        let checks = match rows.iter().filter(|row| row.status == status).count() {
+            1 => "1 check".into(),
+            count => format!("{count} checks"),
+        };
+        let (title, detail) = match status {
+            "violated" => {
+                (format!("{checks} failed."), "A guarantee that should hold is violated.")
+            }
+            "excused" => (
+                format!("A fault broke {checks}."),
+                "No protocol survives the loss of the last intact replica.",
+            ),
+            "counted" => (
+                format!("{checks} found anomalies."),
+                "The protocol allows them here, so no guarantee is violated.",
+            ),
+            _ => ("No problems so far.".into(), "No check has found a violation or an anomaly."),
+        };
+        Verdict { status, title, detail }
+    }
+}
+
 /// How many records the checks read in one slice, so that the page stays responsive.
 const SLICE: usize = 4_000;
 
@@ -121,6 +166,18 @@ mod tests {
         );
         assert_eq!(rows.len(), dynamo_check::NAMES.len());
         assert!(rows[0].sentence.starts_with("Get c2.1 of key basket did not return put c1.1"));
+        assert_eq!(super::Verdict::of(&rows).title, "1 check found anomalies.");
+        assert_eq!(
+            super::Verdict::of(&rows[1..]).status,
+            "ok",
+            "a pending check has found nothing"
+        );
+        for (status, title) in
+            [("violated", "1 check failed."), ("excused", "A fault broke 1 check.")]
+        {
+            let worse = [super::FindingRow { status, ..rows[0].clone() }, rows[0].clone()];
+            assert_eq!(super::Verdict::of(&worse).title, title);
+        }
     }
 
     #[test]

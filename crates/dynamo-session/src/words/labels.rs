@@ -3,8 +3,6 @@
 
 use dynamo_words::{choice_label, command_label};
 
-use super::STRATEGIES;
-
 /// The label of a command.
 pub fn command(name: &str) -> &str {
     match name {
@@ -92,7 +90,10 @@ pub fn choice(value: &str) -> String {
         "dotted" => choice_label::DOTTED,
         "clocks" => choice_label::CLOCKS,
         "lww" => choice_label::LWW,
-        _ => STRATEGIES.iter().find(|it| it.0 == value).map_or(value, |it| it.1),
+        "1" => dynamo_words::settings::STRATEGY_1,
+        "2" => dynamo_words::settings::STRATEGY_2,
+        "3" => dynamo_words::settings::STRATEGY_3,
+        _ => value,
     };
     label.into()
 }

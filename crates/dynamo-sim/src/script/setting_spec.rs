@@ -86,6 +86,13 @@ impl SettingSpec {
         say::setting(self.name).map_or(self.label, |(label, _)| label)
     }
 
+    /// Its name in scripts, and the aliases of that.
+    #[doc(hidden)]
+    pub fn keywords(&self) -> Vec<&'static str> {
+        let aliases = super::aliases::SETTINGS.iter().filter(|(_, name)| *name == self.name);
+        aliases.map(|(alias, _)| *alias).chain([self.name]).collect()
+    }
+
     /// What it does, what the paper says, and its default.
     pub fn help(&self) -> String {
         say::setting(self.name).map_or_else(|| [self.help, self.paper].join(" "), |it| it.1.into())

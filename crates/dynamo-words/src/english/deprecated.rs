@@ -40,6 +40,8 @@ texts! {
     #[deprecated = "The page no longer shows this text."]
     mod new_run;
 
+    WHERE_KEYS_LIE = "Repartition the running cluster";
+    MORE = "More settings";
     MORE_ABOUT = "These start from their defaults, not from the current run.";
     N_ABOUT = "Replicas per key. In the paper: 3.";
     R_ABOUT = "Read quorum size. In the paper: 2.";
@@ -133,6 +135,12 @@ texts! {
     #[deprecated = "The page no longer shows this text."]
     mod settings;
 
+    STRATEGY_ABOUT =
+        "How the ring is partitioned. A change spreads by gossip, and keys move to their new \
+         replicas. In the paper (section 6.2): initially 1, later 3. Default in scripts: 3.";
+    TOKENS_ABOUT = "T, the virtual nodes per node. Not specified in the paper; default: 16.";
+    PARTITIONS_ABOUT = "Q, a power of two. Not specified in the paper; default: 64.";
+    strategy_under_way(change) = "In progress: {change}.";
     FROM_THIS_SETUP = "New run with these settings";
     WHOLE_RUN = "Fixed at startup";
     WHOLE_RUN_ABOUT =

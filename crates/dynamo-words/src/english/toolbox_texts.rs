@@ -13,7 +13,6 @@ texts! {
     AUTOMATIC_SPEED = "Auto";
     faster(factor) = "{factor}×";
     slower(divisor) = "1/{divisor}×";
-    RESTORE_DEFAULTS = "Restore their defaults";
     link_overrides(from, to, overrides, blocked) = "{from} to {to} has {overrides}.{blocked}";
     link_latency(latency) = "latency {latency}";
     link_loss(rate) = "loss rate {rate}";

@@ -253,18 +253,12 @@ texts! {
     HEALTH_WINDOW_PAPER = "In the paper (section 6.5): 60 seconds.";
     RING = "Partitioning";
     STRATEGY = "Strategy";
-    STRATEGY_ABOUT =
-        "How the ring is partitioned. A change spreads by gossip, and keys move to their new \
-         replicas. In the paper (section 6.2): initially 1, later 3. Default in scripts: 3.";
     STRATEGY_1 = "1: T tokens, partition by token";
     STRATEGY_2 = "2: T tokens, equal partitions";
     STRATEGY_3 = "3: Q/S tokens, equal partitions";
     TOKENS = "Tokens";
-    TOKENS_ABOUT = "T, the virtual nodes per node. Not specified in the paper; default: 16.";
     PARTITIONS = "Partitions";
-    PARTITIONS_ABOUT = "Q, a power of two. Not specified in the paper; default: 64.";
     CHANGE_STRATEGY = "Change the strategy";
-    strategy_under_way(change) = "In progress: {change}.";
     SAME_ACTS = "Replay the same actions";
     DEADLINE = "Quorum timeout";
     DEADLINE_ABOUT = "How long a coordinator waits for R or W responses.";
@@ -391,8 +385,6 @@ texts! {
     PRESET = "N, R, W preset";
     PRESET_ABOUT = "Configurations from section 6 of the paper.";
     AS_BELOW = "custom";
-    WHERE_KEYS_LIE = "Repartition the running cluster";
-    MORE = "More settings";
     START = "Start new run";
     SAME_ACTS_NEXT_SEED = "Replay with the next seed";
     UNDO_ABOUT = "Undo (Ctrl Z) returns to the previous run.";
