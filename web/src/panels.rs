@@ -16,7 +16,6 @@ pub mod log;
 pub mod merge;
 pub mod meter;
 pub mod modes;
-pub mod operations;
 pub mod quorums;
 pub mod risks;
 pub mod run_text;

@@ -14,6 +14,7 @@ use dynamo_scene::words::instant;
 use dynamo_scene::{Pick, excerpt};
 use dynamo_session::session::{Action, Explain, Select};
 use dynamo_session::shown::Shown;
+use dynamo_session::shown::phrase::{Part, Phrase};
 use dynamo_session::sort::InOrder;
 use dynamo_sim::explain::Question;
 use dynamo_sim::{Command, Time};
@@ -71,19 +72,36 @@ fn look(shown: &Shown, key: &Key, put: RequestId) -> Option<Chip> {
     })
 }
 
+/// Words with the chips of their versions. It has no controls, so it can label a button.
+pub fn phrase(phrase: &Phrase) -> Html {
+    let part = |part: &Part| match part {
+        Part::Words(words) => Html::from(words),
+        Part::Version { name, hue, value } => {
+            let chip = Chip { name: name.clone(), hue: *hue, is_hollow: false };
+            match value {
+                Some(value) => chip.with_value(Some(value), &[]),
+                None => chip.with(Html::default()),
+            }
+        }
+    };
+    phrase.parts.iter().map(part).collect()
+}
+
 /// Chips in the dashed holder of a hint.
 pub fn hint(label: Html, chips: Html) -> Html {
     html! { <div class="hint-holder"><span class="hint-for">{ label }</span>{ chips }</div> }
 }
 
-/// The siblings of a key, each with its value and its clock.
+/// The siblings of a key, each with its value. A long clock is left to the Replicas view.
 pub fn versions(shown: &Shown, key: &Key, set: &Versions) -> Html {
+    const LONGEST_CLOCK: usize = 18;
     let siblings = set.siblings().in_order(|(_, sibling)| shown.version(key, sibling.request));
     let notation = Notation::of(shown.run.get().trace(), &shown.view, key);
+    let clock = |dot| Some(notation.text(set, dot)).filter(|text| text.len() <= LONGEST_CLOCK);
     html! {
         <ul class="versions">
             { for siblings.map(|(dot, sibling)| html! {
-                <li>{ chip(shown, key, sibling.request) }{ " " }<code class="dot">{ notation.text(set, dot) }</code></li>
+                <li>{ chip(shown, key, sibling.request) }{ " " }<code class="dot">{ clock(dot) }</code></li>
             }) }
         </ul>
     }

@@ -5,18 +5,13 @@ mod forms;
 pub mod hand;
 pub mod inspect;
 
-use dynamo_core::{Key, NotFound, RequestId, Role, Strictness};
+use dynamo_core::{Key, NotFound, Role, Strictness};
 use dynamo_scene::words::Names;
 pub use dynamo_session::words::*;
 use dynamo_sim::Moment;
 use dynamo_sim::trace::Loss;
 use dynamo_words as say;
 pub use forms::*;
-
-/// Says how many more versions an operation found than are listed.
-pub fn more(versions: usize, request: RequestId) -> String {
-    say::operations::more_versions(versions, request)
-}
 
 /// Says why a message did not arrive.
 pub fn loss(why: Loss) -> &'static str {

@@ -24,6 +24,8 @@ pub use faults::{fault_section, recovery_found};
 pub use messages::{KindWords, kind, loss};
 pub use names::Names;
 
+#[doc(hidden)]
+pub use messages::label;
 pub use text::{instant, length};
 #[doc(hidden)]
 pub use text::{listed, shortened};
@@ -31,5 +33,5 @@ pub use text::{listed, shortened};
 pub(crate) use commands::command_words;
 pub(crate) use ends::is_unconfirmed;
 pub(crate) use faults::{disk_fault_named, machine_fault_named};
-pub(crate) use messages::{label, message_title};
+pub(crate) use messages::message_title;
 pub(crate) use text::{isolated, key_words};

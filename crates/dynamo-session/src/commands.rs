@@ -5,6 +5,7 @@ pub mod conflict;
 pub mod forms;
 pub mod merkle;
 pub mod message_faults;
+pub mod node_menu;
 pub mod offers;
 pub mod plan;
 pub mod presets;

@@ -13,6 +13,7 @@ mod habits;
 mod host;
 mod index;
 mod insights;
+mod inspectors;
 mod loading;
 mod mechanisms;
 mod merge;

@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { throttleFrames } from "../helpers/frame-clock.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { choose, leave, mark, openTool, push, reach, stepUntil, type } from "../helpers/keys.mjs";
+import { crash, inspectNode, nodeMenu } from "../helpers/nodes.mjs";
+import { activate, choose, leave, mark, openTool, push, reach, stepUntil, type } from "../helpers/keys.mjs";
 import { answer, branches, card, moment, text, trace, trafficView } from "../helpers/page.mjs";
 
 const micros = async (page) => (await moment(page)).micros;
@@ -20,6 +21,7 @@ journey("with the keyboard alone: a message, a link, a node, the members, a cut"
   const message = async (name) => {
     await openTool(page, "Log");
     await push(page, "button", name, page.getByRole("region", { name: "Log" }));
+    await push(page, "button", "Details");
     await card(page).getByRole("heading", { name: "Message write" }).waitFor();
   };
   await message(/n1 → n2\s*write/);
@@ -31,17 +33,18 @@ journey("with the keyboard alone: a message, a link, a node, the members, a cut"
   assert.match(await text(page), /copy write c1\.1 n1 n2.*\n.*deliver write c1\.1 n1 n2\n.*delay write c1\.1 n1 n3 /);
 
   // Machines.
-  await openTool(page, "Faults and partitions");
-  await push(page, "button", "Restart n3");
+  await inspectNode(page, "n3", activate);
+  await push(page, "button", "Restart n3", card(page));
   // Time runs on until n3 has what it missed, unless somebody steps.
   await page.keyboard.press("ArrowRight");
-  await push(page, "button", "Crash n5");
-  await push(page, "button", "More for n2");
-  for (const act of ["Make it 10× slower", "Fill the disk", "Wipe the disk"]) await push(page, "button", `${act}: n2`);
-  await push(page, "button", "More for n4");
+  await crash(page, "n5", activate);
+  await nodeMenu(page, "n2", activate);
+  for (const act of ["Slow it down 10×", "Fill the disk", "Wipe the disk"]) await push(page, "button", `${act}: n2`);
+  await nodeMenu(page, "n4", activate);
   await push(page, "button", /^Set the clock .*: n4$/);
 
   // One link, one way.
+  await openTool(page, "Faults and partitions");
   await choose(page, "From", "n4");
   await choose(page, "To", "n1");
   await type(page, "Link latency", "constant-50ms");
@@ -50,9 +53,11 @@ journey("with the keyboard alone: a message, a link, a node, the members, a cut"
   await push(page, "button", "Block link");
 
   // A newcomer takes the place of a dead member.
-  await push(page, "button", "Join n6");
-  await push(page, "button", "Remove n5");
-  await push(page, "button", "Leave n3");
+  await push(page, "button", /^Add (a )?node/);
+  await nodeMenu(page, "n5", activate);
+  await push(page, "button", "Remove from the ring: n5");
+  await nodeMenu(page, "n3", activate);
+  await push(page, "button", "Leave the ring: n3");
 
   // Whom a node that knows of a change gossips with next.
   await stepUntil(page, `dynamo.trace().some(({ event }) => event.Noted?.fact.ChangeHeard)`);
@@ -60,6 +65,7 @@ journey("with the keyboard alone: a message, a link, a node, the members, a cut"
   await choose(page, "Next peer", "n4");
 
   // Any command there is.
+  await openTool(page, "Faults and partitions");
   await choose(page, "Command", "Hold messages");
   await type(page, "Arguments", "n1 from n2", { enter: true });
   const acts = (await text(page)).split("\n").map((line) => line.replace(/^at \S+ /, ""));
@@ -134,8 +140,7 @@ journey("with the keyboard alone: time, branches and two runs", { frame: 0 }, as
   await leave(page);
   await page.keyboard.press("Home");
   await page.keyboard.press("ArrowRight");
-  await openTool(page, "Faults and partitions");
-  await push(page, "button", "Crash n2");
+  await crash(page, "n2", activate);
   assert.deepEqual(await branches(page), ["crash n2"]);
   await page.keyboard.press("[");
   assert.equal(await text(page), original);
@@ -155,8 +160,7 @@ journey("with the keyboard alone: time, branches and two runs", { frame: 0 }, as
   // Two runs: a copy, one change, play both.
   await page.keyboard.press("f");
   await page.getByRole("group", { name: "The ring of “Unmodified copy”" }).waitFor();
-  await openTool(page, "Faults and partitions");
-  await push(page, "button", "Crash n1");
+  await crash(page, "n1", activate);
   await openTool(page, "Branches and comparison");
   await page.getByRole("row", { name: "n1 up down" }).waitFor();
 });

@@ -1,6 +1,7 @@
 // Two runs side by side.
 import assert from "node:assert/strict";
 import { journey } from "../helpers/journey.mjs";
+import { crash } from "../helpers/nodes.mjs";
 import { back, branches, card, clean, fits, moment, notice, rested, seek, settled, text, tool, trace } from "../helpers/page.mjs";
 
 const COUNTS = "Totals so far";
@@ -44,8 +45,7 @@ journey("a copy, one change, and both go on together: counts and marks differ as
   assert.equal(await rings(page).getByText("≠").count(), 0);
 
   // One change: a second node of the key dies.
-  await tool(page, "Faults and partitions");
-  await page.getByRole("button", { name: "Crash n2" }).click();
+  await crash(page, "n2");
   await page.getByRole("group", { name: "Apply actions to" }).getByRole("button", { name: "crash n2", pressed: true }).waitFor();
   await rested(page);
   await seek(page, 50_000);
@@ -121,8 +121,7 @@ journey("on a phone: a copy, a crash, one ring at a time, the tables, nothing ov
   await seek(page, 50_000);
   await tool(page, "Branches and comparison");
   await page.getByRole("button", { name: "Compare with a copy" }).tap();
-  await tool(page, "Faults and partitions");
-  await page.getByRole("button", { name: "Crash n2" }).tap();
+  await crash(page, "n2", (control) => control.tap());
   await rested(page);
   await page.getByRole("group", { name: "The ring of “crash n2”" }).waitFor();
   assert.equal(await rings(page).count(), 1);

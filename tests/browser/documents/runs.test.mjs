@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { journey } from "../helpers/journey.mjs";
+import { crash } from "../helpers/nodes.mjs";
 import { branches, card, fits, moment, notice, onRing, rested, seek, text, tool } from "../helpers/page.mjs";
 import { opened, openTab } from "../helpers/support.mjs";
 
@@ -31,8 +32,7 @@ async function fresh({ browser, origin }, url, look) {
 journey("an act in the past makes a branch, and the way back leads to the run that was", async ({ page }) => {
   const [before, original] = [await text(page), await hash(page)];
   await seek(page, 500_000);
-  await tool(page, "Faults and partitions");
-  await button(page, "Crash n2").click();
+  await crash(page, "n2");
   await rested(page);
   await tool(page, "Branches");
   await tracks(page).getByRole("button", { name: "crash n2", pressed: true }).waitFor();
@@ -158,7 +158,7 @@ journey("through whose eyes one looks is in the link", { hash: "" }, async (visi
   const { page, url } = visit;
   await page.evaluate(() => { location.hash = "open=the-write-that-survives&t=300ms"; });
   await onRing(page, "n1").click();
-  await card(page).getByRole("button", { name: "Show its local view" }).click();
+  await card(page).getByRole("button", { name: /^See as/ }).click();
   await fresh(visit, `${url}#${await page.evaluate(() => dynamo.link())}`, async (other) => {
     await other.locator(".eyes-said").filter({ hasText: /^n1\b.*Show the actual state$/ }).waitFor();
   });
@@ -304,8 +304,7 @@ journey("on a phone: a run to watch, a branch and a link, all by touch", PHONE, 
   await open("Examples");
   await page.getByRole("button", { name: /^Two halves of a cluster/ }).tap();
   const original = await hash(page);
-  await open("Faults and partitions");
-  await button(page, "Crash n2").tap();
+  await crash(page, "n2", (control) => control.tap());
   await rested(page);
   const branch = await hash(page);
   assert.notEqual(branch, original);

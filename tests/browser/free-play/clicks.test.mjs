@@ -55,7 +55,7 @@ async function click({ seed, length }) {
 
   // The steps of a detour, each a function that finds its control once the page shows it.
   const detours = [
-    [() => named("header", "Tools"), () => named(".tool-list", "Faults and partitions")],
+    [() => named("header", "Tools"), () => named(".tool-list", "Faults and partitions"), () => any(controls(".tool .node-links")), () => document.querySelector(".inspector .menu"), () => any(controls(".inspector > .actions"))],
     [() => named("header", "Examples"), () => any(controls(".gallery")), () => any(controls(".cluster")), () => named(".cluster", "New cluster"), () => named("header", "Free play")],
     [() => named("header", "Tour"), () => document.querySelector("button.next"), () => named("header", "Free play")],
     [() => named("header", "Undo")],
@@ -66,7 +66,7 @@ async function click({ seed, length }) {
     ["Traffic", [...some(4, ".cluster", ".write"), () => controls(".cluster").find((it) => name(it) === "Traffic" && it.ariaChecked === "true")]],
     ["Present", [...some(4, ".timebar", ".stage-room"), () => named(".timebar", "Exit")]],
   ]);
-  const parts = [".cluster", ".cluster", ".write", ".write", ".modes", ".mode", ".status", ".stage-room", ".card-room", ".tool .nodes-list", ".tool .nodes-list", ".steps", ".merge", ".timebar"];
+  const parts = [".cluster", ".cluster", ".write", ".write", ".modes", ".mode", ".status", ".stage-room", ".card-room", ".inspector > .actions", ".inspector > .actions", ".steps", ".merge", ".timebar"];
   function nextSteps() {
     if (document.querySelector("dialog[open]")) return some(1);
     const label = any([...required.keys()]);

@@ -2,15 +2,17 @@
 // run's text.
 import assert from "node:assert/strict";
 import { journey } from "../helpers/journey.mjs";
-import { facts, onRing, seek, text, tool, trace, trafficView } from "../helpers/page.mjs";
+import { activate } from "../helpers/keys.mjs";
+import { inspectNode, nodeMenu } from "../helpers/nodes.mjs";
+import { button, card, facts, onRing, seek, text, tool, trace, trafficView } from "../helpers/page.mjs";
 
 const FAULTS = "Faults and partitions";
 
 journey("a process is ended and started again", async ({ page }) => {
-  await tool(page, FAULTS);
-  await page.getByRole("button", { name: "Crash n2" }).click();
+  await inspectNode(page, "n2");
+  await button(card(page), "Crash n2").click();
   await onRing(page, "n2: down").waitFor();
-  await page.locator(".tool").getByRole("button", { name: "Restart n2" }).click();
+  await button(card(page), "Restart n2").click();
   await page.getByRole("button", { name: "Crash n2" }).waitFor();
   await onRing(page, "n2: down").waitFor({ state: "detached" });
   assert.match(await text(page), /crash n2\n.*restart n2/);
@@ -18,17 +20,31 @@ journey("a process is ended and started again", async ({ page }) => {
 
 journey("a node's menu has what can befall it now, and each act is a line of the run", async ({ page }) => {
   await seek(page, 1_000_000);
-  await tool(page, FAULTS);
-  await page.getByRole("button", { name: "More for n1" }).click();
+  await nodeMenu(page, "n1");
   const more = page.getByRole("group", { name: "Actions for n1" });
   await more.getByRole("button", { name: "Pause the process: n1" }).click();
-  await more.getByRole("button", { name: "Make it 10× slower: n1" }).click();
+  await button(card(page), "Slow it down 10×: n1").click();
   assert.match(await text(page), /at 1s.* pause n1\n.*at 1.* slow n1 10/s);
   await more.getByRole("button", { name: "Resume the process: n1" }).waitFor();
   assert.equal(await more.getByRole("button", { name: "Pause the process: n1" }).count(), 0);
   assert.equal(await more.getByRole("button", { name: "Restore the backup: n1" }).count(), 0, "no backup yet");
   await more.getByRole("button", { name: "Back up the disk: n1" }).click();
   await more.getByRole("button", { name: "Restore the backup: n1" }).waitFor();
+});
+
+journey("with 64 nodes, the keyboard reaches every command of a node and of a zone", async ({ page }) => {
+  await page.evaluate(() => dynamo.open("dynamo 1\nsetup nodes=64 zones=\"east: n1-n32, west: n33-n64\"\nuntil 1s\n"));
+  await nodeMenu(page, "n64", activate);
+  const labels = await card(page).locator(".actions .button").allTextContents();
+  assert.deepEqual(labels, ["Crash", "Slow", "Wipe", "More", "Leave the ring", "Remove from the ring", "Repair all keys",
+    "Pause the process", "Make it 100× slower", "Set the clock 5 s ahead", "Set the clock 5 s behind", "Fill the disk",
+    "Back up the disk", "Restart as a clone next time"]);
+  for (const name of ["Slow it down 10×: n64", "Restore normal speed: n64", "Fill the disk: n64", "Crash n64", "Restart n64"]) {
+    await activate(button(card(page), name));
+  }
+  await tool(page, FAULTS, activate);
+  await activate(page.getByRole("button", { name: /^Crash zone/ }).first());
+  assert.match(await text(page), /slow n64 10\n.*slow n64 1\n.*fill n64\n.*crash n64\n.*restart n64\n.*crash zone/);
 });
 
 journey("a cut separates and healing joins", async ({ page }) => {
@@ -66,15 +82,15 @@ journey("one link gets its own latency, loss and copies, is cut, healed, and as 
 
 journey("a new machine joins, takes its ranges, and leaves again", async ({ page }) => {
   await seek(page, 6_000_000);
-  await tool(page, FAULTS);
-  await page.getByRole("button", { name: "Join n6", exact: true }).click();
+  await page.getByRole("button", { name: /^Add (a )?node/ }).click();
   await seek(page, 14_000_000);
-  await page.getByRole("button", { name: "Leave n6", exact: true }).waitFor();
+  await nodeMenu(page, "n6");
   const joined = (await facts(page, "ChangeInEffect")).filter(({ change }) => change.Join);
   assert.equal(joined.length, 6, "everybody believes in the new ring");
-  await page.getByRole("button", { name: "Leave n6", exact: true }).click();
+  await page.getByRole("button", { name: "Leave the ring: n6", exact: true }).click();
   await seek(page, 26_000_000);
-  await page.getByRole("button", { name: "Join n6", exact: true }).waitFor();
+  await nodeMenu(page, "n6");
+  await page.getByRole("button", { name: "Join the ring: n6", exact: true }).waitFor();
   assert.equal((await facts(page, "Emptied")).length, 1, "nothing is left on n6");
   const left = (await facts(page, "ChangeInEffect")).filter(({ change }) => change.Leave);
   assert.ok(left.length >= 5);

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { eventually, expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
+import { nodeMenu } from "../helpers/nodes.mjs";
 import { answer, ask, button, notice, rested, text, tool } from "../helpers/page.mjs";
 import { FREE, mode, openAt, perform, rendered } from "../helpers/views.mjs";
 
@@ -46,9 +47,10 @@ journey("a node that is down can be removed when a change waits for it, and is o
   await page.locator(".status-toggle").click();
   await button(page, "Remove n3").waitFor();
   await tool(page, "Faults and partitions");
-  await button(page, "More for n3").click();
+  await expect(button(page, "Heal all")).toHaveCount(0);
+  await nodeMenu(page, "n3");
   await button(page, "Wipe the disk: n3").waitFor();
-  await expect(page.getByRole("button", { name: /^(Pause the process: n3|Leave n3|Heal all)$/ })).toHaveCount(0);
+  await expect(page.getByRole("button", { name: /^(Pause the process: n3|Leave the ring: n3)$/ })).toHaveCount(0);
 });
 
 journey("the Value field follows a merge, of a JSON value with proposed edits", FREE, async ({ page }) => {

@@ -1,15 +1,13 @@
 // The mechanisms from Cassandra and Riak, used on the page.
 import assert from "node:assert/strict";
 import { journey } from "../helpers/journey.mjs";
+import { nodeMenu } from "../helpers/nodes.mjs";
 import { allSettings, button, card, facts, onRing, seek, text, tool } from "../helpers/page.mjs";
-
-const FAULTS = "Faults and partitions";
 
 journey("a replica that the hint window left stale is repaired from its menu", { hash: "#open=hint-window" }, async ({ page }) => {
   await seek(page, 12_000_000);
   assert.equal((await facts(page, "HintKept")).length, 1);
-  await tool(page, FAULTS);
-  await button(page, "More for n3").click();
+  await nodeMenu(page, "n3");
   await button(page, "Repair all keys: n3").click();
   await seek(page, 14_000_000);
   assert.equal((await facts(page, "RepairEnded")).length, 1);
@@ -24,16 +22,20 @@ journey("the check says why deleted data returned", { hash: "#open=gc-grace" }, 
 
 journey("only a node that is down can be replaced", async ({ page }) => {
   await seek(page, 500_000);
-  await tool(page, FAULTS);
-  assert.equal(await page.getByRole("button", { name: /^Replace with/ }).count(), 1);
+  await nodeMenu(page, "n2");
+  await button(page, "Leave the ring: n2").waitFor();
+  assert.equal(await page.getByRole("button", { name: /^Replace with/ }).count(), 0);
+  await nodeMenu(page, "n3");
   await button(page, "Replace with n6: n3").click();
   assert.match(await text(page), /replace n3 with n6/);
   await seek(page, 520_000);
   await page.getByText(/replacement of n3 by n6/).first().waitFor();
   assert.equal(await page.getByText(/is waiting for n3/).count(), 0);
   await seek(page, 8_000_000);
-  await button(page, "Leave n6").waitFor();
-  await button(page, "Join n3").waitFor();
+  await nodeMenu(page, "n6");
+  await button(page, "Leave the ring: n6").waitFor();
+  await nodeMenu(page, "n3");
+  await button(page, "Join the ring: n3").waitFor();
 });
 
 journey("zones and the zone of a client are shown", { hash: "#open=two-data-centres" }, async ({ page }) => {

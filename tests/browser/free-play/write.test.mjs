@@ -37,7 +37,7 @@ journey("what a client has seen is kept for its next write, and each request is 
   await answer(page).getByText("milk, eggs", { exact: true }).waitFor();
   await onRing(page, "c2").click();
   await card(page).getByRole("heading", { name: "Client c2" }).waitFor();
-  await card(page).locator(".slot", { hasText: "basket" }).getByText("covers B").waitFor();
+  await card(page).locator("section", { hasText: "Context for its next put" }).getByTitle("Version B").waitFor();
   assert.deepEqual((await ends(page)).map(({ request }) => `c${request.client}.${request.operation}`),
     ["c1.1", "c2.1", "c1.2", "c2.2"]);
   assert.match(await text(page), /at 5s c1\.2 put basket "milk, eggs"/);
@@ -96,9 +96,9 @@ journey("an answer with many values shows them all, and the list of what a clien
   await answer(page).getByText(/^Get returned 10 siblings in/).waitFor();
   assert.equal(await answer(page).locator(".version").count(), 10);
   await onRing(page, "c1").click();
-  await card(page).getByText(/^and 2 more;/).waitFor();
-  await card(page).getByRole("button", { name: "c1.12", exact: true }).click();
-  await card(page).getByRole("heading", { name: "c1.12 get cart" }).waitFor();
+  await card(page).getByText("and 2 more", { exact: true }).waitFor();
+  await card(page).getByRole("button", { name: "Get cart", exact: true }).first().click();
+  await card(page).getByRole("heading", { name: "Get of cart by c1" }).waitFor();
   for (const value of "0123456789") await card(page).getByText(value, { exact: true }).first().waitFor();
 });
 

@@ -23,6 +23,12 @@ export async function reach(page, control) {
   assert.fail(`not reachable by Tab: ${control}`);
 }
 
+// Tabs to a control and presses Enter.
+export async function activate(control) {
+  await reach(control.page(), control);
+  await control.page().keyboard.press("Enter");
+}
+
 // A button, a link, a check mark.
 export async function push(page, role, name, within = page) {
   const control = within.getByRole(role, { name, exact: typeof name === "string" }).first();
@@ -68,7 +74,7 @@ export async function openTool(page, name) {
       await page.keyboard.press("Enter");
     }
   });
-  await page.getByRole("heading", { level: 2, name, exact: true }).waitFor();
+  await page.getByRole("heading", { level: 2, name, exact: true }).or(page.locator("details[open] > summary:visible", { hasText: name })).waitFor();
 }
 
 // One mark of a group, which is one stop of Tab: arrows lead from one to the next.

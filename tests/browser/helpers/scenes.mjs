@@ -108,7 +108,7 @@ export const SCENES = {
   "eyes": async (page) => {
     await seek(page, 300_000);
     await pick(page, "n5");
-    await page.getByRole("button", { name: "Show its local view" }).click();
+    await page.getByRole("button", { name: /^See as/ }).click();
   },
   "nodes": async (page) => {
     await seek(page, 200_000);

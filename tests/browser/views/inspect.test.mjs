@@ -3,8 +3,9 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { back, card, cleanInBothThemes, fits, moment, onRing, seek, text, tool, trace } from "../helpers/page.mjs";
+import { back, button, card, cleanInBothThemes, fits, moment, onRing, pointOn, rested, seek, text, tool, trace } from "../helpers/page.mjs";
 
 const open = (page, text) => page.evaluate((text) => dynamo.open(text), text);
 
@@ -27,17 +28,18 @@ journey("a node or a message that is pressed is looked into, and closing gives t
   await pick(page, "n2");
   const { x, y, width, height } = await page.locator(".stage-field .message.write-ack").boundingBox();
   await page.mouse.click(x + width / 2, y + height / 2);
-  await card(page).getByRole("heading", { name: "Message write-ack" }).waitFor();
+  await card(page).getByRole("heading", { name: "Message ack" }).waitFor();
   await back(page).click();
   await card(page).waitFor({ state: "detached" });
 });
 
 journey("a message says what became of it, and can be lost or delivered at once", async ({ page }) => {
   await seek(page, 3_000_000);
-  const write = page.getByRole("button", { name: /write basket \(hint for n3\)/ });
+  const write = page.getByRole("button", { name: /hint A for n3/ });
   await tool(page, "Log");
   await write.click();
-  await card(page).getByRole("heading", { name: "Message write" }).waitFor();
+  await button(page, "Details").click();
+  await card(page).getByRole("heading", { name: "Message hint" }).waitFor();
   await card(page).getByText("in flight, due at").waitFor();
   const { micros } = await moment(page);
   await card(page).getByRole("button", { name: "Deliver it now" }).click();
@@ -48,8 +50,9 @@ journey("a message says what became of it, and can be lost or delivered at once"
   assert.equal(await card(page).getByRole("button", { name: "Deliver it now" }).count(), 0);
 
   await page.getByRole("button", { name: "Undo" }).click();
+  await tool(page, "Log");
   await write.click();
-  await card(page).getByRole("button", { name: "Drop", exact: true }).click();
+  await button(page, "Drop").click();
   await page.waitForFunction(() => dynamo.trace().some(({ event }) => event.MessageLost?.why === "Taken"));
 });
 
@@ -64,6 +67,7 @@ journey("the log tells what happened up to this moment; a row leads to its own",
   await kept.click();
   const { micros } = await moment(page);
   assert.ok(micros > 100_000 && micros < 200_000);
+  await button(page, "Details").click();
   await card(page).getByRole("heading", { name: "Node n4" }).waitFor();
 });
 
@@ -81,7 +85,8 @@ journey("the newest row of the log stays in sight, and so does what is picked el
   assert.ok(await isInSight(rows.last()) && !await isInSight(rows.first()));
   const { x, y, width, height } = await page.locator(".stage-field .message.put").first().boundingBox();
   await page.mouse.click(x + width / 2, y + height / 2);
-  const picked = page.locator(".log-row.is-picked", { hasText: "put c1.1 cart" });
+  await tool(page, "Log");
+  const picked = page.locator(".log-row.is-picked", { hasText: /put .* without context/ });
   await picked.waitFor();
   assert.ok(await isInSight(picked));
 });
@@ -129,8 +134,9 @@ journey("a node says how it stands to the ring once members have changed", async
   await page.evaluate(() => dynamo.act("join n6"));
   await seek(page, 14_000_000);
   await pick(page, "n6");
+  await card(page).getByText("Tokens, storage engine and timers").click();
   await card(page).getByText("epoch 1, 6 members").waitFor();
-  await card(page).getByText(/^join n6, submitted to n\d: applied$/).waitFor();
+  await card(page).getByText(/^The addition of n6, submitted to n\d: applied$/).waitFor();
 });
 
 journey("through the eyes of a node its ring and its errors are seen, until gossip arrives", async ({ page }) => {
@@ -141,7 +147,7 @@ journey("through the eyes of a node its ring and its errors are seen, until goss
   await pick(page, "n4");
   await card(page).getByText("n4 has not detected that n5 is down.", { exact: true }).waitFor();
   await card(page).getByText("n4 has not learned of the addition of n9.", { exact: true }).waitFor();
-  await card(page).getByRole("button", { name: "Show its local view" }).click();
+  await card(page).getByRole("button", { name: /^See as/ }).click();
   await page.locator(".eyes-said").getByText("n4 has not detected that n5 is down. (1 more)").waitFor();
   await page.getByText("2 discrepancies").waitFor();
   assert.equal(await page.locator(".stage-field .differs").count(), 2);
@@ -152,12 +158,11 @@ journey("through the eyes of a node its ring and its errors are seen, until goss
   await page.getByText("n4's local view is up to date.").waitFor({ state: "detached" });
 });
 
-journey("a request says what it cost and for whom it waited; the run has its percentiles", async ({ page }) => {
+journey("a request says what it cost and for whom it waited", async ({ page }) => {
   await seek(page, 2_000_000);
   await onRing(page, "c1").click();
-  await page.getByRole("img", { name: /^p50 .* the paper’s 300 ms SLA\.$/ }).first().waitFor();
-  await card(page).getByRole("button", { name: "c1.1", exact: true }).first().click();
-  await card(page).getByRole("heading", { name: /^c1\.1 put/ }).waitFor();
+  await card(page).getByRole("button", { name: "Put basket", exact: true }).first().click();
+  await card(page).getByRole("heading", { name: "Put of basket by c1" }).waitFor();
   const records = await trace(page);
   const sent = records.map(({ event }) => event.MessageSent)
     .filter((sent) => sent?.name.subject.Request?.operation === 1 && sent.name.subject.Request.client === 1);
@@ -167,6 +172,7 @@ journey("a request says what it cost and for whom it waited; the run has its per
   const whole = lengths.reduce((sum, length) => sum + parseFloat(length), 0);
   const at = (name) => records.find(({ event }) => event[name]).moment.time;
   assert.equal(Math.round(whole * 1000), at("OperationEnded") - at("OperationStarted"));
+  await card(page).getByText(`Succeeded in ${Math.round(whole)} ms.`).waitFor();
 });
 
 journey("a machine that is not well says so, and help says where things come from", async ({ page }) => {
@@ -174,7 +180,7 @@ journey("a machine that is not well says so, and help says where things come fro
     "at 50ms slow n1 10\nat 50ms fill n3\nat 100ms c1.1 put basket \"milk\" via n1\nuntil 20s\n");
   await seek(page, 2_000_000);
   await pick(page, "n1");
-  await card(page).locator("dd", { hasText: /10 times slower.*1 entry is not yet flushed/ }).waitFor();
+  await card(page).locator("section", { hasText: /10 times slower.*1 entry is not yet flushed/ }).waitFor();
   await card(page).getByText("not flushed: lost if the node crashes").waitFor();
   await page.getByText("slow ×10").waitFor();
   assert.match(await page.locator(".stage-field .chip.unflushed title").first().textContent(), /not flushed · paper 6\.1$/);
@@ -182,6 +188,38 @@ journey("a machine that is not well says so, and help says where things come fro
   const rows = await page.locator(".badges li").allTextContents();
   assert.ok(rows.some((row) => /hint.*paper 4\.6$/.test(row)), rows.join("\n"));
   assert.ok(rows.some((row) => /not in the paper$/.test(row)) && rows.some((row) => /visual aid$/.test(row)));
+});
+
+journey("a put's message shows its value and context, and a node the share that Load shows", { hash: "#free" }, async ({ page }) => {
+  for (let puts = 0; puts < 2; puts += 1) {
+    await button(page, "Put").click();
+    await rested(page);
+  }
+  await page.mouse.click(...await pointOn(page.locator(".way-target").filter({ hasText: /^put basket/ }).first()));
+  await expect(card(page).locator(".facts")).toContainText("ValueB milk, teaContextA milk");
+  await pick(page, "n1");
+  await expect(card(page).getByRole("heading", { level: 3 })).toHaveText(["What n1 believes", "On its disk"]);
+  const [share] = (await card(page).locator(".inspector-head").textContent()).match(/[\d.]+%/);
+  await page.keyboard.press("Escape");
+  await page.getByRole("radio", { name: "All keys" }).check();
+  await page.locator(`.shares [aria-label*="n1 ${share}"]`).first().waitFor();
+});
+
+journey("a client's history flags a stale read", async ({ page }) => {
+  await open(page, "dynamo 1\nsetup nodes=3 r=1 w=1\nat 0s cut n1 n2 from n3\nat 0s c1 put cart a via n1\nat 1s c2 get cart via n3\nuntil 3s\n");
+  await seek(page, 2_000_000);
+  await onRing(page, "c2").press("Enter");
+  await card(page).locator(".operation").getByText("Stale read").waitFor();
+});
+
+journey("a node lists a few of its keys, and all of them on request", async ({ page }) => {
+  const puts = Array.from({ length: 12 }, (_, at) => `at ${at}ms c${at + 1} put key${at} x\n`).join("");
+  await open(page, `dynamo 1\nsetup nodes=3\n${puts}until 1s\n`);
+  await seek(page, 900_000);
+  await pick(page, "n1");
+  await expect(card(page).locator(".slot")).toHaveCount(4);
+  await button(card(page), "Show all 12 keys").click();
+  await expect(card(page).locator(".slot")).toHaveCount(12);
 });
 
 const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
@@ -195,15 +233,16 @@ journey("on a phone axe finds nothing in a closer look, and nothing hangs over t
   await open(page, script("a-descent-finds-the-one-key-that-differs"));
   await seek(page, 1_000_000);
   await pick(page, "n1");
-  await card(page).getByRole("button", { name: "Show its local view" }).click();
+  await card(page).getByRole("button", { name: /^See as/ }).click();
   await isWell("a node");
   await seek(page, 1_800_000);
   await isWell("anti-entropy");
   await tool(page, "Log");
-  await page.getByRole("button", { name: /c1\.23 put fig/ }).first().click();
-  await card(page).getByRole("heading", { name: /^c1\.23 put/ }).waitFor();
+  await page.getByRole("button", { name: /c1 put fig/ }).last().click();
+  await button(page, "Details").click();
+  await card(page).getByRole("heading", { name: "Put of fig by c1" }).waitFor();
   await isWell("a request");
-  await card(page).locator(".facts").getByRole("button", { name: "fig" }).click();
+  await card(page).locator(".inspector-head").getByRole("button", { name: "fig" }).click();
   await card(page).getByRole("heading", { name: "Key fig" }).waitFor();
   await isWell("a key");
 });

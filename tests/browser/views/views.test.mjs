@@ -128,7 +128,7 @@ journey("Versions says who stores each version, and leads to its first write", a
   await panel.getByRole("region", { name: "Version C" }).getByRole("button", { name: /\d m?s$/ }).click();
   assert.equal((await moment(page)).micros, writes[2].moment.time);
   await button(page, "Details").click();
-  await card(page).getByRole("heading", { name: /^c2\.2 put/ }).waitFor();
+  await card(page).getByRole("heading", { name: "Put of cart by c2" }).waitFor();
 });
 
 journey("Merkle follows the comparison down to the differing key, and counts as the engine does", async ({ page }) => {

@@ -137,7 +137,7 @@ fn Kept(props: &KeptProps) -> Html {
         Tool::Log => {
             let footer =
                 html! { <>{ selection_bar(&shown, true) }{ time_tools(&shown, &dispatch) }</> };
-            pane("tool-body", html! { <log::Log {shown} /> }, footer)
+            pane("tool-body", html! { <log::Log {shown} is_open={props.is_open} /> }, footer)
         }
         Tool::Checks => html! { <findings::Checks {shown} /> },
         Tool::Lessons => html! { <Lessons on_edit={props.on_open.reform(|_| Open::Lesson)} /> },

@@ -1,77 +1,15 @@
-//! Forms made from the table of commands: a menu for one node, and a form for any command.
+//! A form for any command, made from the table of commands.
 
 use crate::kit::prelude::*;
 use crate::state::store::use_dispatch;
-use dynamo_core::NodeId;
 use dynamo_scene::words::command_help;
-use dynamo_session::commands::offers::is_offered;
 use dynamo_session::session::{Action, Session};
-use dynamo_session::shown::Shown;
-use dynamo_sim::Command;
 use dynamo_sim::script::{COMMANDS, CommandSpec};
 use dynamo_words as say;
 
 use crate::kit::fields::{Field, on_choose, on_submit, on_type};
 use crate::kit::text::text;
-use crate::parts::act_button;
-use crate::state::store::Dispatch;
 use crate::words::labels;
-
-/// A button that opens a menu with the commands for this node. One menu is open at a time.
-pub fn node_menu(
-    shown: &Shown,
-    dispatch: &Dispatch,
-    id: NodeId,
-    open: &UseStateHandle<Option<NodeId>>,
-) -> Html {
-    let is_open = **open == Some(id);
-    let onclick = {
-        let open = open.clone();
-        Callback::from(move |_: MouseEvent| open.set((!is_open).then_some(id)))
-    };
-    // Escape closes the menu, and not yet what it stands in.
-    let onkeydown = {
-        let open = open.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            if is_open && event.key() == "Escape" {
-                event.stop_propagation();
-                open.set(None);
-            }
-        })
-    };
-    html! {
-        <>
-            <button type="button" class="button is-small menu" aria-expanded={is_open.to_string()}
-                aria-label={say::menu::more_for(id)} {onclick} onkeydown={onkeydown.clone()}>{ say::menu::MORE }</button>
-            if is_open { { acts(shown, dispatch, id, onkeydown) } }
-        </>
-    }
-}
-
-fn acts(
-    shown: &Shown,
-    dispatch: &Dispatch,
-    id: NodeId,
-    onkeydown: Callback<KeyboardEvent>,
-) -> Html {
-    let doses = COMMANDS.iter().flat_map(|spec| spec.menu.iter().map(move |dose| (spec, *dose)));
-    let acts = doses.filter_map(|(spec, dose)| {
-        let command: Command = format!("{} {id} {dose}", spec.name).parse().ok()?;
-        is_offered(&shown.run, &shown.view, &command).then_some((spec, dose, command))
-    });
-    html! {
-        <div class="menu-list" role="group" aria-label={say::menu::about(id)} {onkeydown}>
-            { for acts.map(|(spec, dose, command)| {
-                let name = labels::menu_item(spec.name, dose);
-                html! {
-                    <div key={name.clone()} class="menu-item" title={command_help(spec.help)}>
-                        { act_button(dispatch, &name, format!("{name}: {id}"), command) }
-                    </div>
-                }
-            }) }
-        </div>
-    }
-}
 
 /// A form for any command.
 #[component]

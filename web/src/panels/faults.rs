@@ -1,24 +1,22 @@
-//! Faults: nodes that crash and restart, links that are cut. Also nodes that join and leave.
+//! The faults that no inspector or mode offers: any partition, one link, a zone, and any command.
 
 use crate::kit::fields::{Field, on_choose, on_submit};
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::parts::{act_button, node, process_button};
+use crate::parts::{act_button, node};
 use crate::state::shown::PanelProps;
 use crate::state::store::Dispatch;
 use crate::state::store::use_dispatch;
-use dynamo_core::{Change, Endpoint, NodeId};
-use dynamo_scene::members::standing;
+use dynamo_core::Endpoint;
 use dynamo_scene::{NoCut, Stops, cut_off};
-use dynamo_session::commands::offers::{is_offered, zone_has};
+use dynamo_session::commands::offers::zone_has;
 use dynamo_session::session::{Action, Select};
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::index::clients;
 use dynamo_sim::Command;
-use dynamo_sim::script::MAX_NODES;
 use dynamo_words as say;
 
-use crate::panels::commands::{AnyCommand, node_menu};
+use crate::panels::commands::AnyCommand;
 use crate::panels::link::LinkForm;
 
 /// The panel of faults.
@@ -26,40 +24,17 @@ use crate::panels::link::LinkForm;
 pub fn Faults(props: &PanelProps) -> Html {
     let shown = &props.shown;
     let dispatch = &use_dispatch();
-    let open = use_state_eq(|| None::<NodeId>);
+    // The ring leaves out nodes that have departed, and the Merkle mode has no ring.
+    let nodes = shown.view.nodes.keys().map(|id| node(dispatch, *id));
     html! {
         <>
             <section>
-                { tag::heading(say::faults::PROCESSES) }
-                { tag::hint(say::faults::PROCESSES_ABOUT) }
-                <ul class="nodes-list">
-                    { for shown.view.nodes.iter().map(|(id, view)| html! {
-                        <li key={id.0}>
-                            { node(dispatch, *id) }
-                            <span class={if view.is_up() { "state is-up" } else { "state is-down" }}>
-                                { if view.is_up() { say::common::UP } else { say::common::DOWN } }
-                            </span>
-                            { process_button(dispatch, *id, view.is_up()) }
-                            { node_menu(shown, dispatch, *id, &open) }
-                        </li>
-                    }) }
-                    { for shown.zones().into_iter().map(|zone| {
-                        let ends = Command::CrashZone(zone.clone());
-                        let starts = Command::RestartZone(zone.clone());
-                        let has = |is_up| zone_has(&shown.view, &shown.run.get().script().setup, &zone, is_up);
-                        html! {
-                            <li key={format!("zone {zone}")}>
-                                <span>{ say::faults::zone(&zone) }</span>
-                                if has(true) { { act_button(dispatch, say::faults::CRASH, say::faults::crash_zone(&zone), ends) } }
-                                if has(false) { { act_button(dispatch, say::faults::RESTART, say::faults::restart_zone(&zone), starts) } }
-                            </li>
-                        }
-                    }) }
-                </ul>
+                { tag::hint("To crash, slow, wipe or remove a node, select it:") }
+                <div class="actions node-links">{ for nodes }</div>
             </section>
             <CutForm shown={shown.clone()} />
+            { zones(shown, dispatch) }
             <LinkForm shown={shown.clone()} ends={endpoints(shown)} />
-            { members(shown, dispatch) }
             <section>
                 { tag::heading(say::menu::EVERY_COMMAND) }
                 <AnyCommand />
@@ -68,48 +43,19 @@ pub fn Faults(props: &PanelProps) -> Html {
     }
 }
 
-/// The members, with buttons to let nodes join and leave.
-fn members(shown: &Shown, dispatch: &Dispatch) -> Html {
-    let next = shown.view.nodes.keys().map(|node| node.0).max().unwrap_or(0) + 1;
-    let offer = |name: &str, label: String, change: Change| {
-        let command = Command::Membership { change, via: None };
-        html! { if is_offered(&shown.run, &shown.view, &command) { { act_button(dispatch, name, label, command) } } }
-    };
-    let change = |name: &str, change: Change| {
-        let label =
-            format!("{name} {}", change.node().map(|it| shown.view.name(it)).unwrap_or_default());
-        offer(name, label, change)
-    };
-    let replace = |dead: NodeId| {
-        let (new, name) = (NodeId(next), shown.view.name(NodeId(next)));
-        let label = say::faults::replace_label(shown.view.name(dead), &name);
-        offer(&say::faults::replace_with(name), label, Change::Replace { dead, new })
-    };
-    html! {
-        <section>
-            { tag::heading(say::faults::MEMBERS) }
-            { tag::hint(say::faults::MEMBERS_ABOUT) }
-            <ul class="nodes-list">
-                { for shown.view.nodes.keys().map(|id| html! {
-                    <li key={id.0}>
-                        { node(dispatch, *id) }
-                        <span>{ standing(&shown.view, *id).unwrap_or(say::faults::MEMBER) }</span>
-                        { change(say::faults::LEAVE, Change::Leave(*id)) }
-                        { change(say::faults::REMOVE, Change::Remove(*id)) }
-                        if next <= MAX_NODES { { replace(*id) } }
-                        { change(say::faults::JOIN, Change::Join((*id).into())) }
-                    </li>
-                }) }
-                if next <= MAX_NODES {
-                    <li key={next}>
-                        <span>{ shown.view.name(NodeId(next)) }</span>
-                        <span>{ say::faults::NEW_MACHINE }</span>
-                        { change(say::faults::JOIN, Change::Join(NodeId(next).into())) }
-                    </li>
-                }
-            </ul>
-        </section>
+/// Buttons that crash or restart all nodes of a zone.
+fn zones(shown: &Shown, dispatch: &Dispatch) -> Html {
+    let mut buttons = Vec::new();
+    for zone in shown.zones() {
+        let mut offer = |is_up, name: String, command| {
+            if zone_has(&shown.view, &shown.run.get().script().setup, &zone, is_up) {
+                buttons.push(act_button(dispatch, &name, name.clone(), command));
+            }
+        };
+        offer(true, say::faults::crash_zone(&zone), Command::CrashZone(zone.clone()));
+        offer(false, say::faults::restart_zone(&zone), Command::RestartZone(zone.clone()));
     }
+    html! { if !buttons.is_empty() { <section>{ tag::heading("Zones") }<div class="actions">{ buttons }</div></section> } }
 }
 
 #[component]

@@ -5,6 +5,7 @@ use dynamo_core::Key;
 use dynamo_scene::Pick;
 use dynamo_session::session::Playback;
 use dynamo_session::shown::Shown;
+use dynamo_session::shown::log::Entry;
 use dynamo_session::trace::index::{LogRow, Look};
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::explain::Question;
@@ -16,8 +17,7 @@ use web_sys::Element;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::{text, woven};
-use crate::parts::{step_number, why};
-use crate::state::shown::PanelProps;
+use crate::parts::{phrase, step_number, why};
 use crate::state::store::Dispatch;
 use crate::state::store::use_dispatch;
 use crate::words::who;
@@ -26,9 +26,18 @@ use crate::words::who;
 /// takes most of the time of a jump.
 const WINDOW: usize = 32;
 
+/// The props of [`Log`].
+#[derive(PartialEq, Properties)]
+pub struct LogProps {
+    /// The run at the current moment.
+    pub shown: Shown,
+    /// Whether it is the open tool. A hidden log cannot scroll to the selection.
+    pub is_open: bool,
+}
+
 /// The log, the newest row last.
 #[component]
-pub fn Log(props: &PanelProps) -> Html {
+pub fn Log(props: &LogProps) -> Html {
     let shown = &props.shown;
     let dispatch = &use_dispatch();
     let only_focus = use_state_eq(|| false);
@@ -56,7 +65,7 @@ pub fn Log(props: &PanelProps) -> Html {
             }
         }
     });
-    use_effect_with((shown.pick.clone(), *earlier), {
+    use_effect_with((shown.pick.clone(), *earlier, props.is_open), {
         let list = list.clone();
         move |_| list.cast::<Element>().map_or((), |list| show_picked(&list))
     });
@@ -142,7 +151,8 @@ fn row_html(shown: &Shown, dispatch: &Dispatch, row: LogRow) -> Html {
     let LogRow { row: words, pick, look } = row;
     let id = words.id;
     let is_outcome = matches!(look, Look::Good | Look::Bad | Look::Unknown | Look::Decision);
-    let about = format!("{} {}", who(&words.who), words.what);
+    let Entry { what, note } = Entry::of(shown, &words);
+    let about = format!("{} {what}", who(&words.who));
     let ask = is_outcome.then(|| why(dispatch, Question::Event(id), about));
     let is_picked = (pick.is_some() && pick == shown.pick).then_some("is-picked");
     let dispatch = dispatch.clone();
@@ -152,8 +162,8 @@ fn row_html(shown: &Shown, dispatch: &Dispatch, row: LogRow) -> Html {
             <button type="button" class={classes!("log-row", look_class(look), is_picked)} {onclick}>
                 <span class="log-time">{ millis(words.moment.time) }</span>{ " " }
                 <span class="log-who">{ who(&words.who) }</span>{ " " }
-                <span class="log-what">{ text(&words.what) }</span>{ " " }
-                <span class="log-note">{ &words.note }</span>{ " " }{ step_number(shown.step(id)) }
+                <span class="log-what">{ phrase(&what) }</span>{ " " }
+                <span class="log-note">{ phrase(&note) }</span>{ " " }{ step_number(shown.step(id)) }
             </button>
             { for ask }
         </li>

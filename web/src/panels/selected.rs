@@ -3,6 +3,7 @@
 use dynamo_scene::Pick;
 use dynamo_scene::steps::purpose;
 use dynamo_session::shown::Shown;
+use dynamo_session::shown::phrase::Phrase;
 
 use super::inspector::message::faults;
 use crate::kit::prelude::*;
@@ -29,7 +30,7 @@ fn Bar(BarProps { shown, pick, has_details }: &BarProps) -> Html {
         Pick::Node(node) => shown.view.name(*node),
         Pick::Key(key) => key.as_str().into(),
         Pick::Client(client) => client.to_string(),
-        Pick::Request(request) => format!("Request {} of {}", request.operation, request.client),
+        Pick::Request(request) => Phrase::default().request(shown, *request).to_string(),
         Pick::Message(id) => {
             let run = shown.run.get();
             let Some((message, _)) = run.trace().message(*id) else { return Html::default() };

@@ -3,13 +3,13 @@
 use dynamo_scene::steps::Kind;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::Session;
+use dynamo_session::shown::log::Entry;
 use dynamo_session::shown::{Shown, trees};
 use dynamo_sim::EventId;
 use yew::prelude::*;
 
 use super::layers::is_same_period;
 use crate::kit::hooks::use_readable;
-use crate::kit::text::text;
 use crate::words;
 
 /// In a presentation, a caption with more characters gets more lines.
@@ -104,8 +104,9 @@ pub fn narration(session: &Session, shown: &Shown, is_busy: bool) -> Html {
         false if rests || shown.mode != Mode::Key || shown.why.is_some() => sentence(shown, held),
         false => {
             let event = run.row_at(view.moment).filter(|_| !session.document.is_lesson());
-            let event =
-                event.map(|it| format!(" {} {}", words::who(&it.row.who), text(&it.row.what)));
+            let event = event.map(|it| {
+                format!(" {} {}", words::who(&it.row.who), Entry::of(shown, &it.row).what)
+            });
             Some(sentence(shown, None).unwrap_or_default() + &event.unwrap_or_default())
         }
     };

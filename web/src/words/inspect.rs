@@ -34,7 +34,7 @@ pub fn against_copy(bytes: usize, copy: usize) -> String {
 }
 
 /// How the view of a node differs from the actual state, a sentence for each difference.
-pub fn differences(view: &View, focus: Option<&Key>, node: NodeId) -> Vec<String> {
+fn differences(view: &View, focus: Option<&Key>, node: NodeId) -> Vec<String> {
     let versions = Letters::of(view, focus);
     let letters = |puts: &[RequestId]| {
         let number = |put: &RequestId| versions.index(*put);

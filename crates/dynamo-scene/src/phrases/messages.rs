@@ -58,7 +58,8 @@ pub fn kind(kind: MessageKind) -> KindWords {
 
 /// What a message is, in one or two words. `of_get` says whether it belongs to a client's get,
 /// because only that distinguishes a read repair from the write of a put.
-pub(crate) fn label(message: &Message, of_get: bool) -> &'static str {
+#[doc(hidden)]
+pub fn label(message: &Message, of_get: bool) -> &'static str {
     use say::narration as text;
     match message {
         Message::Put(put) | Message::PutAgain(put) if put.hop != Hop::Direct => text::FORWARD,

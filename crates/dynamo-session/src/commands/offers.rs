@@ -15,7 +15,7 @@ use crate::trace::cluster::{check_quorum, unreachable};
 use crate::trace::shared::SharedRun;
 
 /// How many times slower "Slow a replica" makes a node.
-const SLOWDOWN: u16 = 10;
+pub(super) const SLOWDOWN: u16 = 10;
 
 /// Whether a command for a node or for the membership would be accepted and have an effect.
 pub fn is_offered(run: &SharedRun, view: &View, command: &Command) -> bool {

@@ -19,6 +19,7 @@ use dynamo_sim::{Command, EventId, Moment, Run, Time, Trace};
 use itertools::Itertools;
 
 pub use dynamo_sim::trace::loads::{FIRST_WORKLOAD_KEY, Loads, has_workload, workloads};
+pub use keys::request_of;
 use keys::{Reader, operation_key};
 
 /// What the page has read from a trace.

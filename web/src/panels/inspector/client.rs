@@ -1,51 +1,57 @@
-//! Details of a client: the contexts it holds, and its operations.
+//! Details of a client: its requests, and the contexts that it holds.
 
-use crate::kit::tag;
-use crate::kit::text::woven;
-use crate::parts::{chip, key, node, time};
-use crate::state::store::Dispatch;
 use dynamo_core::ClientId;
+use dynamo_scene::words::instant;
 use dynamo_session::shown::Shown;
+use dynamo_session::sort::InOrder;
 use dynamo_words as say;
+use itertools::Itertools;
 use yew::prelude::*;
 
-use crate::panels::operations::operations;
+use super::layout::{list, section, slot, title};
+use super::operations::{chips, history};
+use crate::kit::tag;
+use crate::parts::key;
+use crate::state::store::Dispatch;
+
+/// How many requests are listed.
+const MOST: usize = 6;
 
 pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: ClientId) -> Html {
     let client = shown.view.clients.get(&id);
-    let held = client.map(|client| &client.held);
-    let zone = shown.run.get().script().setup.client_zones.get(&id).cloned();
-    html! {
-        <>
-            <div class="inspector-head"><h2>{ say::client_card::title(id) }</h2></div>
-            if let Some(zone) = zone { { tag::hint(say::client_card::zone(zone)) } }
-            <section>
-                { tag::heading(say::client_card::CONTEXTS) }
-                if held.is_none_or(|held| held.is_empty()) {
-                    { tag::hint(say::client_card::NO_CONTEXTS) }
-                }
-                { for held.into_iter().flatten().map(|(of, seen)| html! {
-                    <div key={of.as_str().to_string()} class="slot">
-                        { key(dispatch, of) }
-                        <span>
-                            if seen.is_empty() { { say::client_card::SAW_NOTHING } }
-                            else { { woven(
-                                [seen.iter().map(|request| chip(shown, of, *request)).collect()],
-                                |[versions]| say::client_card::saw(versions),
-                            ) } }
-                        </span>
-                    </div>
-                }) }
-            </section>
-            if let Some((from, epoch, since)) = client.and_then(|client| client.ring) {
-                <section>
-                    { tag::heading(say::client_card::LIBRARY) }
-                    <p>{ woven([node(dispatch, from), time(since)], |[node, time]| {
-                        say::client_card::goes_by_ring(node, epoch, time)
-                    }) }</p>
-                </section>
-            }
-            { operations(shown, dispatch, id) }
-        </>
+    let own = shown.view.requests.values().map(|view| &**view);
+    let own = own.filter(|view| view.started.request.client == id);
+    let own = own.in_order(|view| view.event).collect_vec();
+    let remark = match own.len() {
+        0 => "has sent no request yet".into(),
+        1 => "has sent 1 request".into(),
+        count => format!("has sent {count} requests"),
+    };
+    let mut routing = Vec::new();
+    if let Some(zone) = shown.run.get().script().setup.client_zones.get(&id) {
+        routing.push(say::client_card::zone(zone).into());
     }
+    if let Some((from, epoch, since)) = client.and_then(|client| client.ring) {
+        routing.push(
+            say::client_card::goes_by_ring(shown.view.name(from), epoch, instant(since)).into(),
+        );
+    }
+    let (mut contexts, mut others) = (Vec::new(), Vec::new());
+    for (of, seen) in client.into_iter().flat_map(|client| &client.held) {
+        let seen = seen.iter().copied().collect_vec();
+        let group = if shown.focus.as_ref() == Some(of) { &mut contexts } else { &mut others };
+        group.push(slot(key(dispatch, of), chips(shown, of, &seen, usize::MAX)));
+    }
+    if !others.is_empty() {
+        contexts.push(tag::fold("Other keys", list(others)));
+    }
+    Html::from_iter([
+        title(say::client_card::title(id), &id.to_string(), remark.into()),
+        section("Routing", routing),
+        section("Context for its next put", contexts),
+        section(
+            "Requests, newest first",
+            history(shown, dispatch, &own, MOST, |started| started.key.as_str().into()),
+        ),
+    ])
 }

@@ -1,16 +1,19 @@
 //! Details of a key: its position, its preference list, and its puts.
 
-use crate::kit::tag;
-use crate::kit::text::{fact, list as commas, text, woven};
-use crate::parts::node;
-use crate::state::store::Dispatch;
 use dynamo_core::Key;
+use dynamo_scene::replicas::merged;
+use dynamo_scene::words::Tone;
 use dynamo_session::session::Select;
 use dynamo_session::shown::Shown;
 use dynamo_words as say;
 use yew::prelude::*;
 
-use crate::panels::operations::operation;
+use super::layout::{facts, section, tile, tiles, title};
+use super::operations::history;
+use crate::kit::tag;
+use crate::kit::text::{fact, list as commas, text};
+use crate::parts::node;
+use crate::state::store::Dispatch;
 
 /// How many puts are listed.
 const MOST: usize = 20;
@@ -23,40 +26,43 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, key: &Key) -> Html {
     };
     let hash = (!shown.view.ring.is_key_placed(key)).then(|| format!("MD5 {:032x}", position.0));
     let list = shown.view.ring.preference(key, shown.view.founding.n());
-    let puts: Vec<_> = shown.puts(key).rev().take(MOST).collect();
-    let in_focus = shown.focus.as_ref() == Some(key);
-    let focus = {
-        let (dispatch, key) = (dispatch.clone(), key.clone());
-        Callback::from(move |_: MouseEvent| dispatch.dispatch(Select::Focus(key.clone())))
+    let puts: Vec<_> = shown.puts(key).collect();
+    let remark = match merged(&shown.view, key).siblings().len() {
+        0 => "is stored on no node".into(),
+        1 => "has one current version".into(),
+        count => format!("has {count} siblings"),
     };
-    html! {
-        <>
-            <div class="inspector-head">
-                <h2>{ woven(
-                    [html! { <span class="value">{ text(key.as_str()) }</span> }],
-                    |[key]| say::key_card::title(key),
-                ) }</h2>
-                if in_focus { <span class="pill">{ say::key_card::IN_FOCUS }</span> }
-                else { { tag::button("button is-small", say::key_card::FOCUS, focus) } }
-            </div>
-            <dl class="facts">
-                { fact(say::key_card::POSITION, html! { <code class="dot" title={hash}>{ on_ring }</code> }) }
-                { fact(say::key_card::PARTITION, html! { shown.view.ring.partition_of(position).0.to_string() }) }
-            </dl>
-            <section>
-                { tag::heading(say::key_card::PREFERENCE_LIST) }
-                { tag::hint(say::key_card::walk(list.primaries().len())) }
-                <p>{ commas(list.primaries().iter().chain(list.others()).map(|id| node(dispatch, *id)).collect()) }</p>
-            </section>
-            <section>
-                { tag::heading(say::key_card::PUTS) }
-                if puts.is_empty() { { tag::hint(say::key_card::NEVER_WRITTEN) } }
-                <ul class="plain">
-                    { for puts.into_iter().map(|put| html! {
-                        <li key={put.started.request.to_string()}>{ operation(shown, dispatch, put) }</li>
-                    }) }
-                </ul>
-            </section>
-        </>
+    let replicas = list.primaries().iter().map(|id| {
+        match shown.view.nodes.get(id).is_some_and(|node| node.is_up()) {
+            true => tile(dispatch, *id, say::common::UP, Tone::Good),
+            false => tile(dispatch, *id, say::common::DOWN, Tone::Bad),
+        }
+    });
+    let mut placement = vec![
+        fact(say::key_card::POSITION, html! { <code class="dot" title={hash}>{ on_ring }</code> }),
+        fact(say::key_card::PARTITION, shown.view.ring.partition_of(position).0.to_string().into()),
+    ];
+    if !list.others().is_empty() {
+        let others = list.others().iter().map(|id| node(dispatch, *id));
+        placement.push(fact("Fallbacks", commas(others.collect())));
     }
+    let focus = (shown.focus.as_ref() != Some(key)).then(|| {
+        let onclick = dispatch.callback::<MouseEvent>(Select::Focus(key.clone()));
+        tag::button("button", say::key_card::FOCUS, onclick)
+    });
+    let name = text(key.as_str());
+    Html::from_iter([
+        title(say::key_card::title(&name), &name, remark.into()),
+        focus.unwrap_or_default(),
+        section(
+            say::key_card::PREFERENCE_LIST,
+            vec![tiles(replicas.collect()), tag::fold("Position and fallbacks", facts(placement))],
+        ),
+        section(
+            say::key_card::PUTS,
+            history(shown, dispatch, &puts, MOST, |started| {
+                format!("by {}", started.request.client)
+            }),
+        ),
+    ])
 }

@@ -2,14 +2,15 @@
 
 use crate::kit::tag;
 use crate::kit::text::{fact, woven};
-use crate::parts::{key, link, time};
+use crate::parts::{key, link, node, time};
 use crate::state::store::Dispatch;
-use dynamo_core::{Duration, Endpoint, Message, MessageName, Shared, Subject};
+use dynamo_core::{Duration, Endpoint, Message, MessageName, Shared, Store, Subject};
 use dynamo_scene::steps::purpose;
 use dynamo_scene::{Pick, caption};
 use dynamo_session::commands::message_faults::is_changeable;
 use dynamo_session::session::{Action, Input, Playback};
-use dynamo_session::shown::Shown;
+use dynamo_session::shown::phrase::Phrase;
+use dynamo_session::shown::{Shown, log};
 use dynamo_session::trace::hold::{overtaking_get, release};
 use dynamo_session::trace::index::endpoint_pick;
 use dynamo_sim::script::MessageFault;
@@ -18,6 +19,8 @@ use dynamo_sim::{Command, EventId, Time, hold};
 use dynamo_words as say;
 use yew::prelude::*;
 
+use super::layout::{facts, title};
+use super::operations::chips;
 use crate::words;
 
 /// A message, read from the record that it was sent or copied.
@@ -57,28 +60,55 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: EventId) -> Html {
     let end = |endpoint: Endpoint| {
         link(dispatch, endpoint_pick(endpoint), shown.names().endpoint(endpoint))
     };
-    let content = shown.run.row_of(id).map(|row| row.row.what);
-    let content = content.unwrap_or_else(|| sent.name.kind.to_string());
+    let purpose = purpose(shown.run.get().trace(), id);
     let is_copy = if sent.is_copy { say::message_card::A_COPY } else { "" };
-    html! {
-        <>
-            <div class="inspector-head"><h2>{ say::message_card::title(sent.name.kind, is_copy) }</h2></div>
-            { faults(shown, dispatch, id, &sent.name) }
-            <dl class="facts">
-                { fact(say::message_card::FROM_TO, html! { <>{ end(sent.name.from) }{ " → " }{ end(sent.name.to) }{ format!(" ({})", purpose(shown.run.get().trace(), id)) }</> }) }
-                { fact(say::message_card::SAYS, html! { <code class="dot">{ content }</code> }) }
-                { fact(say::message_card::ON_BEHALF_OF, match &sent.name.subject {
-                    Subject::Request(id) => link(dispatch, Pick::Request(*id), format!("request {} of {}", id.operation, id.client)),
-                    Subject::Task(_) | Subject::Poll(_) => "a background task".into(),
-                }) }
-                if let Some(of) = sent.message.key() { { fact(say::common::KEY, key(dispatch, of)) } }
-                { fact(say::message_card::SENT, time(sent.at)) }
-                { fact(say::message_card::FATE, fate(shown, id, &sent)) }
-                { fact(say::message_card::CAUSE, cause(shown, dispatch, sent.cause)) }
-            </dl>
-            { acts(shown, dispatch, id, &sent.name) }
-        </>
+    let route = woven([end(sent.name.from), end(sent.name.to)], |[from, to]| {
+        format!("from {from} to {to}{is_copy}")
+    });
+    let line = shown.run.row_of(id).map(|row| row.row.what);
+    let mut all = Vec::new();
+    // Before it is sent, its versions may not exist.
+    if (id.0 as usize) < shown.events {
+        all = content(shown, dispatch, &sent.message);
     }
+    if let Subject::Request(request) = sent.name.subject {
+        let name = Phrase::default().request(shown, request).to_string();
+        all.push(fact("Part of", link(dispatch, Pick::Request(request), name)));
+    } else if let (Some(line), None) = (&line, log::message(shown, &sent.message)) {
+        all.push(fact(say::message_card::SAYS, line.into()));
+    }
+    all.push(fact("Sent at", time(sent.at)));
+    all.push(fact(say::message_card::FATE, fate(shown, id, &sent)));
+    all.push(fact(say::message_card::CAUSE, cause(shown, dispatch, sent.cause)));
+    let transcript =
+        line.map(|line| tag::fold("In a transcript", html! { <code class="dot">{ line }</code> }));
+    Html::from_iter([
+        title(say::message_card::title(purpose, is_copy), &words::capital(purpose), route),
+        faults(shown, dispatch, id, &sent.name),
+        acts(shown, dispatch, id, &sent.name),
+        tag::hint(dynamo_scene::words::kind(sent.name.kind).sentence),
+        facts(all),
+        transcript.unwrap_or_default(),
+    ])
+}
+
+/// The key, the values and the context that a message carries.
+fn content(shown: &Shown, dispatch: &Dispatch, message: &Message) -> Vec<Html> {
+    let Some(of) = message.key() else { return Vec::new() };
+    let mut all = vec![fact(say::common::KEY, key(dispatch, of))];
+    if let Some(puts) = log::carried(message) {
+        all.push(fact(say::operation_card::VALUE, chips(shown, of, &puts, usize::MAX)));
+    }
+    if let Some(seen) = log::context(shown, message) {
+        all.push(fact("Context", chips(shown, of, seen, usize::MAX)));
+    }
+    if let Some(Store::Hints(owner)) = message.as_write().map(|write| write.slot.store) {
+        all.push(fact("Hint for", node(dispatch, owner)));
+    }
+    if let Some(outcome) = log::outcome(message) {
+        all.push(fact("Result", outcome.into()));
+    }
+    all
 }
 
 /// What has become of the message by the current moment.
@@ -125,7 +155,8 @@ fn cause(shown: &Shown, dispatch: &Dispatch, cause: Option<EventId>) -> Html {
                     purpose(run.trace(), id),
                     shown.names().endpoint(name.from)
                 ),
-                None => caption(run.trace(), &shown.view, id).map_or(row.row.what, |it| it.text),
+                None => caption(run.trace(), &shown.view, id)
+                    .map_or_else(|| log::Entry::of(shown, &row.row).what.to_string(), |it| it.text),
             };
             return tag::button("link", words, onclick);
         }

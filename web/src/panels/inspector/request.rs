@@ -1,20 +1,24 @@
 //! Details of a request: who was asked, who answered, how it ended, and what it cost.
 
-use crate::kit::tag;
-use crate::kit::text::{fact, text};
-use crate::parts::{chip, key, link, node, time};
-use crate::state::store::Dispatch;
-use dynamo_core::{Replica, RequestId};
+use dynamo_core::{Replica, RequestId, Role};
 use dynamo_scene::Pick;
-use dynamo_session::shown::Shown;
+use dynamo_scene::words::Tone;
+use dynamo_session::session::Playback;
+use dynamo_session::shown::phrase::verb;
+use dynamo_session::shown::{Shown, is_put};
 use dynamo_sim::account::{Account, Contact};
 use dynamo_sim::trace::Access;
 use dynamo_sim::view::RequestView;
 use dynamo_words as say;
 use yew::prelude::*;
 
+use super::layout::{facts, section, tile, tiles, title};
+use super::operations::{chips, outcome, values};
+use crate::kit::tag;
+use crate::kit::text::{fact, woven};
 use crate::panels::meter::cost_of;
-use crate::panels::operations::outcome;
+use crate::parts::{key, link, node, time};
+use crate::state::store::Dispatch;
 use crate::words;
 
 /// Whether each replica of the last coordinator has responded, in words.
@@ -31,69 +35,83 @@ pub fn responses(shown: &Shown, request: &RequestView) -> Vec<(Replica, &'static
 
 pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: RequestId) -> Html {
     let Some(view) = shown.view.requests.get(&id) else {
-        return html! {
-            <><div class="inspector-head"><h2>{ say::operation_card::title(id) }</h2></div>
-            <p class="nothing">{ say::operation_card::NOT_BEGUN }</p></>
-        };
+        return title("Request".into(), "Request", "has not started yet".into());
     };
     let started = &view.started;
-    let (verb, letter) = match &started.access {
-        Access::Get { .. } => ("get", "R"),
-        Access::Put { value: Some(_), .. } => ("put", "W"),
-        Access::Put { value: None, .. } => ("delete", "W"),
-    };
-    html! {
-        <>
-            <div class="inspector-head">
-                <h2>{ format!("{id} {verb} ") }<span class="value">{ text(started.key.as_str()) }</span></h2>
-            </div>
-            { outcome(shown, dispatch, view, usize::MAX) }
-            <dl class="facts">
-                { fact(say::operation_card::CLIENT, link(dispatch, Pick::Client(id.client), id.client)) }
-                { fact(say::common::KEY, key(dispatch, &started.key)) }
-                if let Access::Put { replaces, .. } = &started.access {
-                    { fact(say::operation_card::VALUE, chip(shown, &started.key, id)) }
-                    { fact("Based on", if replaces.is_empty() {
-                        html! { "nothing (empty context)" }
-                    } else {
-                        replaces.iter().map(|old| chip(shown, &started.key, *old)).collect()
-                    }) }
-                }
-                if view.attempts > 1 { { fact(say::operation_card::ATTEMPTS, html! { view.attempts }) } }
-                { fact(say::operation_card::BEGAN, time(view.at)) }
-                { fact(say::operation_card::ASKED, match started.via {
-                    Some(via) => node(dispatch, via),
-                    None => html! { say::caption::ITS_OWN_LIBRARY },
-                }) }
-                { fact(say::settings::COORDINATOR, match view.coordinator {
-                    Some(id) => node(dispatch, id),
-                    None if view.replicas.is_empty() && view.ended.is_some() => html! { "none" },
-                    None if view.replicas.is_empty() => html! { say::operation_card::NOBODY_YET },
-                    None => link(dispatch, Pick::Client(id.client), id.client),
-                }) }
-                if let Access::Get { not_found } = started.access {
-                    { fact(say::settings::NOT_FOUND, html! { words::not_found(not_found) }) }
-                }
-                { fact(letter, html! { format!("{}, {}", started.needed, words::strictness(started.strictness)) }) }
-            </dl>
-            { cost_of(shown, view) }
-            <section>
-                { tag::heading(say::operation_card::REPLICAS) }
-                if view.replicas.is_empty() { { tag::hint(say::operation_card::NOBODY_ASKED) } }
-                <ul class="plain">
-                    { for responses(shown, view).into_iter().map(|(replica, response)| {
-                        let answered = response == say::operation_card::ANSWERED;
-                        html! {
-                            <li key={replica.node.0}>
-                                { node(dispatch, replica.node) }{ " " }<span class="hint">{ words::role(replica.role, shown.names()) }</span>{ " " }
-                                <span class={if answered { "state is-up" } else { "state is-open" }}>
-                                    { response }
-                                </span>
-                            </li>
-                        }
-                    }) }
-                </ul>
-            </section>
-        </>
+    let client = link(dispatch, Pick::Client(id.client), id.client);
+    let mut main = Vec::new();
+    if let Some(values) = values(shown, view, usize::MAX) {
+        main.push(fact(if is_put(view) { say::operation_card::VALUE } else { "Returned" }, values));
     }
+    if let Access::Put { replaces, .. } = &started.access {
+        main.push(fact("Context", chips(shown, &started.key, replaces, usize::MAX)));
+    }
+    let coordinator = match view.coordinator {
+        Some(id) => node(dispatch, id),
+        None if !view.replicas.is_empty() => client.clone(),
+        None if view.ended.is_some() => "none".into(),
+        None => say::operation_card::NOBODY_YET.into(),
+    };
+    main.push(fact(say::settings::COORDINATOR, coordinator));
+    let letter = if is_put(view) { "W" } else { "R" };
+    let quorum =
+        format!("{letter} = {}, {}", started.needed, words::strictness(started.strictness));
+    main.push(fact("Quorum", quorum.into()));
+    if view.attempts > 1 {
+        main.push(fact(say::operation_card::ATTEMPTS, view.attempts.to_string().into()));
+    }
+    let name = words::capital(verb(started));
+    let remark = woven([key(dispatch, &started.key), client], |[key, client]| {
+        format!("of {key} by {client}")
+    });
+    Html::from_iter([
+        title(format!("{name} of {} by {}", started.key, id.client), &name, remark),
+        outcome(shown, dispatch, view),
+        facts(main),
+        section(say::operation_card::REPLICAS, replicas(shown, dispatch, view)),
+        tag::fold(
+            "Timing and cost",
+            Html::from_iter([timing(dispatch, view), cost_of(shown, view)]),
+        ),
+    ])
+}
+
+fn replicas(shown: &Shown, dispatch: &Dispatch, view: &RequestView) -> Vec<Html> {
+    let (mut all, mut rows) = (Vec::new(), Vec::new());
+    for (replica, response) in responses(shown, view) {
+        all.push(match view.ended {
+            _ if response == say::operation_card::ANSWERED => {
+                tile(dispatch, replica.node, "replied", Tone::Good)
+            }
+            None => tile(dispatch, replica.node, "pending", Tone::Good),
+            Some(_) => tile(dispatch, replica.node, "no reply", Tone::Unknown),
+        });
+        if replica.role != Role::Primary {
+            let role = words::role(replica.role, shown.names());
+            rows.push(tag::hint(format!("{} is the {role}.", shown.view.name(replica.node))));
+        }
+    }
+    if !all.is_empty() {
+        rows.insert(0, tiles(all));
+    }
+    rows
+}
+
+fn timing(dispatch: &Dispatch, view: &RequestView) -> Html {
+    let started = &view.started;
+    let mut all = vec![fact("Started at", time(view.at))];
+    if let Some((at, _, event)) = view.ended {
+        let show = Playback::Show(event, Some(Pick::Request(started.request)));
+        all.push(fact(
+            "Ended at",
+            tag::button("link", time(at), dispatch.callback::<MouseEvent>(show)),
+        ));
+    }
+    let via = started.via.map_or(say::caption::ITS_OWN_LIBRARY.into(), |via| node(dispatch, via));
+    all.push(fact(say::operation_card::ASKED, via));
+    if let Access::Get { not_found } = started.access {
+        all.push(fact(say::settings::NOT_FOUND, words::not_found(not_found).into()));
+    }
+    all.push(fact("ID in scripts", started.request.to_string().into()));
+    facts(all)
 }

@@ -72,49 +72,37 @@ impl Reader<'_> {
             | Fact::Discards { key }
             | Fact::ReplicaDropped { key }
             | Fact::HintRerouted { key, .. } => Some(key.clone()),
-            Fact::HandsOn { request, .. }
-            | Fact::KnowsAlready { request }
-            | Fact::Refuses { request, .. }
-            | Fact::QuorumMet { request, .. }
-            | Fact::QuorumMissed { request, .. }
-            | Fact::LateAnswer { request, .. }
-            | Fact::StandsIn { request, .. }
-            | Fact::Chooses { request, .. }
-            | Fact::Drives { request, .. }
-            | Fact::AnswersAgain { request }
-            | Fact::NothingThere { request, .. }
-            | Fact::OutOfReach { request, .. }
-            | Fact::Conflict { request, .. } => self.request_key(request),
             Fact::SeemsDown { because, .. } => self.subject_key(because),
             Fact::SectorBroken { slot } => Some(slot.key.clone()),
-            Fact::AsksDurably { request, .. }
-            | Fact::ClockTruncated { request, .. }
-            | Fact::Overruled { request } => self.request_key(request),
-            Fact::PhiCrossed { .. }
-            | Fact::LearnsRing { .. }
-            | Fact::SeemsUp { .. }
-            | Fact::BufferFlushed { .. }
-            | Fact::BackgroundSlows { .. }
-            | Fact::BackgroundRecovers { .. }
-            | Fact::TreesBuilt { .. }
-            | Fact::ExchangeBegun { .. }
-            | Fact::ExchangeEnded { .. }
-            | Fact::ChangeHeard { .. }
-            | Fact::ChangeAgreed { .. }
-            | Fact::ChangeInEffect { .. }
-            | Fact::ChangeRefused { .. }
-            | Fact::RangesOffered { .. }
-            | Fact::RangesConfirmed { .. }
-            | Fact::RangesGiven { .. }
-            | Fact::FetchesRing
-            | Fact::RingFetched { .. }
-            | Fact::Fences { .. }
-            | Fact::RepairBegun { .. }
-            | Fact::RepairEnded { .. }
-            | Fact::FenceLifted
-            | Fact::Emptied
-            | Fact::NoRoom => None,
+            _ => self.request_key(&request_of(fact)?),
         }
+    }
+}
+
+/// The request that a protocol event is about.
+pub fn request_of(fact: &Fact) -> Option<RequestId> {
+    match fact {
+        Fact::HandsOn { request, .. }
+        | Fact::KnowsAlready { request }
+        | Fact::Refuses { request, .. }
+        | Fact::QuorumMet { request, .. }
+        | Fact::QuorumMissed { request, .. }
+        | Fact::LateAnswer { request, .. }
+        | Fact::StandsIn { request, .. }
+        | Fact::Chooses { request, .. }
+        | Fact::Drives { request, .. }
+        | Fact::AnswersAgain { request }
+        | Fact::NothingThere { request, .. }
+        | Fact::OutOfReach { request, .. }
+        | Fact::Conflict { request, .. }
+        | Fact::Coordinates { request, .. }
+        | Fact::LeavesBehind { request, .. }
+        | Fact::ReadRepair { request, .. }
+        | Fact::AsksDurably { request, .. }
+        | Fact::ClockTruncated { request, .. }
+        | Fact::Overruled { request }
+        | Fact::SeemsDown { because: Subject::Request(request), .. } => Some(*request),
+        _ => None,
     }
 }
 

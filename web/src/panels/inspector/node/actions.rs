@@ -1,0 +1,56 @@
+//! A node's buttons: the common faults, and a menu with all other commands.
+
+use dynamo_core::{Change, NodeId};
+use dynamo_session::commands::node_menu::{Item, items};
+use dynamo_session::shown::Shown;
+use dynamo_sim::Command;
+use dynamo_words as say;
+
+use crate::kit::prelude::*;
+use crate::parts::{act_button, process_button};
+use crate::state::store::Dispatch;
+
+pub fn actions(
+    shown: &Shown,
+    dispatch: &Dispatch,
+    id: NodeId,
+    open: &UseStateHandle<bool>,
+) -> Html {
+    let Shown { run, view, .. } = &shown.in_turn();
+    let is_open = **open;
+    let (mut common, mut menu) = (Vec::new(), Vec::new());
+    for Item { label, short, help, command } in items(run, view, id, is_open) {
+        let is_replacement =
+            matches!(command, Command::Membership { change: Change::Replace { .. }, .. });
+        // In a lesson, it could be the ready-made solution of an exercise.
+        if is_replacement && dispatch.session().document.is_lesson() {
+            continue;
+        }
+        let full_label = format!("{label}: {}", view.name(id));
+        let button = act_button(dispatch, short.unwrap_or(&label), full_label, command);
+        match short {
+            // The table of commands has Wipe before Slow, but the milder fault comes first.
+            Some(_) => common.insert(0, button),
+            None => menu
+                .push(html! { <div key={label} class="menu-item" title={help}>{ button }</div> }),
+        }
+    }
+    let set_open = open.setter().to_callback();
+    let onclick = set_open.reform(move |_: MouseEvent| !is_open);
+    // Escape closes the menu, and not yet the inspector.
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        if is_open && event.key() == "Escape" {
+            event.stop_propagation();
+            set_open.emit(false);
+        }
+    });
+    html! {
+        <div class="actions" {onkeydown}>
+            { process_button(dispatch, id, view.nodes.get(&id).is_some_and(|node| node.is_up())) }
+            { common }
+            <button type="button" class="button is-small menu" aria-expanded={is_open.to_string()}
+                aria-label={say::menu::more_for(view.name(id))} {onclick}>{ say::menu::MORE }</button>
+            if is_open { <div class="menu-list" role="group" aria-label={say::menu::about(view.name(id))}>{ menu }</div> }
+        </div>
+    }
+}

@@ -1,0 +1,149 @@
+//! What a node believes about the others, why, and where it is wrong.
+
+use dynamo_core::{NodeId, Stage, Timer};
+use dynamo_scene::eyes::{Difference, differences, said_named};
+use dynamo_scene::members::change_named;
+use dynamo_scene::words::Tone;
+use dynamo_session::commands::forms;
+use dynamo_session::session::{Action, Select};
+use dynamo_session::shown::Shown;
+use dynamo_session::shown::node::suspicion;
+use dynamo_sim::Command;
+use dynamo_sim::view::NodeView;
+use dynamo_words as say;
+use yew::prelude::*;
+
+use crate::kit::fields::on_choose;
+use crate::kit::tag;
+use crate::panels::inspector::layout::{discrepancy, list, section, tile, tiles};
+use crate::parts::phrase;
+use crate::state::store::Dispatch;
+use crate::words::capital;
+
+/// Two rows of tiles. With more peers, only suspected ones get a tile.
+const MOST_TILES: usize = 8;
+
+pub fn beliefs(shown: &Shown, dispatch: &Dispatch, id: NodeId, node: &NodeView) -> Html {
+    let name = shown.view.name(id);
+    let mut rows = match node.is_up() {
+        true => peers(shown, dispatch, id, node),
+        false => vec![tag::hint("Nothing, while it is down.")],
+    };
+    rows.extend(errors(shown, id, node).into_iter().map(|error| discrepancy(error.into())));
+    let accusers = shown
+        .view
+        .nodes
+        .iter()
+        .filter(|(_, other)| other.is_up() && other.suspects.contains_key(&id));
+    let accusers: Vec<_> = accusers.map(|(other, _)| (*other).into()).collect();
+    if !accusers.is_empty() {
+        rows.push(tag::hint(format!("{name} is suspected by {}.", shown.names().list(&accusers))));
+    }
+    let (label, eyes) = match shown.eyes == Some(id) {
+        true => ("Actual state".into(), None),
+        false => (format!("See as {name}"), Some(id)),
+    };
+    html! {
+        <section class="beliefs">
+            { tag::heading(format!("What {name} believes")) }
+            { tag::button("link", label, dispatch.callback::<MouseEvent>(Select::Eyes(eyes))) }
+            { list(rows) }
+        </section>
+    }
+}
+
+/// The other members of its ring, and the reason for each suspicion.
+fn peers(shown: &Shown, dispatch: &Dispatch, id: NodeId, node: &NodeView) -> Vec<Html> {
+    let ring = &shown.view.membership(id).ring;
+    let is_large = ring.members().len() > MOST_TILES + 1;
+    let (mut all, mut rows, mut has_unlisted) = (Vec::new(), Vec::new(), false);
+    for &peer in shown.view.nodes.keys().filter(|peer| **peer != id) {
+        match node.suspects.get(&peer) {
+            Some(since) => {
+                all.push(tile(dispatch, peer, "suspected", Tone::Unknown));
+                rows.extend(suspicion(shown, id, peer, *since).map(|why| tag::hint(phrase(&why))));
+            }
+            None if ring.member(peer).is_none() => {}
+            None if is_large => has_unlisted = true,
+            None => all.push(tile(dispatch, peer, say::common::UP, Tone::Good)),
+        }
+    }
+    if has_unlisted {
+        let other = if all.is_empty() { "" } else { "other " };
+        rows.push(tag::hint(format!("It believes that all its {other}peers are up.")));
+    }
+    if !all.is_empty() {
+        rows.insert(0, tiles(all));
+    }
+    rows
+}
+
+/// How its view differs from the actual state, which only the simulator knows.
+fn errors(shown: &Shown, id: NodeId, node: &NodeView) -> Vec<String> {
+    let name = shown.view.name(id);
+    let (mut all, mut undetected) = (Vec::new(), Vec::new());
+    for difference in differences(&shown.view, id, None) {
+        match difference {
+            Difference::TakenForAlive(_) | Difference::Cut if !node.is_up() => {}
+            Difference::TakenForAlive(other) => undetected.push(other.into()),
+            _ => all.push(said_named(&difference, id, &|_| String::new(), shown.names())),
+        }
+    }
+    if !undetected.is_empty() {
+        let verb = if undetected.len() == 1 { "is" } else { "are" };
+        let others = shown.names().list(&undetected);
+        all.insert(0, format!("{name} has not detected that {others} {verb} down."));
+    }
+    all
+}
+
+/// The membership changes that the node knows, and the ranges that move.
+pub fn membership(shown: &Shown, dispatch: &Dispatch, id: NodeId, node: &NodeView) -> Html {
+    let (known, name) = (shown.view.membership(id), |node| shown.view.name(node));
+    let mut rows: Vec<Html> = Vec::new();
+    for (stamp, entry) in known.history.iter() {
+        let stage = match &entry.stage {
+            Stage::Announced(seen) => say::node_card::seen_by(say::number::nodes(seen.len())),
+            Stage::Agreed(given) => {
+                say::node_card::agreed_given_by(say::number::nodes(given.len()))
+            }
+            Stage::InEffect => say::node_card::IN_EFFECT.to_string(),
+        };
+        let change = capital(&change_named(&entry.change, shown.names()));
+        rows.push((change + &say::node_card::change(name(stamp.by), stage)).into());
+    }
+    if let Some(pending) = known.agreed() {
+        for ((from, to), ranges) in pending.moves.iter() {
+            let ranges = say::number::ranges(*ranges);
+            rows.push(tag::hint(match pending.given.contains(from) {
+                true => say::ring::transfer_done(name(*from), ranges, name(*to)),
+                false => say::ring::transfer(name(*from), ranges, name(*to)),
+            }));
+        }
+    }
+    if node.timers.contains_key(&Timer::Gossip) {
+        rows.push(next_peer(shown, dispatch, id, node));
+    }
+    section(say::node_card::CHANGES_OF_THE_MEMBERS, rows)
+}
+
+/// The peer of the next gossip: by chance, or the one that a command names.
+fn next_peer(shown: &Shown, dispatch: &Dispatch, id: NodeId, view: &NodeView) -> Html {
+    let dispatch = dispatch.clone();
+    let name = on_choose(move |peer| {
+        if let Some(peer) = forms::node(&peer) {
+            dispatch.dispatch(Action::in_turn(Command::Gossip(id, peer)));
+        }
+    });
+    let peers = shown.nodes().into_iter().filter(|peer| *peer != id);
+    html! {
+        <label class="next-peer">{ say::node_card::NEXT_PEER }{ " " }
+            <select class="input" onchange={name}>
+                <option value="" disabled={true} selected={view.named_peer.is_none()}>{ say::node_card::BY_CHANCE }</option>
+                { for peers.map(|peer| html! {
+                    <option key={peer.0} value={peer.to_string()} selected={view.named_peer == Some(peer)}>{ shown.view.name(peer) }</option>
+                }) }
+            </select>
+        </label>
+    }
+}

@@ -1,0 +1,83 @@
+//! What a node stores: the key in focus first, then its hints and its other keys.
+
+use dynamo_core::{EngineKind, NodeId, Slot, Store, Versions};
+use dynamo_scene::eyes::{Difference, differences};
+use dynamo_session::shown::Shown;
+use dynamo_session::shown::phrase::{Detail, Phrase};
+use dynamo_sim::Command;
+use dynamo_sim::view::NodeView;
+use dynamo_words as say;
+
+use crate::kit::prelude::*;
+use crate::kit::tag;
+use crate::panels::inspector::layout;
+use crate::parts::{act_button, hint, key, phrase, versions};
+use crate::state::store::Dispatch;
+
+/// How many replicas, and how many hints, are listed before "Show all".
+const FEW: usize = 3;
+
+pub fn rows(
+    shown: &Shown,
+    dispatch: &Dispatch,
+    id: NodeId,
+    node: &NodeView,
+    shows_all: &UseStateHandle<bool>,
+) -> Vec<Html> {
+    let is_whole = **shows_all;
+    let row = |slot: &Slot, set: &Versions| {
+        let can_rot = shown.view.engine == EngineKind::Log && slot.store == Store::Main;
+        let content = html! {
+            <>
+                { versions(shown, &slot.key, set) }
+                if node.unflushed.contains(slot) { { tag::hint(say::node_card::UNSAVED) } }
+                if can_rot {
+                    { act_button(dispatch, say::node_card::BREAK, say::node_card::break_on(&slot.key, id), Command::Rot(id, slot.key.clone())) }
+                }
+            </>
+        };
+        let row = layout::slot(key(dispatch, &slot.key), content);
+        match slot.store {
+            Store::Main => row,
+            Store::Hints(owner) => hint(format!("hint for {}", shown.view.name(owner)).into(), row),
+        }
+    };
+    let (mut rows, mut hints, mut replicas) = (Vec::new(), Vec::new(), Vec::new());
+    for (slot, set) in node.disk.iter() {
+        let group = match slot.store {
+            _ if shown.focus.as_ref() == Some(&slot.key) => &mut rows,
+            Store::Hints(_) => &mut hints,
+            Store::Main => &mut replicas,
+        };
+        if is_whole || group.len() < FEW {
+            group.push(row(slot, set));
+        }
+    }
+    let listed = rows.len() + hints.len() + replicas.len();
+    rows.extend(lacking(shown, id));
+    rows.append(&mut hints);
+    rows.append(&mut replicas);
+    if is_whole || listed < node.disk.len() {
+        let hints = node.hints().count();
+        let keys = say::number::keys(node.disk.len() - hints);
+        let name = match hints {
+            _ if is_whole => "Show fewer".into(),
+            0 => format!("Show all {keys}"),
+            1 => format!("Show all: {keys} and 1 hint"),
+            _ => format!("Show all: {keys} and {hints} hints"),
+        };
+        let toggle = shows_all.setter().to_callback().reform(move |_: MouseEvent| !is_whole);
+        rows.push(tag::button("link", name, toggle));
+    }
+    rows
+}
+
+/// The current versions of the key in focus that a primary replica does not have.
+fn lacking(shown: &Shown, id: NodeId) -> Option<Html> {
+    let key = shown.focus.as_ref()?;
+    differences(&shown.view, id, Some(key)).iter().find_map(|difference| {
+        let Difference::Lacks(puts) = difference else { return None };
+        let text = Phrase::new("It lacks ").puts(shown, key, puts, Detail::Value);
+        Some(layout::discrepancy(phrase(&text)))
+    })
+}
