@@ -27,6 +27,10 @@ fn deprecated_items_still_work() {
     assert!(dynamo_words::mismatch::client_timeout(1, 2, 3).ends_with("client-timeout=3."));
     assert_eq!(dynamo_words::settings::strategy_under_way("it"), "In progress: it.");
     assert_eq!(dynamo_words::new_run::MORE, "More settings");
+    assert_eq!(dynamo_words::node_card::share(19, 9), "19.9% of the ring");
+    assert_eq!(dynamo_words::client_card::saw("B"), "covers B");
+    assert_eq!(dynamo_words::eyes::SEE_AS, "Show its local view");
+    assert_eq!(dynamo_words::faults::PROCESSES, "Processes");
     assert_eq!(dynamo_words::document::LANGUAGE, "en");
     assert_eq!(dynamo_words::play::stored("8 ms"), "Put succeeded in 8 ms.");
     assert!(dynamo_words::controls::blocked("It", "n3").starts_with("It is waiting for n3"));

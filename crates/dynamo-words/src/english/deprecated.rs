@@ -268,6 +268,15 @@ texts! {
     mod operations;
 
     put(key, value, version) = "put {key} = {value} {version}";
+    EMPTY = "Nothing yet.";
+    GO_THERE = "Go to event";
+    WAITING = "waiting";
+    delete(key, version) = "delete {key} {version}";
+    get(key) = "get {key}";
+    more_versions(versions, request) = "and {versions} more; click {request} to see them all";
+    operations_of(client) = "Operations of {client}";
+    waiting_for_answer(waiting) = "{waiting} for a response";
+    what_did(client) = "History of {client}";
 }
 
 texts! {
@@ -375,6 +384,7 @@ texts! {
     strictly(via) = "{via} (strict quorum)";
     unconfirmed(client, ended) = "{client}: {ended}";
     member_change(via) = "Submitted to {via}: ";
+    kept_for(key, owner) = "{key} (hint for {owner})";
 }
 
 texts! {
@@ -414,6 +424,11 @@ texts! {
 
     NO_CONTEXT = "nothing (blind write)";
     IN_PLACE_OF = "Supersedes";
+    BEGAN = "Started";
+    CLIENT = "Client";
+    NOBODY_ASKED = "No replica contacted yet.";
+    NOT_BEGUN = "Not started yet.";
+    title(id) = "Request {id}";
 }
 
 texts! {
@@ -447,6 +462,9 @@ texts! {
 
     LOSE = "Drop it";
     DELAY = "Delay it by 50 ms";
+    FROM_TO = "Route";
+    ON_BEHALF_OF = "On behalf of";
+    SENT = "Sent";
 }
 
 texts! {
@@ -455,6 +473,10 @@ texts! {
 
     CAN_STAND_IN = "possible fallback";
     hint_for(owner) = "hint for {owner}";
+    IN_FOCUS = "in focus";
+    NEVER_WRITTEN = "Not written yet.";
+    walk(primaries) =
+        "Nodes in clockwise order from the key; the first {primaries} are its primary replicas.";
 }
 
 texts! {
@@ -677,4 +699,69 @@ texts! {
 
     replica_timeout(short, trip, answer_within, deadline) = "Most round trips to replicas take longer than {short} (about {trip}), so nodes that are up time out. Try replica-timeout={answer_within} deadline={deadline}.";
     client_timeout(short, trip, better) = "Most requests take longer than client-timeout={short} (about {trip}). Try client-timeout={better}.";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod client_card;
+
+    CONTEXTS = "Contexts";
+    LIBRARY = "Client library";
+    NO_CONTEXTS = "None: this client has not read or written yet.";
+    SAW_NOTHING = "key not found";
+    saw(versions) = "covers {versions}";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod eyes;
+
+    BLIND = "Gaps in its local view";
+    NOT_BLIND = "None.";
+    SEE_AS = "Show its local view";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod faults;
+
+    JOIN = "Join";
+    LEAVE = "Leave";
+    MEMBER = "member";
+    MEMBERS = "Members";
+    MEMBERS_ABOUT =
+        "A change is submitted to one node and spreads by gossip. Use Remove for a node that has \
+         failed permanently.";
+    NEW_MACHINE = "new node";
+    PROCESSES = "Processes";
+    PROCESSES_ABOUT =
+        "A crash stops the process; data on disk survives. See “More” for other faults.";
+    REMOVE = "Remove";
+    replace_label(dead, new) = "Replace with {new}: {dead}";
+    zone(zone) = "Zone {zone}";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod node_card;
+
+    HINTS_IT_KEEPS = "Hints for other nodes";
+    ITS_STORAGE = "Stored";
+    MEMBERSHIP = "Membership";
+    NOBODY = "None.";
+    NONE = "None.";
+    NOTHING = "Nothing.";
+    NOTHING_STORED = "Nothing.";
+    NOT_USUAL = "Faults";
+    OWNS = "Owns";
+    WHAT_IT_WAITS_FOR = "Timers and disk";
+    WHOM_IT_BELIEVES_DOWN = "Suspected nodes";
+    deadline(request) = "{request} times out";
+    handover(request) = "forwarding timeout for {request}";
+    share(whole, tenths) = "{whole}.{tenths}% of the ring";
+    silence(request) = "replica timeout for {request}";
+    since(node, time) = "{node} since {time}";
+    stragglers(request) = "read repair after {request}";
+    timer_at(what, time) = "{what} at {time}";
+    unknown(id) = "This run has no {id}.";
 }

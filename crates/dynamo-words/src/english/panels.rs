@@ -14,23 +14,18 @@ texts! {
 
 texts! {
     /// A node in the inspector.
-    mod node_card;
+    mod node_card + deprecated;
 
     MACHINE = "Machine";
     NEXT_PEER = "Next peer";
     BY_CHANCE = "random";
     UNSAVED = "not flushed: lost if the node crashes";
-    unknown(id) = "This run has no {id}.";
     title(id) = "Node {id}";
     STARTED = "Started";
     STORAGE = "Storage";
-    NOT_USUAL = "Faults";
     partitions_owned(owned, partitions) = "{owned} of {partitions}";
-    share(whole, tenths) = "{whole}.{tenths}% of the ring";
-    OWNS = "Owns";
     WEIGHT = "Weight";
     ZONE = "Zone";
-    MEMBERSHIP = "Membership";
     BELIEVES_IN = "Ring view";
     ring(epoch, members) = "epoch {epoch}, {members}";
     seen_by(seen) = "known to {seen}";
@@ -44,14 +39,6 @@ texts! {
     log(records, found) = "log of {records}{found}";
     BREAK = "Corrupt";
     break_on(key, id) = "Corrupt {key} on {id}";
-    ITS_STORAGE = "Stored";
-    NOTHING_STORED = "Nothing.";
-    HINTS_IT_KEEPS = "Hints for other nodes";
-    NONE = "None.";
-    WHOM_IT_BELIEVES_DOWN = "Suspected nodes";
-    NOBODY = "None.";
-    WHAT_IT_WAITS_FOR = "Timers and disk";
-    NOTHING = "Nothing.";
     LOOK_THROUGH_THE_HINTS = "scan hints";
     LOOK_THROUGH_ITS_KEYS = "scan keys";
     LOOK_THROUGH_ALL = "scan all data";
@@ -64,18 +51,12 @@ texts! {
     LIFTS_FENCE = "lifts its fence";
     CHECKS_REPAIR = "checks the progress of its repair";
     COMPARES_TREES = "starts anti-entropy";
-    since(node, time) = "{node} since {time}";
     disk_does(operation, time) = "disk: {operation}, done at {time}";
-    timer_at(what, time) = "{what} at {time}";
     write(key) = "write {key}";
     merge(key) = "merge {key}";
     read(key) = "read {key}";
     examine(key) = "check for a tombstone of {key}";
     forget(key) = "delete {key}";
-    silence(request) = "replica timeout for {request}";
-    deadline(request) = "{request} times out";
-    stragglers(request) = "read repair after {request}";
-    handover(request) = "forwarding timeout for {request}";
     probe(node) = "probes {node}";
 }
 
@@ -86,10 +67,7 @@ texts! {
     UNKNOWN = "This run has no such message.";
     A_COPY = " (duplicate)";
     title(kind, is_copy) = "Message {kind}{is_copy}";
-    FROM_TO = "Route";
     SAYS = "Content";
-    ON_BEHALF_OF = "On behalf of";
-    SENT = "Sent";
     FATE = "Status";
     CAUSE = "Cause";
     NOT_SENT = "not sent yet";
@@ -111,14 +89,9 @@ texts! {
     NOT_FOUND_COUNTS = "counts toward R";
     NOT_FOUND_WAITS = "does not count toward R";
     NOT_FOUND_MAJORITY = "does not count toward R; a majority of N ends the read";
-    title(id) = "Request {id}";
-    NOT_BEGUN = "Not started yet.";
-    NOBODY_ASKED = "No replica contacted yet.";
     NO_ANSWER = "no response yet";
-    CLIENT = "Client";
     VALUE = "Value";
     ATTEMPTS = "Attempts";
-    BEGAN = "Started";
     ASKED = "Sent to";
     NOBODY_YET = "none yet";
     REPLICAS = "Replicas";
@@ -129,30 +102,21 @@ texts! {
     /// A key in the inspector.
     mod key_card + deprecated;
 
-    IN_FOCUS = "in focus";
     FOCUS = "Show its versions";
     POSITION = "Position";
     PARTITION = "Partition";
     PREFERENCE_LIST = "Preference list";
-    walk(primaries) =
-        "Nodes in clockwise order from the key; the first {primaries} are its primary replicas.";
     PRIMARY = "replica";
     PUTS = "Puts, newest first";
-    NEVER_WRITTEN = "Not written yet.";
     title(key) = "Key {key}";
 }
 
 texts! {
     /// A client in the inspector.
-    mod client_card;
+    mod client_card + deprecated;
 
     title(id) = "Client {id}";
     zone(zone) = "This client is in zone {zone}, and uses its nodes while they are up.";
-    CONTEXTS = "Contexts";
-    NO_CONTEXTS = "None: this client has not read or written yet.";
-    SAW_NOTHING = "key not found";
-    LIBRARY = "Client library";
-    saw(versions) = "covers {versions}";
     goes_by_ring(node, epoch, time) =
         "Uses the ring fetched from {node} at {time} (epoch {epoch}).";
 }

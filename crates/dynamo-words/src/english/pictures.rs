@@ -116,7 +116,7 @@ texts! {
 
 texts! {
     /// What a node believes, and how it is.
-    mod eyes;
+    mod eyes + deprecated;
 
     IS_UP = "actually up";
     IS_DOWN = "actually down";
@@ -133,9 +133,6 @@ texts! {
     behind(eyes, it) = "{eyes} has an outdated status for {it}.";
     has_not_heard_of_puts(eyes, puts) = "{eyes} has not received {puts}.";
     LINKS_CUT = "The network is partitioned, which a node cannot observe directly.";
-    BLIND = "Gaps in its local view";
-    NOT_BLIND = "None.";
-    SEE_AS = "Show its local view";
     SEE_ALL = "Show the actual state";
     sees_all(node) = "{node}'s local view is up to date.";
     and_more(first, rest) = "{first} ({rest} more)";

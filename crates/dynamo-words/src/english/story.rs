@@ -28,7 +28,6 @@ texts! {
     setting_changed(setting) = "Setting changed: {setting}.";
     message_touched(message) = "Message fault injected: {message}.";
     CUT_FROM = " from ";
-    kept_for(key, owner) = "{key} (hint for {owner})";
 }
 
 texts! {

@@ -17,16 +17,7 @@ texts! {
     /// What a client did.
     mod operations + deprecated;
 
-    more_versions(versions, request) = "and {versions} more; click {request} to see them all";
-    operations_of(client) = "Operations of {client}";
-    what_did(client) = "History of {client}";
-    EMPTY = "Nothing yet.";
     older(older) = "and {older} more in the log.";
-    WAITING = "waiting";
-    GO_THERE = "Go to event";
-    waiting_for_answer(waiting) = "{waiting} for a response";
-    get(key) = "get {key}";
-    delete(key, version) = "delete {key} {version}";
 }
 
 texts! {
@@ -40,27 +31,13 @@ texts! {
 
 texts! {
     /// Processes, members, cuts.
-    mod faults;
+    mod faults + deprecated;
 
-    PROCESSES = "Processes";
-    PROCESSES_ABOUT =
-        "A crash stops the process; data on disk survives. See “More” for other faults.";
-    zone(zone) = "Zone {zone}";
     CRASH = "Crash";
     crash_zone(zone) = "Crash zone {zone}";
     RESTART = "Restart";
     restart_zone(zone) = "Restart zone {zone}";
-    MEMBERS = "Members";
-    MEMBERS_ABOUT =
-        "A change is submitted to one node and spreads by gossip. Use Remove for a node that has \
-         failed permanently.";
-    MEMBER = "member";
-    LEAVE = "Leave";
-    REMOVE = "Remove";
     replace_with(new) = "Replace with {new}";
-    replace_label(dead, new) = "Replace with {new}: {dead}";
-    JOIN = "Join";
-    NEW_MACHINE = "new node";
     WHICH_MESSAGES_STOP = "Messages to block";
     CUT_ABOUT = "Unselected clients can still reach all nodes.";
     NETWORK = "Network";
