@@ -15,8 +15,18 @@ use crate::{Outcome, browser, progress};
 const DOWNLOAD_BUDGET: u64 = 2_100_000;
 
 /// Options of LLVM that take 4% off the download. One `memory.copy` compresses better than several
-/// loads and stores, and so does a loop without strength reduction.
-const LLVM_OPTIONS: [&str; 3] = ["-max-store-memcpy=1", "-max-store-memmove=1", "-disable-lsr"];
+/// loads and stores, and so does code that computes a value where it is used.
+const LLVM_OPTIONS: [&str; 9] = [
+    "-max-store-memcpy=1",
+    "-max-store-memmove=1",
+    "-max-store-memset=1",
+    "-disable-lsr",
+    "-disable-machine-licm",
+    "-disable-machine-cse",
+    "-disable-licm-promotion",
+    "-enable-pre=false",
+    "-enable-load-pre=false",
+];
 
 /// The verb `serve`.
 pub fn serve(args: &[String]) -> Outcome {
