@@ -29,7 +29,6 @@ use yew::prelude::*;
 
 use crate::kit::tabs::tab_row;
 use crate::kit::tag;
-use crate::panels::selected::selection_bar;
 use crate::parts::enlarge::{Size, size_button};
 use crate::state::store::use_dispatch;
 
@@ -45,9 +44,9 @@ pub struct ViewsProps {
     /// Whether free play's switch of modes is there. Merkle is then a mode, and no tab.
     #[prop_or_default]
     pub has_modes: bool,
-    /// Whether a selection offers its actions below the view.
+    /// The actions for the selection.
     #[prop_or_default]
-    pub can_act: bool,
+    pub bar: Html,
     /// Whether the view was opened from a menu, and so needs a way back.
     #[prop_or_default]
     pub can_close: bool,
@@ -72,7 +71,7 @@ fn id(tab: Tab) -> String {
 /// The tabs and the selected view.
 #[component]
 pub fn Views(props: &ViewsProps) -> Html {
-    let ViewsProps { shown, view, is_staged, has_modes, can_act, can_close, totals } = props;
+    let ViewsProps { shown, view, is_staged, has_modes, bar, can_close, totals } = props;
     let (shown, dispatch, selected) = (shown.clone(), use_dispatch(), *view);
     let (opened, step) = (dispatch.session().document.opened, shown.step_view.step);
     let has_traffic = *has_modes || shown.report.is_some();
@@ -88,7 +87,6 @@ pub fn Views(props: &ViewsProps) -> Html {
         Some(Pick::Message(_)) => selected == Tab::Messages,
         _ => matches!(selected, Tab::Versions | Tab::Messages | Tab::Gossip),
     };
-    let bar = (*can_act && has_selection).then(|| selection_bar(&shown, true));
     let way_back = match can_close {
         true => tag::button(
             "button is-small",
@@ -132,7 +130,7 @@ pub fn Views(props: &ViewsProps) -> Html {
         <section class={classes!("views", is_staged.then_some("is-staged"))} aria-label={say::views::NAME}>
             <div class="views-head"><Tabs {selected} {all} {has_traffic} />{ way_back }</div>
             <div class="pane"><div key={selected.label()} id="view" class="pane-body view" role="tabpanel" tabindex="0" aria-labelledby={id(selected)} aria-describedby={summary::ID}>{ body }</div></div>
-            { bar }
+            if has_selection { { bar.clone() } }
         </section>
     }
 }

@@ -69,11 +69,7 @@ fn Card(props: &CardProps) -> Html {
             }
         }
     });
-    let node = match shown.pick {
-        Some(Pick::Node(node)) if shown.why.is_none() => Some(node),
-        _ => None,
-    };
-    use_crash_key(&dispatch, &shown.in_turn(), node);
+    let node = selected_node(&shown);
     // The focus follows the selection, so that its first action is the next tab stop. It stays in the
     // diagram and the log, which select as the user steps, and a link or an embed does not take it.
     let inspected = shown.pick.clone().filter(|_| shown.why.is_none());
@@ -100,11 +96,18 @@ fn Card(props: &CardProps) -> Html {
     }
 }
 
+fn selected_node(shown: &Shown) -> Option<NodeId> {
+    match shown.pick {
+        Some(Pick::Node(node)) if shown.why.is_none() => Some(node),
+        _ => None,
+    }
+}
+
 /// K crashes or restarts the selected node, wherever the focus is.
 #[hook]
-fn use_crash_key(dispatch: &Dispatch, shown: &Shown, node: Option<NodeId>) {
-    let command = node.and_then(|id| {
-        let is_up = shown.view.nodes.get(&id)?.is_up();
+pub fn use_crash_key(dispatch: &Dispatch, shown: &Shown, can_act: bool) {
+    let command = selected_node(shown).filter(|_| can_act).and_then(|id| {
+        let is_up = shown.in_turn().view.nodes.get(&id)?.is_up();
         Some(if is_up { Command::Crash(id) } else { Command::Restart(id) })
     });
     let dispatch = dispatch.clone();

@@ -24,7 +24,7 @@ use fit::{Fit, is_exercise};
 pub use host::let_go;
 use open_link::OpenLink;
 
-use super::card::card;
+use super::card::{card, use_crash_key};
 use super::clicker;
 use super::dialogs::{Open, dialog};
 use super::merge::merge_table;
@@ -46,6 +46,7 @@ use crate::lesson::step::LessonStep;
 use crate::panels::cluster::{ClusterControls, Part};
 use crate::panels::exercise;
 use crate::panels::modes::{ModeControls, Modes};
+use crate::panels::selected::selection_bar;
 use crate::panels::totals::Totals;
 use crate::panels::tour::Tour;
 use crate::panels::write::{Row, Write};
@@ -106,6 +107,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
     let is_unplayed = is_unplayed(session);
 
     use_no_drops();
+    use_crash_key(&dispatch, shown, is_all);
     clicker::use_clicker(&dispatch);
     host::use_commands(&dispatch, &theme);
     let is_printing = host::use_printing(&dispatch, is_unplayed);
@@ -189,6 +191,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
     let mut regions = Regions::of(wanted, shown, room);
     regions.corner = regions.corner.filter(|_| is_all);
     let has_bar = is_all && room != Room::Presenting && wanted.panel != Panel::Inspector;
+    let bar = if has_bar { selection_bar(shown, true) } else { Html::default() };
     let has_controls = room != Room::Presenting || session.is_solvable_slide();
     let can_act = regions.is_timed() && !is_merging && has_controls;
     let places = (can_act.then_some("actions"), regions.find(|it| it == regions::Part::More));
@@ -251,7 +254,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
                 if !is_text_only {
                     <div class="embed-ring"><RingArea session={pictured.clone()} {corner} {power} shown={shown.clone()} is_drawn_on={false} is_editable={is_all} notes={below_ring} /></div>
                 }
-                if let Some(view) = view.filter(|_| fit != Fit::Ring) { <Views shown={shown.clone()} {view} {is_staged} {has_modes} can_act={has_bar} can_close={session.selection.has_whole_view()} totals={totals_in_view} /> }
+                if let Some(view) = view.filter(|_| fit != Fit::Ring) { <Views shown={shown.clone()} {view} {is_staged} {has_modes} {bar} can_close={session.selection.has_whole_view()} totals={totals_in_view} /> }
                 { quorums }
             </div>
         },

@@ -9,7 +9,7 @@ use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
 use dynamo_words as say;
 
-use super::card::card;
+use super::card::{card, use_crash_key};
 use super::desk::{desk, totals};
 use super::dialogs::{self, Open, dialog};
 use super::header::Header;
@@ -28,6 +28,7 @@ use crate::kit::prelude::*;
 use crate::lesson::feedback::feedback;
 use crate::lesson::score::use_stored_results;
 use crate::lesson::slide;
+use crate::panels::selected::selection_bar;
 use crate::panels::status::{ClusterStatus, Place};
 use crate::panels::totals::Totals;
 use crate::parts::enlarge::Size;
@@ -58,6 +59,7 @@ pub fn Page(props: &PageProps) -> Html {
     let on_open = use_callback((open.setter(), dispatch.clone()), |what, (open, dispatch)| {
         dialogs::show(what, open, dispatch);
     });
+    use_crash_key(&dispatch, shown, true);
     let is_section = |panel: &Panel| matches!(panel, Panel::Tool(tool) if tool.is_full_width());
     let closable = session.selection.panels().filter(|panel| !is_section(panel)).count();
     use_window_event("popstate", {
@@ -90,7 +92,8 @@ pub fn Page(props: &PageProps) -> Html {
         let report = shown.report.clone().filter(|_| is_wide || fills_window);
         let totals = report.map(|report| html! { <Totals {report} has_latency={!has_modes} /> });
         let can_act = room != Room::Presenting && wanted.panel != Panel::Inspector;
-        html! { <Views {totals} {shown} {view} {is_staged} {has_modes} {can_act} can_close={regions.stage == Part::Views && fills_window} /> }
+        let bar = if can_act { selection_bar(&shown, true) } else { Html::default() };
+        html! { <Views {totals} {shown} {view} {is_staged} {has_modes} {bar} can_close={regions.stage == Part::Views && fills_window} /> }
     });
     let is_in_desk = !is_wide && !is_staged && !session.selection.has_whole_view();
     let views_in_desk = if is_in_desk { views.take().unwrap_or_default() } else { Html::default() };

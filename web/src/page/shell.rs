@@ -33,8 +33,9 @@ pub fn shell(regions: &Regions, parts: Parts, class: Classes, node: NodeRef) -> 
     let place = |matches, part| region(regions.find(matches), part);
     // Below a panel, the chart would leave too little room.
     let has_tool = matches!(regions.panel, Some(Part::Tool(tool)) if tool != Tool::Steps);
+    let has_card = regions.panel == Some(Part::Card) && regions.side.is_none();
     let is_filled = matches!(regions.stage, Part::Views | Part::Card) && regions.is_single();
-    let chart = parts.chart.filter(|_| regions.is_timed() && !has_tool && !is_filled);
+    let chart = parts.chart.filter(|_| regions.is_timed() && !has_tool && !has_card && !is_filled);
     let is_modal = regions.stage == Part::Merge && !regions.is_timed();
     html! {
         <div class={classes!("page", class)} ref={node} data-stage={name(regions.stage)}
