@@ -146,10 +146,10 @@ fn a_setup_that_cannot_be_is_refused() {
         setup("latencies=\"write: constant\""),
     ];
     expect![[r#"
-        line 2, column 15: expected n to be a number from 1 to nodes=3, found n=4. Example: `setup nodes=5 n=3 r=2 w=2`
-        line 2, column 19: expected r to be a number from 1 to n=3, or one, quorum or all, found r=0. Example: `setup nodes=5 n=3 r=2 w=2`
-        line 2, column 19: expected w to be a number from 1 to n=3, or one, quorum or all, found w=4. Example: `setup nodes=5 n=3 r=2 w=2`
-        line 2, column 7: expected w to be a number from 1 to n=2, or one, quorum or all, found w=3. Example: `setup nodes=5 n=3 r=2 w=2`
+        line 2, column 15: expected n to be a number from 1 to the number of nodes, 3, found n=4. Example: `setup nodes=5 n=3 r=2 w=2`
+        line 2, column 19: expected r to be a number from 1 to N = 3, or one, quorum or all, found r=0. Example: `setup nodes=5 n=3 r=2 w=2`
+        line 2, column 19: expected w to be a number from 1 to N = 3, or one, quorum or all, found w=4. Example: `setup nodes=5 n=3 r=2 w=2`
+        line 2, column 7: expected w to be a number from 1 to N = 2, or one, quorum or all, found w=3. Example: `setup nodes=5 n=3 r=2 w=2`
         line 2, column 7: expected nodes to be a number from 1 to 64, found nodes=65. Example: `setup nodes=5 n=3 r=2 w=2`
         line 2, column 7: expected engine to be memory, buffered or log, found engine=paper. Example: `setup engine=log`
         line 2, column 7: expected versions to be dotted, clocks or lww, found versions=maybe. Example: `setup versions=lww`
@@ -161,7 +161,7 @@ fn a_setup_that_cannot_be_is_refused() {
         line 2, column 7: expected NAME=VALUE, such as nodes=5, n=3 or mode=strict, found colour. Example: `setup nodes=5 n=3 r=2 w=2`
         line 2, column 7: expected partitions to be a power of two from 2 to 1024, found partitions=100. Example: `setup partitions=16`
         line 2, column 7: expected exchange-every to be off or a duration from 100ms to 3650d, such as 5s, found exchange-every=10ms. Example: `setup anti-entropy=never`
-        line 2, column 16: expected partitions to be at least nodes=60, found partitions=32. Example: `setup partitions=16`
+        line 2, column 16: expected partitions to be at least the number of nodes, 60, found partitions=32. Example: `setup partitions=16`
         line 2, column 7: expected latency to be a minimum that does not exceed the maximum, found latency=uniform-9ms-1ms. Example: `setup latency=constant-5ms`
         line 2, column 7: expected seed to be a number from 0 to 18446744073709551615, found seed=18446744073709551616. Example: `setup seed=7`
         line 2, column 7: expected probe-every to be a duration from 1us to 3650d, such as 25ms, found probe-every=0s. Example: `setup probe-every=1s`

@@ -76,6 +76,7 @@ mod trails;
 use dynamo_core::{BadChange, Dot, Key, NodeId, RequestId};
 use dynamo_sim::EventId;
 use dynamo_sim::disk::DiskFault;
+use dynamo_words::{Detail, cause};
 
 use crate::model::Loss;
 use crate::oracle::Overruled;
@@ -114,7 +115,7 @@ pub(crate) enum Reason {
     ForgottenRejection,
     Revived(Revival),
     /// It follows from another result, to which this text refers.
-    Consequence(&'static str),
+    Consequence(&'static Detail),
     Missed {
         put: RequestId,
         get: RequestId,
@@ -150,7 +151,7 @@ impl Evidence {
         self.reason
     }
 
-    fn consequence(self, text: &'static str) -> Self {
+    fn consequence(self, text: &'static Detail) -> Self {
         Evidence { reason: Reason::Consequence(text), ..self }
     }
 
@@ -276,7 +277,7 @@ impl Evidence {
                 .or_else(|| Evidence::unrecovered(delete, EventId(0), known))?;
             Some(match cause.reason {
                 Reason::Replaced(_) => cause,
-                _ => cause.consequence(dynamo_words::cause::DELETE_LOST),
+                _ => cause.consequence(&cause::DELETE_LOST),
             })
         };
         Evidence::repeated(put, known)

@@ -14,7 +14,7 @@ use crate::causes::Evidence;
 use crate::clients::ClientHistory;
 use crate::known::Known;
 use crate::severity::{Exception, Fault, Severity};
-pub(crate) use breaches::{Breach, Breaches, Grounds};
+pub(crate) use breaches::{Breach, Breaches, Grounds, Named};
 
 /// A check of one property. The built-in checks declare no exceptions: each of their exemptions
 /// needs evidence from the run.
@@ -39,7 +39,7 @@ pub trait Check: CloneCheck {
     /// The same before its cause is put into words.
     #[doc(hidden)]
     fn verdict(&self, now: Time, known: &Known) -> Option<Breach> {
-        self.eventually(now, known).map(Breach::plain)
+        self.eventually(now, known).map(|found| Breach::new(found, Named::Unknown))
     }
 }
 
@@ -85,12 +85,13 @@ impl Step<'_> {
     pub fn report(&mut self, fault: Option<Fault>, breach: Finding) {
         let (record, known, puts) = (self.record, self.known, &self.known.oracle.puts);
         let put = breach.request.filter(|it| puts.key_of(*it).is_some());
+        let breach = Breach::new(breach, Named::Unknown);
         let evidence = match known.conditions.exception(self.breaches.exceptions, fault) {
             Some(exception) if !exception.needs_model => {
                 let grounds = fault.map_or(Grounds::None, Grounds::Exception);
                 return self.breaches.add(exception.severity, breach, grounds, record, known);
             }
-            Some(_) => match (put, &breach.key) {
+            Some(_) => match (put, &breach.found.key) {
                 (Some(put), _) => Evidence::model_loss(put, known),
                 (_, Some(key)) => puts.of_key(key).find_map(|it| Evidence::model_loss(it, known)),
                 _ => None,
@@ -104,6 +105,7 @@ impl Step<'_> {
 
     /// Reports something that is never more than counted.
     pub fn count(&mut self, breach: Finding) {
+        let breach = Breach::new(breach, Named::Unknown);
         self.breaches.add(Severity::Counted, breach, Grounds::None, self.record, self.known);
     }
 

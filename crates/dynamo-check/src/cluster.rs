@@ -146,16 +146,16 @@ impl Cluster {
     }
 
     /// What keeps the cluster from settling, in words.
-    pub(crate) fn obstacle(&self) -> Option<String> {
+    pub(crate) fn obstacle(&self, name: &mut dyn FnMut(NodeId) -> String) -> Option<String> {
         let is_fetching = |node: &NodeId| self.memberships.has_lost_ring(*node);
         Some(match self.impaired() {
-            Some(node) if self.is_down(node) => reason::down(self.setup.name(node)),
-            Some(node) => reason::impaired(self.setup.name(node)),
+            Some(node) if self.is_down(node) => reason::down(name(node)),
+            Some(node) => reason::impaired(name(node)),
             None if !self.links.are_well() => reason::LINKS.into(),
             None if !self.settings.loses_nothing() => reason::LOSS.into(),
             None if self.suspects_everybody() => reason::DETECTOR.into(),
             None if let Some(node) = self.unsettled() => match is_fetching(&node) {
-                true => reason::fetching(self.setup.name(node)),
+                true => reason::fetching(name(node)),
                 false => reason::MEMBERSHIP.into(),
             },
             None if !self.writes.is_empty() => reason::WRITES.into(),

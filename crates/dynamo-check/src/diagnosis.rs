@@ -45,7 +45,7 @@ pub struct Diagnosis {
 }
 
 /// Answers a question about a run that the audit has followed. `version` names the version that a
-/// put wrote.
+/// put wrote, with its noun: `version A`, `tombstone B`.
 pub fn diagnose(
     run: &Run,
     audit: &Audit,
@@ -153,6 +153,11 @@ impl<'a> Inquiry<'a> {
         if !self.notes.contains(&note) {
             self.notes.push(note);
         }
+    }
+
+    /// The version of a put at the beginning of a sentence.
+    fn opening(&self, put: RequestId) -> String {
+        dynamo_words::capitalized((self.version)(put))
     }
 
     /// Proposes a cause.

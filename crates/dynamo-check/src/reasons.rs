@@ -5,57 +5,25 @@ mod exempt;
 mod holds;
 mod remedies;
 
+use alloc::format;
 use alloc::string::{String, ToString};
 
 use dynamo_core::{Duration, NodeId};
 use dynamo_sim::script::MAX_TIME;
 use dynamo_sim::trace::DiskFault;
 use dynamo_sim::{Finding, Status, Wait};
-use dynamo_words::{cause, common, finding, predicate, reason, verdict, violation};
+use dynamo_words::{Detail, cause, common, predicate, reason, verdict, violation};
 
 use crate::check::names::{name, subject};
-use crate::check::{Breach, Grounds};
+use crate::check::{Breach, Grounds, Named};
 use crate::known::Known;
 use crate::severity::Fault;
 pub(crate) use exempt::cite;
 pub(crate) use remedies::{Candidates, Remedy, longer_timeouts, with_settings};
 
-/// The two parts of [`Finding::detail`]. Its semicolon is a released format, in which custom checks
-/// give their remedies too.
-pub(crate) struct Detail {
-    pub statement: String,
-    pub remedy: Option<String>,
-}
-
-impl Detail {
-    const SEPARATOR: &str = "; ";
-
-    pub(crate) fn of(text: &str) -> Self {
-        match text.rsplit_once(Self::SEPARATOR) {
-            Some((statement, remedy)) => {
-                Detail { statement: statement.into(), remedy: Some(remedy.into()) }
-            }
-            None => Detail { statement: text.into(), remedy: None },
-        }
-    }
-
-    pub(crate) fn text(self) -> String {
-        match self.remedy {
-            Some(remedy) => self.statement + Self::SEPARATOR + &remedy,
-            None => self.statement,
-        }
-    }
-}
-
-/// The finding of a breach, with its cause and remedy.
-pub(crate) fn explained(Breach { found, grounds, at, .. }: Breach, known: &Known) -> Finding {
-    let detail = match grounds {
-        Grounds::Evidence(it) => Some(it.sentence(&found, known)),
-        Grounds::Exception(it) if found.detail.is_none() => {
-            Some(because(&found, &fault(it, found.check, known), known))
-        }
-        _ => found.detail.clone(),
-    };
+/// The result of a check with this detail.
+pub(crate) fn finding(Breach { found, at, .. }: Breach, detail: Option<Detail>) -> Finding {
+    let detail = detail.map(|detail| detail.to_string());
     match (found.status, at) {
         // The note of an `ok` blames no event.
         (Status::Holds, Some(_)) => {
@@ -65,63 +33,170 @@ pub(crate) fn explained(Breach { found, grounds, at, .. }: Breach, known: &Known
     }
 }
 
-/// Completes the detail of a finding. `skipped` is how many cases its check left out.
-pub(crate) fn sentence(found: &Finding, skipped: u32, known: &Known) -> Option<String> {
-    if found.status == Status::Holds {
-        let note = found.detail.as_deref();
-        return holds::sentence(found.check, skipped, note, known).or_else(|| found.detail.clone());
+/// Puts a breach into words.
+pub(crate) struct Wording<'a> {
+    breach: &'a Breach,
+    known: &'a Known,
+    /// The finding without the requests, key, node and change that the words have named so far.
+    unnamed: Finding,
+}
+
+impl<'a> Wording<'a> {
+    pub(crate) fn new(breach: &'a Breach, known: &'a Known) -> Self {
+        Wording { breach, known, unnamed: breach.found.clone() }
     }
-    let clause = found.detail.clone().or_else(|| match found.status {
-        Status::NotYetDue(Wait::Mending) => known.cluster.obstacle(),
-        Status::NotYetDue(Wait::Quiet(more)) if more.as_micros() > MAX_TIME.as_micros() => {
-            Some(reason::NO_BOUND.into())
+
+    /// The whole detail. `skipped` is how many cases the check left out.
+    pub(crate) fn sentence(mut self, skipped: u32) -> Option<Detail> {
+        let (found, known, detail) = (&self.breach.found, self.known, self.explained());
+        if found.status == Status::Holds {
+            let note = detail.as_ref().map(|note| &*note.statement);
+            let Some(text) = holds::sentence(found.check, skipped, note, known) else {
+                return detail;
+            };
+            return Some(Detail { remedy: detail.and_then(|note| note.remedy), ..text.into() });
         }
-        Status::NotYetDue(Wait::Quiet(more)) => {
-            Some(reason::quiet(Duration::micros(more.as_micros().next_multiple_of(100_000))))
+        // A custom check need not have a text.
+        let Detail { statement, remedy } = detail
+            .unwrap_or_else(|| self.status().unwrap_or_else(|| verdict::BROKEN.into()).into());
+        let needs_remedy = found.status == Status::Violated && remedy.is_none();
+        let clause = self.with_names(statement.into());
+        let text = match &known.activity {
+            _ if !needs_remedy || texts(found.check).is_none() => clause,
+            it if it.has_corruption => verdict::after(clause, cause::CORRUPTION),
+            it if it.has_clone => verdict::after(clause, cause::CLONE),
+            _ => verdict::bug(clause),
+        };
+        Some(Detail { remedy, ..text.into() })
+    }
+
+    /// What happened, with its cause and remedy.
+    pub(crate) fn explained(&mut self) -> Option<Detail> {
+        match self.breach.grounds {
+            Grounds::Evidence(evidence) => Some(self.exempt(evidence)),
+            Grounds::Exception(fault) if self.breach.found.detail.is_none() => {
+                let cause = self.fault(fault);
+                Some(self.because(cause))
+            }
+            _ => self.reported().map(Detail::from),
         }
-        Status::Violated => texts_of(found, known).map(|(violation, _)| violation.into()),
-        _ => texts_of(found, known).map(|(violation, _)| verdict::no_guarantee(violation)),
-    });
-    // A custom check need not have a text.
-    let clause = clause.unwrap_or_else(|| verdict::BROKEN.into());
-    let needs_remedy = found.status == Status::Violated && Detail::of(&clause).remedy.is_none();
-    let clause = with_names(found, clause, known);
-    Some(match &known.activity {
-        _ if !needs_remedy || texts(found.check).is_none() => clause,
-        it if it.has_corruption => verdict::after(clause, cause::CORRUPTION),
-        it if it.has_clone => verdict::after(clause, cause::CLONE),
-        _ => verdict::bug(clause),
-    })
+    }
+
+    /// What the check itself says.
+    fn reported(&mut self) -> Option<String> {
+        let (text, unnamed) = (self.breach.found.detail.clone()?, &mut self.unnamed);
+        match self.breach.named {
+            Named::Nothing => {}
+            Named::Node => unnamed.node = None,
+            Named::All => *unnamed = Finding::plain(unnamed.check, unnamed.status),
+            Named::Unknown => {
+                let has = |name: &dyn ToString| names(&text, &name.to_string());
+                unnamed.request.take_if(|request| has(request));
+                unnamed.missed_by.take_if(|get| has(get));
+                unnamed.change.take_if(|change| has(change));
+                unnamed.key.take_if(|key| has(key));
+                unnamed.node.take_if(|node| has(&self.known.cluster.setup().name(*node)));
+            }
+        }
+        Some(text)
+    }
+
+    /// What the status means, for a check that says nothing.
+    fn status(&mut self) -> Option<String> {
+        let (found, known) = (&self.breach.found, self.known);
+        match found.status {
+            Status::NotYetDue(Wait::Mending) => known.cluster.obstacle(&mut |node| self.node(node)),
+            Status::NotYetDue(Wait::Quiet(more)) if more.as_micros() > MAX_TIME.as_micros() => {
+                Some(reason::NO_BOUND.into())
+            }
+            Status::NotYetDue(Wait::Quiet(more)) => {
+                Some(reason::quiet(Duration::micros(more.as_micros().next_multiple_of(100_000))))
+            }
+            Status::Violated => texts_of(found, known).map(|(violation, _)| violation.into()),
+            _ => texts_of(found, known).map(|(violation, _)| verdict::no_guarantee(violation)),
+        }
+    }
+
+    fn node(&mut self, node: NodeId) -> String {
+        self.unnamed.node.take_if(|unnamed| *unnamed == node);
+        self.known.cluster.setup().name(node)
+    }
+
+    /// Puts in front of a clause what it has not named.
+    fn with_names(&self, clause: String) -> String {
+        let (unnamed, known) = (&self.unnamed, self.known);
+        let has_subject = unnamed.request.is_some() || unnamed.key.is_some();
+        let subject = match &unnamed.change {
+            Some(change) => Some(verdict::change(change)),
+            None => has_subject.then(|| subject(unnamed, known)),
+        };
+        let subject = match (unnamed.missed_by.map(verdict::get), subject) {
+            (Some(read), Some(subject)) => Some(common::and(read, subject)),
+            (read, subject) => read.or(subject),
+        };
+        let subject = match (subject, unnamed.node.map(|node| known.cluster.setup().name(node))) {
+            (Some(change), Some(node)) if unnamed.change.is_some() => {
+                verdict::awaiting(change, node)
+            }
+            (Some(subject), Some(node)) => verdict::on_node(subject, node),
+            (Some(subject), None) => subject,
+            (None, Some(node)) => return verdict::on(node, clause),
+            (None, None) => return clause,
+        };
+        verdict::about(subject, clause)
+    }
+
+    /// Says what broke the property of the check, and why.
+    fn because(&mut self, Detail { statement: cause, remedy }: Detail) -> Detail {
+        let (found, known) = (&self.breach.found, self.known);
+        let text = match self.reported() {
+            // The texts for missed writes end where their cause belongs.
+            Some(what) if matches!(found.check, "overlap" | "sessions") => {
+                format!("{what}because {cause}")
+            }
+            Some(what) => format!("{what}, because {cause}"),
+            None => {
+                (self.unnamed.request, self.unnamed.key) = (None, None);
+                let predicate = texts_of(found, known).and_then(|(_, predicate)| predicate);
+                verdict::because(
+                    subject(found, known),
+                    predicate.unwrap_or(predicate::BROKEN),
+                    cause,
+                )
+            }
+        };
+        Detail { remedy, ..text.into() }
+    }
+
+    /// A fault as the cause of a breach of this check.
+    fn fault(&mut self, fault: Fault) -> Detail {
+        let check = self.breach.found.check;
+        match fault {
+            Fault::Disk(DiskFault::Wiped) if check == "resurrection" => cause::MEMBER_FORGOTTEN,
+            Fault::Disk(_) if check == "resurrection" => cause::BACKUP,
+            Fault::Disk(fault) => disk_fault(fault, cause::A_REPLICA),
+            Fault::OldWrite => cause::OLD_WRITE,
+            Fault::ForgedContext => cause::FORGED,
+            Fault::ForgottenRefusal => cause::RESTARTED,
+            Fault::ShortTombstoneLife => cause::SHORT_LIFE,
+            Fault::FormerMember => cause::FORMER_MEMBER,
+            Fault::GraceExpired(Some(node)) => cause::grace_expired(self.node(node)),
+            Fault::GraceExpired(None) => cause::GRACE_AFTER_FAULT,
+        }
+    }
 }
 
-/// Puts in front of a clause what its finding concerns and it does not name.
-fn with_names(found: &Finding, clause: String, known: &Known) -> String {
-    let lacks = |name: &dyn ToString| !names(&clause, &name.to_string());
-    let key = found.key.as_ref().filter(|it| lacks(it));
-    let subject = match (&found.change, found.request.filter(|it| lacks(it))) {
-        (Some(change), _) if lacks(change) => Some(verdict::change(change)),
-        (_, Some(request)) => Some(match key {
-            Some(key) => verdict::of_key(name(request, known), key),
-            None => name(request, known),
-        }),
-        _ => key.map(finding::key),
-    };
-    let node = found.node.map(|it| known.cluster.setup().name(it)).filter(|it| lacks(it));
-    let subject = match (found.missed_by.filter(|it| lacks(it)).map(verdict::get), subject) {
-        (Some(read), Some(subject)) => Some(common::and(read, subject)),
-        (read, subject) => read.or(subject),
-    };
-    let subject = match (subject, node) {
-        (Some(change), Some(node)) if found.change.is_some() => verdict::awaiting(change, node),
-        (Some(subject), Some(node)) => verdict::on_node(subject, node),
-        (Some(subject), None) => subject,
-        (None, Some(node)) => return verdict::on(node, clause),
-        (None, None) => return clause,
-    };
-    verdict::about(subject, clause)
+/// A disk fault as a cause.
+fn disk_fault(fault: DiskFault, node: &str) -> Detail {
+    match fault {
+        DiskFault::BufferLost | DiskFault::Finished => cause::buffer(node),
+        DiskFault::Wiped => cause::wiped(node),
+        DiskFault::Rotten | DiskFault::Outdated => cause::damaged(node),
+        DiskFault::Restored => cause::restored(node),
+    }
 }
 
-/// Whether a text contains a name as a whole word. An article does not name the key `a`.
+/// Whether a custom check's text has a name as a whole word. An article is not the key `a`.
 fn names(text: &str, name: &str) -> bool {
     text.match_indices(name).any(|(at, _)| {
         let (before, after) = (&text[..at], &text[at + name.len()..]);
@@ -129,39 +204,6 @@ fn names(text: &str, name: &str) -> bool {
             && !after.starts_with(char::is_alphanumeric)
             && (name != "a" || before.ends_with("key "))
     })
-}
-
-/// Says that the request of a breach broke the property of its check, and why.
-fn because(breach: &Finding, cause: &str, known: &Known) -> String {
-    let predicate = texts_of(breach, known).and_then(|(_, predicate)| predicate);
-    verdict::because(subject(breach, known), predicate.unwrap_or(predicate::BROKEN), cause)
-}
-
-/// A fault as the cause of a breach of this check.
-fn fault(fault: Fault, check: &str, known: &Known) -> String {
-    match fault {
-        Fault::Disk(DiskFault::Wiped) if check == "resurrection" => cause::MEMBER_FORGOTTEN.into(),
-        Fault::Disk(_) if check == "resurrection" => reason::BACKUP.into(),
-        Fault::Disk(fault) => disk_fault(fault, None, known),
-        Fault::OldWrite => reason::OLD_WRITE.into(),
-        Fault::ForgedContext => reason::FORGED.into(),
-        Fault::ForgottenRefusal => cause::RESTARTED.into(),
-        Fault::ShortTombstoneLife => reason::SHORT_LIFE.into(),
-        Fault::FormerMember => reason::FORMER_MEMBER.into(),
-        Fault::GraceExpired(Some(node)) => reason::grace_expired(known.cluster.setup().name(node)),
-        Fault::GraceExpired(None) => reason::GRACE_AFTER_FAULT.into(),
-    }
-}
-
-/// A disk fault as a cause.
-fn disk_fault(fault: DiskFault, node: Option<NodeId>, known: &Known) -> String {
-    let node = node.map_or_else(|| cause::A_REPLICA.into(), |it| known.cluster.setup().name(it));
-    match fault {
-        DiskFault::BufferLost | DiskFault::Finished => cause::buffer(node),
-        DiskFault::Wiped => cause::wiped(node),
-        DiskFault::Rotten | DiskFault::Outdated => cause::damaged(node),
-        DiskFault::Restored => cause::restored(node),
-    }
 }
 
 /// The texts for a finding. A late message or a restored backup can bring a lost write back.

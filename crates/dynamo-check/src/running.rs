@@ -6,10 +6,10 @@ use dynamo_sim::{EventId, Finding, Record, Status, Time};
 
 use crate::causes::{Causes, Evidence};
 use crate::check::property::{self, Property, Verdict};
-use crate::check::{Breach, Breaches, Check, Grounds, Step};
+use crate::check::{Breach, Breaches, Check, Grounds, Named, Step};
 use crate::clients::ClientHistory;
 use crate::known::Known;
-use crate::reasons::{self, Candidates, Detail, Remedy};
+use crate::reasons::{self, Candidates, Remedy, Wording};
 
 impl<P: Property + Clone + 'static> Check for P {
     fn name(&self) -> &'static str {
@@ -21,7 +21,9 @@ impl<P: Property + Clone + 'static> Check for P {
     }
 
     fn eventually(&self, now: Time, known: &Known) -> Option<Finding> {
-        Some(reasons::explained(self.verdict(now, known)?, known))
+        let breach = self.verdict(now, known)?;
+        let detail = Wording::new(&breach, known).explained();
+        Some(reasons::finding(breach, detail))
     }
 
     fn verdict(&self, now: Time, known: &Known) -> Option<Breach> {
@@ -61,7 +63,8 @@ impl Running {
     }
 
     pub(crate) fn finding(&self, now: Time, known: &Known, tested: &[Citation]) -> Finding {
-        let holds = || Breach::plain(Finding::plain(self.breaches.check, Status::Holds));
+        let holds =
+            || Breach::new(Finding::plain(self.breaches.check, Status::Holds), Named::Nothing);
         let mut breach = self.breach(now, known).unwrap_or_else(holds);
         let citation = tested.iter().find(|it| it.is_for(&breach, known));
         if let Some(citation) = citation {
@@ -69,20 +72,17 @@ impl Running {
         }
         let evidence = breach.evidence();
         let candidates = evidence.and_then(|it| Candidates::of(it, &breach.found, known));
-        let mut found = reasons::explained(breach, known);
-        found.detail = reasons::sentence(&found, self.breaches.skipped, known);
-        if let (Some(sentence), Some(Evidence { source, .. })) = (&mut found.detail, evidence) {
+        let mut detail = Wording::new(&breach, known).sentence(self.breaches.skipped);
+        if let (Some(detail), Some(Evidence { source, .. })) = (&mut detail, evidence) {
             let untested = Causes::untested(source, known);
-            let mut detail = Detail::of(sentence);
-            detail.statement +=
+            *detail.statement.to_mut() +=
                 &reasons::cite(source, citation.map_or(&untested, |it| &it.causes), known);
             if let (Some(candidates), Some(remedy)) = (candidates, &mut detail.remedy) {
-                *remedy = candidates
-                    .recommend(citation.map_or(&Remedy::Untested, |it| &it.remedy), remedy);
+                let tested = citation.map_or(&Remedy::Untested, |it| &it.remedy);
+                *remedy = candidates.recommend(tested, remedy).into();
             }
-            *sentence = detail.text();
         }
-        found
+        reasons::finding(breach, detail)
     }
 }
 

@@ -215,7 +215,7 @@ fn what_cannot_be_swept_is_said_in_a_sentence() {
         complaint
     };
     assert!(wrong(&["--vary", "latancy=1ms"]).contains("did you mean `latency`?"));
-    assert!(wrong(&["--vary", "r=7"]).contains("a number from 1 to n=3"));
+    assert!(wrong(&["--vary", "r=7"]).contains("a number from 1 to N = 3"));
     assert!(wrong(&["--seeds", "9..3"]).contains("FROM..TO"));
     assert!(wrong(&["--shard", "0/4"]).contains("from 1/16 to 16/16"));
 }

@@ -307,7 +307,7 @@ until 3s
     fn a_value_that_fits_nowhere_and_a_name_that_nobody_knows_are_errors() {
         let wrong = |axes: &[&str]| experiment(RUN, axes).expect_err("an error");
         assert!(wrong(&["r=1,x"]).contains("r=x"), "{}", wrong(&["r=1,x"]));
-        assert!(wrong(&["r=1,9"]).contains("1 to n=3"));
+        assert!(wrong(&["r=1,9"]).contains("1 to N = 3"));
         assert!(wrong(&["latancy=1ms"]).contains("`latency`"), "{}", wrong(&["latancy=1ms"]));
         assert!(wrong(&["r=1", "r=2"]).contains("only once"));
         assert!(wrong(&["seed=1..9"]).contains("seed"));

@@ -17,7 +17,7 @@ fn play(text: &str) -> Run {
 fn ask(run: &Run, question: &Question) -> Diagnosis {
     let mut audit = Audit::new(&run.script().setup);
     audit.follow(run.trace());
-    let diagnosis = diagnose(run, &audit, question, &|put: RequestId| put.to_string());
+    let diagnosis = diagnose(run, &audit, question, &|put: RequestId| format!("version {put}"));
     assert!(diagnosis.steps.is_sorted_by(|one, other| one.id < other.id));
     assert!(diagnosis.faults.iter().all(|id| diagnosis.steps.iter().any(|it| it.id == *id)));
     diagnosis
@@ -107,7 +107,7 @@ fn siblings_come_from_a_partition_or_from_not_reading() {
     );
     last_response(
         "nodes=5; at 0s c1.1 put basket milk; at 1s c2.1 put basket tea; at 2s c1.2 get basket",
-        &["Version c2.1 is concurrent with c1.1: c2 had not read the key."],
+        &["Version c2.1 is concurrent with version c1.1: c2 had not read the key."],
     );
 }
 
@@ -151,7 +151,7 @@ fn a_read_of_a_lost_write_names_what_lost_it() {
     last_response(
         "nodes=3 versions=lww; at 0s clock n1 +10s; at 0s c1.1 put basket milk via n1; \
          at 1s c1.2 put basket tea via n2; at 2s c2.1 get basket",
-        &["clock n1", "discarded the acknowledged write c1.2"],
+        &["clock n1", "discarded the acknowledged version c1.2"],
     );
 }
 

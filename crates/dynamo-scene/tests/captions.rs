@@ -65,7 +65,7 @@ fn keys_and_values_that_look_like_node_ids_are_not_renamed() {
             "“corrupt Sy n1” was rejected. This command requires engine=log.",
             "Sx stores version A of n1 on disk: “via n2”.",
             "Sz stores version A of n1 on disk.",
-            "c1 writes n1 = “via n2”: version A.",
+            "c1 writes A “via n2” to n1.",
             "put n1 = \"via n2\" with A, c1 to Sx",
             "The links connecting Sx with Sy and Sz queue messages until they are healed.",
         ],

@@ -57,6 +57,26 @@ fn says(run: &Run, key: &str, question: &Question, expected: Expect) {
 }
 
 #[test]
+fn a_tombstone_is_named_in_every_event() {
+    let run = Run::new("setup textbook\nput k a\ndelete k\nc2 put k b\nget k".parse().unwrap());
+    says(
+        &run,
+        "k",
+        &Question::Event(ended(&run, "c1.3")),
+        expect![[r#"
+            3000.000 c1 writes tombstone B to k.
+            6000.000 c2 writes C “b” without having read tombstone B, so they are concurrent.
+            9000.000 c1 reads k.
+            9004.574 n1 coordinates c1's request for k: 2 of n3, n4 and n5 must respond.
+            9007.626 n4 responds with tombstone B and version C of k.
+            9008.810 n5 responds with tombstone B and version C of k.
+            9012.128 n1 finds 2 concurrent versions (siblings) and returns them to c1.
+            9015.130 c1's get returns tombstone B and version C.
+        "#]],
+    );
+}
+
+#[test]
 fn a_write_that_succeeds_rests_on_the_disks_that_have_it() {
     let run = run!("a-write-survives-a-dead-primary");
     says(
@@ -64,7 +84,7 @@ fn a_write_that_succeeds_rests_on_the_disks_that_have_it() {
         "basket",
         &Question::Event(ended(&run, "c1.1")),
         expect![[r#"
-            100.000 c1 writes basket = “milk”: version A.
+            100.000 c1 writes A “milk” to basket.
             103.614 n1 coordinates c1's request for basket: 2 of n1, n2 and n3 must respond.
             104.614 n1 stores version A of basket on disk: “milk”.
             109.231 n2 stores version A of basket on disk.
@@ -108,14 +128,14 @@ fn siblings_go_back_to_two_clients_who_had_not_seen_each_other() {
         "basket",
         &Question::Event(ended(&run, "c1.2")),
         expect![[r#"
-            100.000 c1 writes basket = “milk”: version A.
-            110.000 c2 writes B = “eggs” without having read A, so they are concurrent.
+            100.000 c1 writes A “milk” to basket.
+            110.000 c2 writes B “eggs” without having read version A, so they are concurrent.
             500.000 c1 reads basket.
             503.072 n4 coordinates c1's request for basket: 2 of n1, n2 and n3 must respond.
             505.610 n2 responds with versions A and B of basket.
             506.411 n1 responds with versions A and B of basket.
             510.704 n4 finds 2 concurrent versions (siblings) and returns them to c1.
-            522.727 c1's get returns A and B.
+            522.727 c1's get returns versions A and B.
         "#]],
     );
 }
@@ -130,13 +150,13 @@ fn a_refused_put_goes_back_to_two_crashes() {
         expect![[r#"
             0.000 n2 crashes.
             0.000 n3 crashes.
-            100.000 c1 writes basket = “milk”: version A.
+            100.000 c1 writes A “milk” to basket.
             103.614 n1 coordinates c1's request for basket: 2 of n1, n2 and n3 must respond.
             108.231 The write with version A from n1 never reaches n2. The receiver is down.
             110.508 The write with version A from n1 never reaches n3. The receiver is down.
             129.614 n1 suspects that n2 is down: no response to c1's request.
             129.614 n1 suspects that n3 is down: no response to c1's request.
-            200.000 c2 writes basket = “eggs”.
+            200.000 c2 writes “eggs” to basket.
             205.722 n1 rejects c2's request: only 1 of 2 required nodes appeared reachable.
             209.844 c2: Failed: only 1 of 2 required nodes appeared reachable.
         "#]],
@@ -154,7 +174,7 @@ fn a_replica_lacks_what_its_hint_has_taken_along() {
         &Question::Replica { node: NodeId(3), key, at },
         expect![[r#"
             0.000 n3 crashes.
-            100.000 c1 writes basket = “milk”: version A.
+            100.000 c1 writes A “milk” to basket.
             103.614 n1 coordinates c1's request for basket: 2 of n1, n2 and n3 must respond.
             110.508 The write with version A from n1 never reaches n3. The receiver is down.
             129.614 n1 suspects that n3 is down: no response to c1's request.
@@ -191,7 +211,7 @@ fn a_hint_that_came_home_goes_back_to_the_silence_that_made_it() {
         &Question::Event(noted(&run, 4, "hint-forgotten")),
         expect![[r#"
             0.000 n3 crashes.
-            100.000 c1 writes basket = “milk”: version A.
+            100.000 c1 writes A “milk” to basket.
             103.614 n1 coordinates c1's request for basket: 2 of n1, n2 and n3 must respond.
             110.508 The write with version A from n1 never reaches n3. The receiver is down.
             129.614 n1 suspects that n3 is down: no response to c1's request.
@@ -214,7 +234,7 @@ fn an_unknown_end_goes_back_to_the_coordinator_that_died() {
         "basket",
         &Question::Event(ended(&run, "c1.1")),
         expect![[r#"
-            100.000 c1 writes basket = “milk”: version A.
+            100.000 c1 writes A “milk” to basket.
             103.614 n1 coordinates c1's request for basket: 2 of n1, n2 and n3 must respond.
             104.614 n1 stores version A of basket on disk: “milk”.
             104.614 n1 crashes.
@@ -256,7 +276,7 @@ fn a_write_that_nobody_holds_is_explained_by_who_was_told_and_all_that_lost_it()
         "cart",
         &Question::Event(last_loss(&run)),
         expect![[r#"
-            14.000 c4 writes cart = “v0”: version A.
+            14.000 c4 writes A “v0” to cart.
             17.794 n3 is not a replica of the key and forwards c4's request to n4.
             19.906 n4 coordinates c4's request for cart: 2 of n4, n5 and n1 must respond.
             25.564 n5 stores version A of cart on disk.
@@ -277,7 +297,7 @@ fn a_hint_that_dies_is_explained_by_why_it_was_kept() {
         &Question::Event(last_loss(&run)),
         expect![[r#"
             0.000 n3 crashes.
-            100.000 c1 writes basket = “milk”: version A.
+            100.000 c1 writes A “milk” to basket.
             103.614 n1 coordinates c1's request for basket: 2 of n1, n2 and n3 must respond.
             110.508 The write with version A from n1 never reaches n3. The receiver is down.
             117.060 c1: Put succeeded: 2 replicas acknowledged it (W = 2).

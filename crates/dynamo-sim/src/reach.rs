@@ -70,6 +70,32 @@ pub fn reachable(view: &View, client: ClientId) -> Vec<NodeId> {
     view.nodes.keys().copied().filter(is_reached).collect()
 }
 
+/// Whether gossip passes directly from one node to another. A joining node contacts only seeds, and
+/// other nodes contact it only once they know of it, so it does not bridge a partition.
+pub fn can_inform(view: &View, from: NodeId, to: NodeId) -> bool {
+    let own = view.membership(from);
+    let meet = own.ring.member(from).is_some()
+        || own.has_left(from)
+        || view.settings.config.seeds.contains(&to)
+        || view.membership(to).participants().contains(&from);
+    meet && are_connected(view, from, to)
+}
+
+/// The nodes that a membership change needs, but that are down, paused or partitioned off.
+pub fn unreachable(view: &View) -> Vec<NodeId> {
+    let newest = view.newest();
+    let mut missing: Vec<NodeId> = newest.participants().iter().copied().collect();
+    let origin = newest.history.iter().next_back().map(|(stamp, _)| stamp.by);
+    let mut candidates = origin.into_iter().chain(missing.iter().copied());
+    let mut reached: Vec<NodeId> =
+        candidates.find(|it| is_running(view, *it)).into_iter().collect();
+    // Gossip also takes indirect routes.
+    while let Some(node) = reached.pop() {
+        reached.extend(missing.extract_if(.., |other| can_inform(view, node, *other)));
+    }
+    missing
+}
+
 /// The sides of a partition: groups of nodes between which every link is cut in both directions.
 /// They are numbered from 0 in the order of their first nodes.
 #[derive(Clone, Debug, Default)]

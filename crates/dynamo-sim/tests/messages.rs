@@ -19,8 +19,8 @@ fn a_small_cluster_lowers_the_default_n() {
 #[test]
 fn an_error_names_the_real_cause() {
     for (text, expected) in [
-        ("setup nodes=1 n=3", "from 1 to nodes=1, found n=3"),
-        ("setup nodes=1 r=2", "expected r to be a number from 1 to n=1"),
+        ("setup nodes=1 n=3", "from 1 to the number of nodes, 1, found n=3"),
+        ("setup nodes=1 r=2", "expected r to be a number from 1 to N = 1"),
         ("setup nodes=64 weights=\"n1: 2\"", "weights, found the default partitions=64"),
         ("at 0s Alice put dinner Wednesday", "called c1, c2 and so on, up to c64), found Alice"),
         ("at 0s c65 get k", "up to c64), found c65"),

@@ -16,7 +16,7 @@ extern crate alloc;
 /// `NAME = "text";` is said as it stands. `name(hole, ...) = "text with a {hole}";` is filled in, in
 /// any order. `name(count) = { 1 => "one", _ => "{count} of them" };` goes by a number: a language
 /// may have as many forms as it needs. `mod name + other;` includes the chapter of that name in
-/// another file.
+/// another file. `["statement", "remedy"]` in place of a text makes a `Detail`.
 macro_rules! texts {
     ($(#[$about:meta])* mod $chapter:ident $(+ $more:ident)?; $($text:tt)*) => {
         $(#[$about])*
@@ -34,6 +34,20 @@ macro_rules! texts {
     (@one $name:ident = $text:literal) => {
         #[doc = concat!("```text\n", $text, "\n```")]
         pub const $name: &str = $text;
+    };
+    (@one $name:ident = [$statement:literal, $remedy:literal]) => {
+        #[doc = $statement]
+        pub const $name: crate::Detail = crate::Detail {
+            statement: alloc::borrow::Cow::Borrowed($statement),
+            remedy: Some(alloc::borrow::Cow::Borrowed($remedy)),
+        };
+    };
+    (@one $name:ident($($hole:ident),+) = [$statement:literal, $remedy:literal]) => {
+        #[doc = $statement]
+        #[must_use]
+        pub fn $name($($hole: impl core::fmt::Display),+) -> crate::Detail {
+            crate::Detail::new(format_args!($statement), format_args!($remedy))
+        }
     };
     (@one $name:ident($count:ident) = { $($number:pat $(if $which:expr)? => $text:literal),+ $(,)? }) => {
         #[doc = concat!("```text\n", $($text, "\n",)+ "```")]
@@ -58,8 +72,11 @@ macro_rules! texts {
     };
 }
 
+mod detail;
 mod english;
 
+#[doc(hidden)]
+pub use detail::Detail;
 pub use english::*;
 
 /// A list for a sentence: `a`, `a and b`, `a, b and c`.
@@ -70,4 +87,14 @@ pub fn listed(parts: &[alloc::string::String]) -> alloc::string::String {
         [others @ .., last] if !others.is_empty() => common::and(others.join(", "), last),
         _ => parts.concat(),
     }
+}
+
+/// A clause that begins with a word or a version, as the beginning of a sentence.
+#[doc(hidden)]
+#[must_use]
+pub fn capitalized(mut clause: alloc::string::String) -> alloc::string::String {
+    if let Some(first) = clause.get_mut(..1) {
+        first.make_ascii_uppercase();
+    }
+    clause
 }

@@ -90,8 +90,8 @@ journey("siblings are explained by clients who had not seen each other",
     await seek(page, 530_000);
     await answer(page).getByRole("button", { name: "Why?" }).click();
     const told = await sentences(page);
-    assert.match(told[0], /c1 writes basket = “milk”: version A/);
-    assert.match(told[1], /c2 writes B = “eggs” without having read A/);
+    assert.match(told[0], /c1 writes A “milk” to basket/);
+    assert.match(told[1], /c2 writes B “eggs” without having read version A/);
   });
 
 journey("an explanation shows the moment that it speaks of, and closing it leads back", async ({ page }) => {
@@ -106,7 +106,7 @@ journey("an explanation shows the moment that it speaks of, and closing it leads
   // Whoever has gone to one of its causes stays there.
   await why(page, "c1.1").click();
   await card(page).getByText(/^All \d+ events/).click();
-  await card(page).locator(".chain-row", { hasText: /c1 writes basket/ }).click();
+  await card(page).locator(".chain-row", { hasText: /c1 writes A/ }).click();
   await page.keyboard.press("Escape");
   assert.equal((await moment(page)).micros, 100_000);
 });

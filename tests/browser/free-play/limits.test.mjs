@@ -11,7 +11,7 @@ journey("a failed put names the timeouts below the round trip, and the suggested
   await ask(page, "Put", { key: "k", value: "v" });
   const hint = await answer(page).getByText(/longer than replica-timeout=25ms and deadline=60ms/).textContent();
   const [, replica, quorum, client] = hint.match(/Try replica-timeout=(\w+) deadline=(\w+) client-timeout=(\w+)\./);
-  assert.match(hint, /“Quorum timeout” \(deadline\), “Replica timeout” \(replica-timeout\)/);
+  assert.match(hint, /“Replica timeout” \(replica-timeout\), “Quorum timeout” \(deadline\)/);
   await allSettings(page);
   await page.getByRole("textbox", { name: "Replica timeout" }).fill(replica);
   await page.getByRole("textbox", { name: "Quorum timeout" }).fill(quorum);

@@ -17,6 +17,9 @@ const SCRIPT: &str = "dynamo 1\nsetup nodes=5 n=3 r=1 w=1 seed=7\nat 0s cut n1 n
 
 #[test]
 fn deprecated_items_still_work() {
+    assert_eq!(dynamo_words::form::N_IS, "N = ");
+    assert_eq!(dynamo_words::why::is_stored("c1.1"), "Put c1.1");
+    assert_eq!(dynamo_words::reason::FORGED, dynamo_words::cause::FORGED.to_string());
     let run = Run::new(SCRIPT.parse().unwrap());
     let (trace, key) = (run.trace(), Key::new("cart").unwrap());
     let view = run.view_at(Moment::at(Time(4_000_000)));

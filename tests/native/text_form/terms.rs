@@ -166,9 +166,9 @@ fn a_term_in_the_wrong_place_says_what_to_write() {
         with("at 1s replace n2 with N2"),
     ];
     expect![[r#"
-        line 2, column 7: expected rf to be a number from 1 to nodes=5, found rf=9. Example: `setup nodes=5 n=3 r=2 w=2`
+        line 2, column 7: expected rf to be a number from 1 to the number of nodes, 5, found rf=9. Example: `setup nodes=5 n=3 r=2 w=2`
         line 2, column 12: expected n only once, found n=2. Example: `setup nodes=5 n=3 r=2 w=2`
-        line 2, column 7: expected r to be a number from 1 to n=3, or one, quorum or all, found r=most. Example: `setup nodes=5 n=3 r=2 w=2`
+        line 2, column 7: expected r to be a number from 1 to N = 3, or one, quorum or all, found r=most. Example: `setup nodes=5 n=3 r=2 w=2`
         line 2, column 7: expected r to be one, quorum or all (mode=local-quorum counts them within a zone), found r=LOCAL_QUORUM. Example: `setup nodes=5 n=3 r=2 w=2`
         line 2, column 7: expected max-hint-window to be unlimited or a duration from 1ms to 3650d, such as 3h, found max-hint-window=off. Example: `setup max-hint-window=30s`
         line 2, column 7: expected gc-grace to be off or a duration from 1ms to 3650d, such as 10d, found gc-grace=unlimited. Example: `setup gc-grace=30s`

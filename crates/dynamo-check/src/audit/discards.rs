@@ -29,11 +29,13 @@ pub struct Discard {
 impl Discard {
     /// The sentence of both the page and the CLI. `name` names the version that a put wrote.
     pub fn describe(&self, name: &dyn Fn(RequestId) -> String) -> String {
+        Self::sentence(&format!("write {}", name(self.write)), &name(self.winner))
+    }
+
+    pub(crate) fn sentence(loser: &str, winner: &str) -> String {
         format!(
-            "Last write wins discarded the acknowledged write {}: {} won by timestamp, but was not \
-             based on it.",
-            name(self.write),
-            name(self.winner)
+            "Last write wins discarded the acknowledged {loser}: {winner} won by timestamp, but was \
+             not based on it."
         )
     }
 

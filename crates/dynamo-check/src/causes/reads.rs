@@ -196,7 +196,7 @@ impl Evidence {
                 return Some(Evidence::named(Reason::Collected));
             }
             let revived = deleted.find_map(|it| Evidence::undeleted(it, put, known));
-            return revived.map(|it| it.consequence(cause::COLLECTED));
+            return revived.map(|it| it.consequence(&cause::COLLECTED));
         }
         let missed = Evidence::missed(put, get, known);
         if !known.oracle.nodes_with(put, &get.key).is_empty() {
@@ -206,7 +206,7 @@ impl Evidence {
             .or_else(|| Evidence::unrecovered(put, EventId(0), known));
         match lost {
             Some(it) if matches!(it.reason, Reason::Overruled(_)) => lost,
-            Some(it) => Some(it.consequence(cause::WRITE_LOST)),
+            Some(it) => Some(it.consequence(&cause::WRITE_LOST)),
             None => missed,
         }
     }

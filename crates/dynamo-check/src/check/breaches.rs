@@ -23,10 +23,21 @@ pub(crate) enum Grounds {
     Evidence(Evidence),
 }
 
+/// What the detail of a finding names. Its result puts the rest in front.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Named {
+    Nothing,
+    Node,
+    All,
+    /// A custom check gives only its text.
+    Unknown,
+}
+
 /// A finding before its cause is put into words.
 #[derive(Clone, Debug)]
 pub struct Breach {
     pub(crate) found: Finding,
+    pub(crate) named: Named,
     pub(crate) grounds: Grounds,
     /// When it happened. None for a property that must hold eventually.
     pub(crate) at: Option<Moment>,
@@ -35,8 +46,8 @@ pub struct Breach {
 }
 
 impl Breach {
-    pub(crate) fn plain(found: Finding) -> Self {
-        Breach { found, grounds: Grounds::None, at: None, response: None }
+    pub(crate) fn new(found: Finding, named: Named) -> Self {
+        Breach { found, named, grounds: Grounds::None, at: None, response: None }
     }
 
     /// Whether a finding of the same check is about the same request, key or change.
@@ -85,7 +96,7 @@ impl Breaches {
     pub(super) fn report(
         &mut self,
         evidence: Option<Evidence>,
-        found: Finding,
+        found: Breach,
         at: &Record,
         known: &Known,
     ) {
@@ -101,7 +112,7 @@ impl Breaches {
     pub(super) fn add(
         &mut self,
         severity: Severity,
-        mut found: Finding,
+        Breach { mut found, named, .. }: Breach,
         grounds: Grounds,
         at: &Record,
         known: &Known,
@@ -126,6 +137,7 @@ impl Breaches {
         };
         first.get_or_insert(Breach {
             found: Finding { status, ..found },
+            named,
             grounds,
             at: Some(at.moment),
             response,

@@ -7,11 +7,10 @@ use alloc::vec;
 use dynamo_core::{Operation, RequestId};
 use dynamo_sim::{EventId, Finding, Moment, Record, Status, Time};
 
-use super::{Breach, Breaches, Grounds};
+use super::{Breach, Breaches, Grounds, Named};
 use crate::causes::Evidence;
 use crate::clients::{ClientHistory, Rule};
 use crate::known::Known;
-use crate::severity::Severity;
 
 /// A built-in check. The methods are those of [`super::Check`].
 pub(crate) trait Property {
@@ -32,8 +31,12 @@ impl Verdict {
     /// This many breaches, of which the finding describes the first.
     pub(crate) fn exempt(evidence: Evidence, cases: u32, first: Finding, _: &Known) -> Self {
         let status = if evidence.excuses() { Status::Excused } else { Status::Counted(cases) };
-        let breach = Breach::plain(Finding { status, ..first });
+        let breach = Breach::new(Finding { status, ..first }, Named::Nothing);
         Verdict(Breach { grounds: Grounds::Evidence(evidence), ..breach })
+    }
+
+    pub(crate) fn naming(self, named: Named) -> Self {
+        Verdict(Breach { named, ..self.0 })
     }
 
     pub(crate) fn into_breach(self) -> Breach {
@@ -44,10 +47,11 @@ impl Verdict {
 impl From<Finding> for Verdict {
     /// Without evidence, a broken property is violated.
     fn from(finding: Finding) -> Self {
-        Verdict(Breach::plain(match finding.status {
+        let found = match finding.status {
             Status::Counted(_) | Status::Excused => Finding { status: Status::Violated, ..finding },
             _ => finding,
-        }))
+        };
+        Verdict(Breach::new(found, Named::Nothing))
     }
 }
 
@@ -75,7 +79,7 @@ impl Note {
             ..Finding::plain(self.check, Status::Holds)
         };
         let grounds = self.evidence.map_or(Grounds::None, Grounds::Evidence);
-        Verdict(Breach { found, grounds, at: Some(self.at), response: self.get })
+        Verdict(Breach { found, named: Named::All, grounds, at: Some(self.at), response: self.get })
     }
 }
 
@@ -117,12 +121,22 @@ impl<'a> Step<'a> {
 
     /// Reports a breach, which is a violation unless there is evidence.
     pub(crate) fn report(&mut self, evidence: Option<Evidence>, breach: Finding) {
-        self.breaches.report(evidence, breach, self.record, self.known);
+        self.report_naming(Named::Nothing, evidence, breach);
+    }
+
+    /// Reports a breach whose detail has names in it.
+    pub(crate) fn report_naming(
+        &mut self,
+        named: Named,
+        evidence: Option<Evidence>,
+        breach: Finding,
+    ) {
+        self.breaches.report(evidence, Breach::new(breach, named), self.record, self.known);
     }
 
     /// Reports a breach that nothing exempts.
     pub(crate) fn violate(&mut self, breach: Finding) {
-        self.breaches.add(Severity::Violated, breach, Grounds::None, self.record, self.known);
+        self.report(None, breach);
     }
 
     /// Reports that this event broke a rule of client histories, if it did.

@@ -18,6 +18,7 @@ use dynamo_sim::{EventId, Finding, Settled, Setup, Status, Time, TraceEvent};
 
 use crate::by_request::{ByRequest, insert_all};
 use crate::causes::Evidence;
+use crate::check::Named;
 use crate::check::property::{Property, Step, Verdict};
 use crate::known::Known;
 use crate::oracle::{Oracle, Place, puts_in};
@@ -181,7 +182,7 @@ impl Property for Convergence {
                 let detail =
                     Some(format!("key {} differs between {node} and its other replicas", odd.0));
                 let first = Finding { settled, detail, ..self.finding(Status::Violated, odd) };
-                return Some(Verdict::exempt(why, counted, first, known));
+                return Some(Verdict::exempt(why, counted, first, known).naming(Named::All));
             }
         };
         Some(Finding { settled, ..found }.into())

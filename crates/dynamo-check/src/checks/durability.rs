@@ -74,7 +74,7 @@ impl Property for Durability {
                     request: Some(put),
                     key: Some(key.clone()),
                     node,
-                    detail: Some(say::reason::STRANDED.into()),
+                    detail: Some(say::cause::STRANDED.statement.into()),
                     ..Finding::plain(NAME, Status::Violated)
                 };
                 if is_lost {
@@ -83,7 +83,10 @@ impl Property for Durability {
                         None => breach.into(),
                     });
                 }
-                found = Some(Finding { status: Status::NotYetDue(Wait::Mending), ..breach }.into());
+                let detail = Some(alloc::format!("{}", say::cause::STRANDED));
+                found = Some(
+                    Finding { status: Status::NotYetDue(Wait::Mending), detail, ..breach }.into(),
+                );
             }
         }
         found

@@ -271,8 +271,8 @@ impl Property for MembershipCheck {
         let cluster = &known.cluster;
         let mut memberships = cluster.up().into_iter().map(|node| cluster.memberships.of(node));
         if let Some((pending, of)) = memberships.find_map(|it| Some((it.pending.as_ref()?, it))) {
-            let finding = waiting::pending(now, &pending.stamp, of, &self.givers, known);
-            return Some(self.blame_order(&pending.change, finding).into());
+            let (finding, named) = waiting::pending(now, &pending.stamp, of, &self.givers, known);
+            return Some(Verdict::from(self.blame_order(&pending.change, finding)).naming(named));
         }
         let with =
             |status, detail| Finding { detail: Some(detail), ..Finding::plain(NAME, status) };

@@ -29,6 +29,7 @@ use dynamo_sim::{EventId, Finding, Time, TraceEvent};
 use dynamo_words::missed as say;
 
 use crate::causes::{Evidence, gap};
+use crate::check::Named;
 use crate::check::property::{Note, Property, Step, Verdict};
 use crate::clients::Rule;
 use crate::known::Known;
@@ -134,7 +135,7 @@ impl Overlap {
             self.has_breach = true;
             let mut breach = breach(put, if evidence.is_none() { say::BUG } else { "" }, step);
             breach.guilty.extend(puts.acknowledged(put));
-            step.report(evidence, breach);
+            step.report_naming(Named::All, evidence, breach);
         }
     }
 }

@@ -25,6 +25,7 @@ use dynamo_sim::{EventId, Finding, TraceEvent};
 use dynamo_words::predicate;
 
 use crate::causes::Evidence;
+use crate::check::Named;
 use crate::check::names;
 use crate::check::property::{Property, Step};
 
@@ -106,7 +107,7 @@ impl Register {
             let breach =
                 Finding { request: Some(request), key: Some(key.clone()), ..step.breach() };
             let what = format!("{} {}", names::subject(&breach, step.known), predicate::REORDERED);
-            step.report(evidence, Finding { detail: Some(what), ..breach });
+            step.report_naming(Named::All, evidence, Finding { detail: Some(what), ..breach });
         }
     }
 }

@@ -12,6 +12,7 @@ use dynamo_sim::{Finding, Status, Time, TraceEvent};
 use dynamo_words::missed as say;
 
 use crate::causes::Evidence;
+use crate::check::Named;
 use crate::check::property::{Property, Step, Verdict};
 use crate::known::Known;
 use crate::oracle::{Witnessed, writers};
@@ -41,7 +42,7 @@ impl Sessions {
             false => say::earlier_read(get.request, put, &get.key, why),
         });
         let breach = Finding { missed_by: Some(get.request), detail, ..step.breach_of(put) };
-        step.report(evidence, breach);
+        step.report_naming(Named::All, evidence, breach);
     }
 
     fn end(&mut self, request: RequestId, ended: &Ended, step: &mut Step) {

@@ -151,7 +151,7 @@ impl Inquiry<'_> {
     pub(super) fn removal(&self, put: RequestId, node: NodeId, at: EventId) -> String {
         let (name, version) = (self.view.name(node), (self.version)(put));
         match self.is_buffer_loss(at) {
-            true => format!("{name} crashed before it flushed version {version} to its disk."),
+            true => format!("{name} crashed before it flushed {version} to its disk."),
             false => say::disk_lost(name, version),
         }
     }
@@ -190,7 +190,7 @@ impl Inquiry<'_> {
         const APART: &str = "so the two quorums need not overlap.";
         match ground {
             Ground::Quorums { put, writers, readers } => {
-                say::quorums(version(*put), self.nodes(writers), self.nodes(readers))
+                say::quorums(self.opening(*put), self.nodes(writers), self.nodes(readers))
             }
             Ground::RingChanged => say::REPLICAS_CHANGED.into(),
             Ground::Small { r, w, n, is_local: false } => say::small_quorums(r, w, n),
@@ -212,18 +212,18 @@ impl Inquiry<'_> {
             Ground::Unconfirmed(put) => format!(
                 "{} had not been confirmed, so one get can find it and the next can miss it. Quorums \
                  overlap only for confirmed puts: even R + W > N is not linearizable.",
-                version(*put)
+                self.opening(*put)
             ),
             Ground::DiskLost { put, node, is_fence: true, .. } => {
                 format!(
-                    "{} was fenced as a former member, and discarded version {}.",
+                    "{} was fenced as a former member, and discarded {}.",
                     name(node),
                     version(*put)
                 )
             }
             Ground::DiskLost { put, node, at, is_last: true, .. } if !self.is_buffer_loss(*at) => {
                 format!(
-                    "A disk fault destroyed the last copy of version {}, on {}.",
+                    "A disk fault destroyed the last copy of {}, on {}.",
                     version(*put),
                     name(node)
                 )
@@ -243,34 +243,31 @@ impl Inquiry<'_> {
             Ground::LastWriteWins(put) => say::last_write_wins(version(*put)),
             Ground::Truncated(put) => {
                 format!(
-                    "A vector clock was truncated, and no longer showed that it replaces version {}.",
+                    "A vector clock was truncated, and no longer showed that it replaces {}.",
                     version(*put)
                 )
             }
             Ground::Twice { put, first, second } => format!(
                 "{} was coordinated twice, by {} and by {}. The delete replaced only one of the two \
                  versions.",
-                version(*put),
+                self.opening(*put),
                 name(first),
                 name(second)
             ),
             Ground::Collected { put, delete, grace: Some(grace) } => {
-                say::grace_expired(version(*delete), grace, version(*put))
+                say::grace_expired(self.opening(*delete), grace, version(*put))
             }
             Ground::Collected { put, delete, grace: None } => {
-                say::collected(version(*delete), version(*put))
+                say::collected(self.opening(*delete), version(*put))
             }
             Ground::OldCopy(put) => {
-                format!("A backup or an old log record brought version {} back.", version(*put))
+                format!("A backup or an old log record brought {} back.", version(*put))
             }
             Ground::OldMessage(put) => {
-                format!(
-                    "tombstone-life was too short for a message with version {}.",
-                    version(*put)
-                )
+                format!("tombstone-life was too short for a message with {}.", version(*put))
             }
             Ground::Outsider(put) => {
-                format!("A node that was no longer a member still had version {}.", version(*put))
+                format!("A node that was no longer a member still had {}.", version(*put))
             }
         }
     }

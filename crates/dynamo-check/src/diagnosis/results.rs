@@ -52,7 +52,8 @@ impl<'a> Inquiry<'a> {
         let all = self.audit.discards(self.end.0 as usize);
         for discard in all.iter().filter(|it| test(it)).take(MOST_PUTS) {
             let skew = discard.skew(self.audit, self.view).map(|skew| format!(" {skew}"));
-            self.note(discard.describe(self.version) + &skew.unwrap_or_default());
+            let [loser, winner] = [discard.write, discard.winner].map(self.version);
+            self.note(Discard::sentence(&loser, &winner) + &skew.unwrap_or_default());
         }
         all.iter().any(test)
     }
@@ -92,12 +93,10 @@ impl<'a> Inquiry<'a> {
                     self.fallbacks(put, None);
                 }
             }
-            self.note(say::concurrent((self.version)(put), (self.version)(other.with), reason));
+            self.note(say::concurrent(self.opening(put), (self.version)(other.with), reason));
             if let Some(successor) = other.replaced_by {
-                let [stale, successor] = [other.with, successor].map(self.version);
-                self.note(format!(
-                    "Version {stale} is a stale copy that {successor} has replaced."
-                ));
+                let (stale, successor) = (self.opening(other.with), (self.version)(successor));
+                self.note(format!("{stale} is a stale copy that {successor} has replaced."));
             }
         }
     }

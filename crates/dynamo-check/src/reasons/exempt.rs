@@ -5,12 +5,10 @@ use alloc::format;
 use alloc::string::String;
 
 use dynamo_core::{RequestId, Versioning};
-use dynamo_sim::Finding;
-use dynamo_words::{cause, local_quorum, missed, operation, reason};
+use dynamo_words::{Detail, cause, local_quorum, missed, operation, reason};
 
-use super::{because, disk_fault, name};
+use super::{Wording, disk_fault, name};
 use crate::causes::{Causes, Evidence, Gap, Known, Reason, Repeat, Revival, Source};
-use crate::model::Loss;
 use crate::oracle::Overruled;
 
 /// The commands and settings that caused a result, as an addition to its statement.
@@ -39,123 +37,92 @@ pub(crate) fn cite(source: Source, causes: &Causes, known: &Known) -> String {
     }
 }
 
-impl Evidence {
-    /// The detail of the breach, if it has one, says what happened.
-    pub(super) fn sentence(&self, breach: &Finding, known: &Known) -> String {
+impl Wording<'_> {
+    pub(super) fn exempt(&mut self, evidence: Evidence) -> Detail {
+        let (breach, known) = (&self.breach.found, self.known);
         let setup = known.cluster.setup();
-        let node = || breach.node.map(|it| setup.name(it)).unwrap_or_default();
         let key = breach.key.as_ref().map_or("", |it| it.as_str());
-        let cause: String = match self.reason() {
+        let cause = match evidence.reason() {
             Reason::Unrecovered(loss) if breach.missed_by.is_some() => match loss.is_fence {
-                true => missed::fence(setup.name(loss.node)),
-                false => missed::DISK_FAULT.into(),
+                true => missed::fence(self.node(loss.node)),
+                false => missed::DISK_FAULT,
             },
-            Reason::Destroyed(loss) | Reason::Unrecovered(loss) => lost(loss, known),
-            Reason::Forged => reason::FORGED.into(),
-            Reason::Overruled(why) => overruled(why, known),
-            Reason::Replaced(by) => format!(
-                "plain vector clocks gave {} a clock that covers a write its client had not seen; \
-                 use versions=dotted",
-                name(by, known)
-            ),
-            Reason::Truncated(put) => format!(
-                "the vector clock of {} was truncated to clock-pairs={}; raise clock-pairs or use \
-                 versions=dotted",
-                name(put, known),
-                setup.config.clock_pairs
-            ),
-            Reason::Reused(earlier) if setup.config.versions == Versioning::Clocks => format!(
-                "plain vector clocks count on from what the coordinator stores, and it no longer \
-                 had the counter of {}; use versions=dotted",
-                name(earlier, known)
-            ),
-            Reason::Reused(_) => cause::SAME_TIMESTAMP.into(),
-            Reason::Repeated(put, why) if breach.check == "concurrency" => {
-                return twice(put, why, known);
+            Reason::Destroyed(loss) | Reason::Unrecovered(loss) => match loss.is_fence {
+                true => cause::fence(self.node(loss.node)),
+                false => disk_fault(loss.fault, &self.node(loss.node)),
+            },
+            Reason::Forged => cause::FORGED,
+            Reason::Overruled(Overruled::Skew { by, ahead, behind, .. }) => {
+                cause::skew(name(by, known), self.node(ahead), self.node(behind))
             }
-            Reason::Repeated(put, why) => twice(put, why, known),
-            Reason::ForgottenRejection => cause::RESTARTED.into(),
+            Reason::Overruled(Overruled::Partition(by, ..)) => cause::partition(name(by, known)),
+            Reason::Overruled(Overruled::Duplicate(by)) => cause::duplicate(name(by, known)),
+            Reason::Replaced(by) => cause::replaced(name(by, known)),
+            Reason::Truncated(put) => cause::truncated(name(put, known), setup.config.clock_pairs),
+            Reason::Reused(earlier) if setup.config.versions == Versioning::Clocks => {
+                cause::reused(name(earlier, known))
+            }
+            Reason::Reused(_) => cause::SAME_TIMESTAMP,
+            Reason::Repeated(put, why) if breach.check == "concurrency" => {
+                return self.twice(put, why);
+            }
+            Reason::Repeated(put, why) => self.twice(put, why),
+            Reason::ForgottenRejection => cause::RESTARTED,
             Reason::Revived(revival) => match revival {
-                Revival::OldCopy => reason::BACKUP.into(),
-                Revival::OldWrite => reason::OLD_WRITE.into(),
-                Revival::ShortLife => reason::SHORT_LIFE.into(),
-                Revival::Grace(Some(node)) => reason::grace_expired(setup.name(node)),
-                Revival::Grace(None) => reason::GRACE_AFTER_FAULT.into(),
-                Revival::Forgotten => cause::MEMBER_FORGOTTEN.into(),
-                Revival::FormerMember => reason::FORMER_MEMBER.into(),
+                Revival::OldCopy => cause::BACKUP,
+                Revival::OldWrite => cause::OLD_WRITE,
+                Revival::ShortLife => cause::SHORT_LIFE,
+                Revival::Grace(Some(node)) => cause::grace_expired(self.node(node)),
+                Revival::Grace(None) => cause::GRACE_AFTER_FAULT,
+                Revival::Forgotten => cause::MEMBER_FORGOTTEN,
+                Revival::FormerMember => cause::FORMER_MEMBER,
             },
-            Reason::Consequence(text) => text.into(),
+            Reason::Consequence(cause) => cause.clone(),
             Reason::Missed { put, get, gap } => {
                 no_overlap((put, get), gap, breach.missed_by.is_some(), known)
             }
-            Reason::WrongDetector => missed::DETECTOR.into(),
-            Reason::Collected => COLLECTED.into(),
-            Reason::Concurrent => cause::NO_ORDER.into(),
-            Reason::Stranded => return reason::STRANDED.into(),
+            Reason::WrongDetector => missed::DETECTOR,
+            Reason::Collected => cause::COLLECTED_EARLY,
+            Reason::Concurrent => cause::NO_ORDER,
+            Reason::Stranded => return cause::STRANDED,
             Reason::LeftBehind => {
+                let node = breach.node.map(|node| self.node(node)).unwrap_or_default();
+                self.unnamed.key = None;
                 return match setup.config.exchange_every {
-                    Some(_) => cause::too_slow(key, node()),
-                    None => cause::unrepaired(key, node()),
+                    Some(_) => cause::too_slow(key, node),
+                    None => cause::unrepaired(key, node),
                 };
             }
-            Reason::LostChange(node) => return operation::lost(setup.name(node)),
-            Reason::ImpossibleChange(why) => return reason::rejected(why),
-            Reason::Slow => return reason::TOO_SLOW.into(),
-            Reason::Suspected => return reason::FALSE_SUSPICION.into(),
-            Reason::OutdatedRing => return reason::STALE_RING.into(),
+            Reason::LostChange(node) => return operation::lost(self.node(node)),
+            Reason::ImpossibleChange(why) => return cause::rejected(why),
+            Reason::Slow => return cause::TOO_SLOW,
+            Reason::Suspected => return cause::FALSE_SUSPICION,
+            Reason::OutdatedRing => return cause::STALE_RING,
             Reason::SmallZone { request, replicas } => {
                 let started = known.oracle.operation(request);
                 let via = started.and_then(|it| it.via).map_or(request.client.into(), Into::into);
                 let zone = known.cluster.zone_of(via).map_or("", |it| it.as_str());
                 let needed = started.map_or(0, |it| it.needed);
+                (self.unnamed.request, self.unnamed.key) = (None, None);
                 return local_quorum::failed(request, key, needed, zone, replicas);
             }
         };
-        match &breach.detail {
-            // The texts for missed writes end where their cause belongs.
-            Some(what) if matches!(breach.check, "overlap" | "sessions") => {
-                format!("{what}because {cause}")
-            }
-            Some(what) => format!("{what}, because {cause}"),
-            None => because(breach, &cause, known),
-        }
+        self.because(cause)
     }
-}
 
-const COLLECTED: &str = "its tombstone was collected before a concurrent write arrived; raise \
-                         tombstone-life or gc-grace";
-
-fn lost(loss: Loss, known: &Known) -> String {
-    match loss.is_fence {
-        true => cause::fence(known.cluster.setup().name(loss.node)),
-        false => disk_fault(loss.fault, Some(loss.node), known),
+    fn twice(&mut self, put: RequestId, why: Repeat) -> Detail {
+        let Some((first, second)) = self.known.oracle.puts.coordinators(put) else {
+            return String::from(reason::COORDINATED_TWICE).into();
+        };
+        let why = match why {
+            Repeat::Retry => "its client retried".into(),
+            Repeat::Copy => "the network duplicated it".into(),
+            Repeat::Unconfirmed(node) => format!("{} forwarded it and timed out", self.node(node)),
+            Repeat::Failed(node) => format!("{} reported a failure", self.node(node)),
+            Repeat::Restarted(node) => format!("{} restarted", self.node(node)),
+        };
+        cause::twice(self.node(first), format!("{} after {why}", self.node(second)))
     }
-}
-
-fn overruled(why: Overruled, known: &Known) -> String {
-    let node = |node| known.cluster.setup().name(node);
-    match why {
-        Overruled::Skew { by, ahead, behind, .. } => {
-            cause::skew(name(by, known), node(ahead), node(behind))
-        }
-        Overruled::Partition(by, ..) => cause::partition(name(by, known)),
-        Overruled::Duplicate(by) => cause::duplicate(name(by, known)),
-    }
-}
-
-fn twice(put: RequestId, why: Repeat, known: &Known) -> String {
-    let setup = known.cluster.setup();
-    let Some((first, second)) = known.oracle.puts.coordinators(put) else {
-        return reason::COORDINATED_TWICE.into();
-    };
-    let why = match why {
-        Repeat::Retry => "its client retried".into(),
-        Repeat::Copy => "the network duplicated it".into(),
-        Repeat::Unconfirmed(node) => format!("{} forwarded it and timed out", setup.name(node)),
-        Repeat::Failed(node) => format!("{} reported a failure", setup.name(node)),
-        Repeat::Restarted(node) => format!("{} restarted", setup.name(node)),
-    };
-    cause::twice(setup.name(first), format!("{} after {why}", setup.name(second)))
 }
 
 /// Why two quorums need not overlap. A result about a guarantee (`is_detailed`) names the zones.
@@ -164,10 +131,10 @@ fn no_overlap(
     gap: Gap,
     is_detailed: bool,
     known: &Known,
-) -> String {
+) -> Detail {
     let [r, w] = [get, put].map(|it| known.oracle.operation(it).map_or(0, |it| it.needed));
     let zones = known.requests.zone(get).zip(known.requests.zone(put));
-    let text = match (gap, is_detailed, zones) {
+    match (gap, is_detailed, zones) {
         (Gap::FormerMember, ..) => missed::FORMER_MEMBER,
         (Gap::DiskFault, ..) => missed::DISK_FAULT,
         (Gap::Removal, ..) => missed::REMOVAL,
@@ -175,14 +142,11 @@ fn no_overlap(
         (Gap::Sloppy, false, _) => cause::FALLBACKS,
         (Gap::Unacknowledged, true, _) => missed::UNACKNOWLEDGED,
         (Gap::Unacknowledged, false, _) => cause::STILL_SPREADING,
-        (Gap::Small(n), true, None) => return missed::small_quorums(r, w, n),
-        (Gap::Small(n), false, None) => return cause::small_quorums(r, w, n),
-        (Gap::Small(n), true, Some((zone, _))) => {
-            return missed::small_local_quorums(r, w, n, zone);
-        }
-        (Gap::Zones, true, Some((read, written))) => return missed::other_zones(read, written),
+        (Gap::Small(n), true, None) => missed::small_quorums(r, w, n),
+        (Gap::Small(n), false, None) => cause::small_quorums(r, w, n),
+        (Gap::Small(n), true, Some((zone, _))) => missed::small_local_quorums(r, w, n, zone),
+        (Gap::Zones, true, Some((read, written))) => missed::other_zones(read, written),
         (Gap::Zones, true, None) => missed::ONE_LOCAL,
         (Gap::Small(_) | Gap::Zones, false, _) => cause::LOCAL_QUORUMS,
-    };
-    text.into()
+    }
 }

@@ -6,7 +6,6 @@ use dynamo_check::audit::{Anomaly, Audit};
 use dynamo_check::{Known, diagnosis};
 use dynamo_core::{Key, RequestId};
 use dynamo_scene::steps::naming::{Naming, Style};
-use dynamo_scene::words::Names;
 use dynamo_sim::trace::Access;
 use dynamo_sim::{EventId, Run, View};
 
@@ -26,14 +25,10 @@ pub fn causes(run: &mut Run, audit: &Audit, own: &BTreeSet<RequestId>) -> Causes
         seen = end;
         cursor.seek(run, record.moment);
         let view = cursor.view();
-        let letter = |put: RequestId| {
-            let minted = view.minted.get(&flag.key);
-            let number = minted.and_then(|puts| puts.iter().rposition(|other| *other == put));
-            number.map_or_else(|| put.to_string(), |number| Names::of(view).version(number))
-        };
+        let version = |put| Naming::new(view, Style::Nouns).of_put(put);
         all.insert(
             (flag.request, flag.event),
-            diagnosis::notes(run, audit, (view, &known), flag, &letter),
+            diagnosis::notes(run, audit, (view, &known), flag, &version),
         );
         run.tidy();
     }

@@ -147,6 +147,8 @@ fn an_attempt_is_no_result() {
         "/ put basket tea / join n6",
         &["first belongs", "n3 transfers basket to n6", "now belongs on n6, n1 and n2"],
     );
+    assert_textbook("/ isolate n3 / join n6", &["n6 waits for n3, which is unreachable"]);
+    assert!(!story("setup textbook / partition n2 from n3 / join n6").contains("waits"));
     let stalled = story("setup textbook / join n6 / crash n3 / join n7");
     for part in ["now uses", "n7 waits for n3, which is down"] {
         assert_eq!(stalled.matches(part).count(), 1, "{stalled}");
@@ -169,6 +171,12 @@ fn a_value_is_shown_as_typed_except_for_control_characters() {
     assert_tells("put basket दूध / get basket", &["writes A “दूध”", "gets A “दूध”"]);
     assert_tells(r#"put k "a\nb\u001b""#, &[r"“a\nb ”"]);
     assert!(dynamo(&["run", "-"], "put basket दूध").1.contains(r"द\u{942}ध"));
+}
+
+#[test]
+fn a_result_names_a_key_that_is_also_one_of_its_words() {
+    let (_, results, _) = dynamo(&["check", "-"], "setup nodes=3\ncrash n3\nput down v");
+    assert!(results.contains("for key down, the check waits because n3 is down"), "{results}");
 }
 
 #[test]

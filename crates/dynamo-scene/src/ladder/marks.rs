@@ -122,6 +122,7 @@ impl<'a> Painter<'a> {
             Access::Put { value: None, .. } => ("delete", None),
             Access::Put { value: Some(it), .. } => ("put", Some(it.as_str())),
         };
+        let is_get = matches!(started.access, Access::Get { .. });
         let other_key =
             (!letters.is_about(&started.key)).then(|| shortened(started.key.as_str(), 10));
         let mut what =
@@ -155,12 +156,11 @@ impl<'a> Painter<'a> {
         } else {
             100.0
         };
-        if let Some(value) = value.filter(|_| room > 36.0 && (frame.is_across || verb != "get")) {
+        if let Some(value) = value.filter(|_| room > 36.0 && (frame.is_across || !is_get)) {
             let others =
                 context.view.map(|it| excerpt::values(it, &started.key)).unwrap_or_default();
             let value = excerpt::of(value, &others, &|it| label_width(it) < room);
-            *(if verb == "get" { &mut found } else { &mut what }) +=
-                &format!(": {}", isolated(&value));
+            *(if is_get { &mut found } else { &mut what }) += &format!(": {}", isolated(&value));
         }
         let pick = Pick::Request(started.request);
         let class = format!("span{class}{}", self.picked(&pick));

@@ -4,7 +4,7 @@ use alloc::format;
 use alloc::string::ToString;
 use alloc::vec::Vec;
 
-use dynamo_core::{Message, Subject};
+use dynamo_core::{Message, MessageKind, Store, Subject};
 use dynamo_sim::trace::{Access, Loss};
 use dynamo_sim::{EventId, TraceEvent};
 use dynamo_words as say;
@@ -92,7 +92,9 @@ impl Painter<'_> {
 
         // Where time runs downward there is room only for what is unusual.
         let text = label(message, is_get);
-        let is_repair = message.as_write().is_some() && text != say::narration::WRITE;
+        let is_of_put = name.kind == MessageKind::Write && request.is_some() && !is_get;
+        let is_repair =
+            message.as_write().is_some_and(|write| !is_of_put || write.slot.store != Store::Main);
         let is_late = matches!(message, Message::ReadReply(_))
             && quorum.is_some_and(|it| before[it].ends[0] == name.to);
         let unusual = match (hidden, loss) {

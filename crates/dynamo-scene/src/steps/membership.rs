@@ -5,7 +5,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::{Change, Endpoint, Fact, Key, Message, MessageName, NodeId, Operation, TaskKind};
-use dynamo_sim::reach::{are_connected, is_running};
+use dynamo_sim::reach::{can_inform, is_running, unreachable};
 use dynamo_sim::{TraceEvent, View};
 
 use super::narrator::{Narrator, named};
@@ -131,8 +131,7 @@ pub(super) fn heard(it: &Narrator<'_>, by: &str, change: &Change) -> String {
 fn blocked(view: &View, change: &Change) -> Option<String> {
     let uninformed = gossip::latest(view).filter(|spread| spread.change == *change)?.uninformed;
     let mut informed = view.nodes.keys().filter(|node| !uninformed.contains(node));
-    let can_spread =
-        informed.any(|from| uninformed.iter().any(|to| are_connected(view, *from, *to)));
+    let can_spread = informed.any(|from| uninformed.iter().any(|to| can_inform(view, *from, *to)));
     (!uninformed.is_empty() && !can_spread).then(|| {
         format!("Gossip cannot reach {}, so the change waits.", named(view, uninformed.into_iter()))
     })
@@ -169,20 +168,14 @@ pub(super) fn moves(view: &View, it: &Rebalance) -> String {
     let givers = || named(view, it.flows.keys().map(|it| it.0));
     let takers = || named(view, it.flows.keys().map(|it| it.1));
     let is_only = |node: NodeId| it.flows.keys().all(|it| it.1 == node);
-    let is_stopped =
-        |node: &NodeId| view.nodes.get(node).is_some_and(|it| !it.is_up() || it.machine.paused);
-    let stopped: Vec<NodeId> =
-        view.newest().participants().iter().copied().filter(is_stopped).collect();
+    let missing = unreachable(view);
     match it.change {
-        _ if !it.is_done && !stopped.is_empty() => {
+        _ if !it.is_done && !missing.is_empty() => {
             format!(
                 "{}, but the change waits for {}.",
                 news(view, &it.change),
-                named(view, stopped.into_iter())
+                named(view, missing.into_iter())
             )
-        }
-        _ if !it.is_agreed && !view.links.cuts.is_empty() => {
-            format!("{}, but the change waits until both sides know.", news(view, &it.change))
         }
         _ if !it.is_agreed => {
             format!("{}. Keys move once every node knows.", news(view, &it.change))
@@ -229,7 +222,7 @@ pub(super) fn spread(view: &View, spread: &Spread, tellings: &[Telling], hops: &
     let flying: Vec<Hop> =
         hops.iter().copied().filter(|hop| hop.is_in_flight(view.moment) && !hop.is_lost).collect();
     let runs = |node: &NodeId| is_running(view, *node);
-    let can_hear = |node: &NodeId| informed.iter().any(|from| are_connected(view, *from, *node));
+    let can_hear = |node: &NodeId| informed.iter().any(|from| can_inform(view, *from, *node));
     let (name, others) = (view.name(last.node), named(view, uninformed.iter().copied()));
     match last.from {
         Some(_) if uninformed.is_empty() => {

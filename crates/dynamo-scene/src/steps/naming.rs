@@ -5,16 +5,17 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::collections::sorted;
-use dynamo_core::{Key, RequestId};
+use dynamo_core::{Key, RequestId, Sibling, Value, Versions};
 use dynamo_sim::View;
-use dynamo_sim::trace::Access;
+use dynamo_sim::trace::{Access, Started};
 use dynamo_words::{self as say, listed};
 
+use crate::letters::Letters;
 use crate::phrases::{Names, key_words, shortened};
 
 /// More versions than this are counted: beside a picture, and without one.
 const MOST_NAMED: usize = 3;
-const MOST_WITH_VALUES: usize = 6;
+const MOST_IN_FULL: usize = 6;
 /// The most characters of a value.
 const VALUE_SHOWN: usize = 60;
 
@@ -25,6 +26,8 @@ pub enum Style {
     Letters,
     /// `tombstone B and C`.
     Tombstones,
+    /// `tombstone B and version C`, in an explanation.
+    Nouns,
     /// `tombstone B and C “eggs”`, for a reader who has no picture.
     Values,
 }
@@ -46,57 +49,95 @@ impl<'a> Naming<'a> {
         Naming { view, style, focus: None }
     }
 
-    /// The versions that these puts wrote. A put has no letter until a disk has stored it.
+    /// The versions that these puts wrote.
     pub fn name(self, key: &Key, puts: &[RequestId]) -> String {
         let minted = self.view.minted.get(key).map_or(&[][..], |puts| puts);
-        let number = |put: &RequestId| minted.iter().rposition(|other| other == put);
-        let mut numbers: Vec<usize> = sorted(puts.iter().filter_map(number).collect());
-        numbers.dedup();
-        let has_values = self.style == Style::Values;
-        let text = match (numbers.len(), puts) {
-            (0, [put]) if has_values => self.value(*put).unwrap_or_else(|| "a tombstone".into()),
-            (0, _) => return "nothing".into(),
-            (count, _) if count > if has_values { MOST_WITH_VALUES } else { MOST_NAMED } => {
-                say::number::versions(count)
-            }
-            _ => self.list(minted, &numbers),
+        let version = |put: &RequestId| Version {
+            number: minted.iter().rposition(|other| other == put),
+            value: self.view.requests.get(put).and_then(|put| value(&put.started)),
         };
-        match self.focus {
-            Some(focus) if focus != key => format!("{text} of {}", key_words(key)),
-            _ => text,
+        let versions: Vec<Version<'_>> = puts.iter().map(version).collect();
+        match (name(Names::of(self.view), self.style, &versions), self.focus) {
+            (None, _) => "nothing".into(),
+            (Some(text), Some(focus)) if focus != key => format!("{text} of {}", key_words(key)),
+            (Some(text), _) => text,
         }
     }
 
-    fn list(self, minted: &[RequestId], numbers: &[usize]) -> String {
-        let names = Names::of(self.view);
-        let is_tombstone =
-            |number: &usize| self.style != Style::Letters && self.value(minted[*number]).is_none();
-        // A bare number would read as a count.
-        let shares_noun =
-            names.has_numbered_versions() && numbers.len() > 1 && !numbers.iter().any(is_tombstone);
-        let each = numbers.iter().map(|number| {
-            let mut name = names.version(*number);
-            if is_tombstone(number) {
-                return format!("tombstone {name}");
-            }
-            if names.has_numbered_versions() && !shares_noun {
-                name = say::why::version(name);
-            }
-            match self.value(minted[*number]) {
-                Some(value) if self.style == Style::Values => format!("{name} {value}"),
-                _ => name,
-            }
-        });
-        let all = listed(&each.collect::<Vec<_>>());
-        if shares_noun { say::why::versions(all) } else { all }
+    /// The version of one put, whatever its key.
+    pub fn of_put(self, put: RequestId) -> String {
+        match self.view.requests.get(&put) {
+            Some(request) => self.name(&request.started.key, &[put]),
+            None => say::verdict::put(put),
+        }
+    }
+}
+
+/// What the name of a version is made of.
+pub(crate) struct Version<'a> {
+    /// A put has none until a disk has stored it.
+    pub number: Option<usize>,
+    /// A tombstone has none.
+    pub value: Option<&'a Value>,
+}
+
+impl<'a> Version<'a> {
+    pub fn all(letters: &Letters, siblings: &mut dyn Iterator<Item = &'a Sibling>) -> Vec<Self> {
+        let version = |Sibling { request, value }: &'a Sibling| Version {
+            number: letters.index(*request),
+            value: value.as_ref(),
+        };
+        siblings.map(version).collect()
     }
 
-    /// The value of a put in quotes. A delete has none.
-    fn value(self, put: RequestId) -> Option<String> {
-        let Access::Put { value, .. } = &self.view.requests.get(&put)?.started.access else {
-            return None;
-        };
-        let start: String = value.as_ref()?.as_str().chars().take(VALUE_SHOWN + 1).collect();
-        Some(format!("“{}”", shortened(&start.replace('\n', "\\n"), VALUE_SHOWN)))
+    pub fn stored(letters: &Letters, versions: &'a Versions) -> Vec<Self> {
+        Version::all(letters, &mut versions.siblings().map(|(_, sibling)| sibling))
     }
+}
+
+/// The value that a request writes.
+pub(crate) fn value(request: &Started) -> Option<&Value> {
+    let Access::Put { value, .. } = &request.access else { return None };
+    value.as_ref()
+}
+
+/// Names versions of one key. Those without a number are known only by their value or their count.
+pub(crate) fn name(names: Names<'_>, style: Style, versions: &[Version<'_>]) -> Option<String> {
+    let mut numbers: Vec<usize> = sorted(versions.iter().filter_map(|it| it.number).collect());
+    numbers.dedup();
+    let is_full = matches!(style, Style::Nouns | Style::Values);
+    match (numbers.len(), versions) {
+        (0, [only]) if is_full => return Some(only.value.map_or("a tombstone".into(), quoted)),
+        (0, [_, ..]) if is_full => return Some(say::number::versions(versions.len())),
+        (0, _) => return None,
+        (count, _) if count > if is_full { MOST_IN_FULL } else { MOST_NAMED } => {
+            return Some(say::number::versions(count));
+        }
+        _ => {}
+    }
+    let value = |number: &usize| versions.iter().find(|it| it.number == Some(*number))?.value;
+    let is_tombstone = |number: &usize| style != Style::Letters && value(number).is_none();
+    // A bare number would read as a count.
+    let has_noun = style == Style::Nouns || names.has_numbered_versions();
+    let shares_noun = has_noun && numbers.len() > 1 && !numbers.iter().any(is_tombstone);
+    let each = numbers.iter().map(|number| {
+        let mut name = names.version(*number);
+        if is_tombstone(number) {
+            return format!("tombstone {name}");
+        }
+        if has_noun && !shares_noun {
+            name = say::why::version(name);
+        }
+        match value(number) {
+            Some(value) if style == Style::Values => format!("{name} {}", quoted(value)),
+            _ => name,
+        }
+    });
+    let all = listed(&each.collect::<Vec<_>>());
+    Some(if shares_noun { say::why::versions(all) } else { all })
+}
+
+fn quoted(value: &Value) -> String {
+    let start: String = value.as_str().chars().take(VALUE_SHOWN + 1).collect();
+    format!("“{}”", shortened(&start.replace('\n', "\\n"), VALUE_SHOWN))
 }

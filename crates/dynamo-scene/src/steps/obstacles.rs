@@ -5,8 +5,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::{Change, ClientId, NodeId};
-use dynamo_sim::account::Words;
-use dynamo_sim::reach::{Sides, entries, is_running};
+use dynamo_sim::reach::{Sides, entries, is_running, unreachable};
 use dynamo_sim::script::{Driven, Workload};
 use dynamo_sim::{Setup, View};
 
@@ -14,36 +13,35 @@ use super::narrator::named;
 use crate::phrases::Names;
 use crate::phrases::members::change_named;
 
-/// A membership change that needs nodes which are down or paused.
+/// A membership change that needs nodes which are down, paused or cut off.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Stall {
     change: Change,
-    stopped: Vec<NodeId>,
+    missing: Vec<NodeId>,
 }
 
 impl Stall {
     /// That of the pending change.
     pub fn of(view: &View) -> Option<Self> {
-        let newest = view.newest();
-        let change = newest.pending.as_ref()?.change.clone();
-        let mut stopped: Vec<NodeId> = newest.participants().iter().copied().collect();
-        stopped.retain(|node| !is_running(view, *node));
-        (!stopped.is_empty()).then_some(Stall { change, stopped })
+        let change = view.newest().pending.as_ref()?.change.clone();
+        let missing = unreachable(view);
+        (!missing.is_empty()).then_some(Stall { change, missing })
     }
 
     /// What waits for whom.
     pub fn sentence(&self, view: &View) -> String {
-        let is_paused = |node: &&NodeId| view.nodes.get(node).is_some_and(|node| node.is_up());
-        let state = match self.stopped.iter().filter(is_paused).count() {
+        let is_up = |node: &&NodeId| view.nodes.get(node).is_some_and(|node| node.is_up());
+        let state = match self.missing.iter().filter(is_up).count() {
             0 => "down",
-            paused if paused == self.stopped.len() => "paused",
+            _ if self.missing.iter().any(|node| is_running(view, *node)) => "unreachable",
+            paused if paused == self.missing.len() => "paused",
             _ => "down or paused",
         };
-        let verb = if self.stopped.len() == 1 { "is" } else { "are" };
-        let change = Words::capitalized(change_named(&self.change, Names::of(view)));
+        let verb = if self.missing.len() == 1 { "is" } else { "are" };
+        let change = dynamo_words::capitalized(change_named(&self.change, Names::of(view)));
         format!(
             "{change} waits for {}, which {verb} {state}.",
-            named(view, self.stopped.iter().copied())
+            named(view, self.missing.iter().copied())
         )
     }
 }

@@ -15,7 +15,6 @@ use dynamo_sim::{EventId, Trace, TraceEvent};
 
 use super::naming::Naming;
 use super::narrator::counted_fallbacks;
-pub(super) use wording::capitalized;
 
 /// Something that a successful put has done. Versions are given by their puts.
 enum Clause {

@@ -4,7 +4,9 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use dynamo_core::{Endpoint, Key, Message, MessageKind, Operation, Outcome, RequestId};
+use dynamo_core::{
+    Endpoint, Message, MessageKind, Operation, Outcome, RequestId, Sibling, Versions,
+};
 use dynamo_sim::explain::{Role, Step};
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::{EventId, TraceEvent};
@@ -13,9 +15,10 @@ use dynamo_words as say;
 use super::Names;
 use super::loss;
 use super::source::Source;
-use super::{instant, key_words, listed, shortened};
+use super::{instant, key_words};
 pub use crate::phrases::told::Told;
 use crate::pick::Pick;
+use crate::steps::naming::{self, Style, Version};
 
 #[allow(deprecated, reason = "released paths")]
 pub use crate::deprecated::words::told;
@@ -87,7 +90,7 @@ fn sentence(source: &Source<'_>, link: &Step, names: Names<'_>) -> Option<String
             if let Message::ReadReply(reply) = &**message =>
         {
             let key = key_words(&reply.key);
-            match holds(source, names, &reply.key, &reply.versions) {
+            match holds(source, names, &reply.versions) {
                 None => say::why::answers_nothing(names.endpoint(name.from), key),
                 Some(held) => say::why::answers_holding(names.endpoint(name.from), held, key),
             }
@@ -98,29 +101,26 @@ fn sentence(source: &Source<'_>, link: &Step, names: Names<'_>) -> Option<String
         ) => {
             let Some(Operation::Read { key }) = source.trace.operation(*asked) else { return None };
             let held =
-                holds(source, names, key, versions).unwrap_or_else(|| say::common::NOTHING.into());
+                holds(source, names, versions).unwrap_or_else(|| say::common::NOTHING.into());
             say::why::itself_holds(names.node(*node), held, key_words(key))
         }
         (Role::Missed { by }, TraceEvent::OperationEnded { request, .. }) => {
-            say::why::was_told_before(stored(source, names, *request), by)
+            let version = begun_before(source, names, link.id, &[*request])?;
+            say::why::was_told_before(format!("Put {request} ({version})"), by)
         }
-        // The first of two concurrent writes could not have read the second.
-        (Role::Unseen { others }, TraceEvent::OperationStarted(started))
-            if let earlier @ [_, ..] = &begun_before(source, link.id, others)[..] =>
-        {
-            let (own, value) = version(source, names, &started.key, started.request);
-            let list = version_list(source, names, &started.key, earlier);
-            say::why::writes_unseen(started.request.client, own, value, list)
-        }
-        (_, TraceEvent::OperationStarted(started))
+        (role, TraceEvent::OperationStarted(started))
             if matches!(started.access, Access::Put { .. }) =>
         {
-            let (own, value) = version(source, names, &started.key, started.request);
-            let is_named = own != started.request.to_string();
-            let key = key_words(&started.key);
-            match is_named {
-                true => say::why::writes_version(started.request.client, key, value, own),
-                false => say::why::writes(started.request.client, key, value),
+            let (put, value) = (started.request, naming::value(started));
+            let version = Version { number: source.letters.index(put), value };
+            let own = naming::name(names, Style::Values, &[version])?;
+            // The first of two concurrent writes could not have read the second.
+            if let Role::Unseen { others } = role
+                && let Some(earlier) = begun_before(source, names, link.id, others)
+            {
+                say::why::writes_unseen(put.client, own, "", earlier)
+            } else {
+                format!("{} writes {own} to {}.", put.client, key_words(&started.key))
             }
         }
         (Role::UnderWay, TraceEvent::MessageSent { name, message, due }) => {
@@ -149,7 +149,7 @@ fn sentence(source: &Source<'_>, link: &Step, names: Names<'_>) -> Option<String
             if let Message::Mend(write) = &**message =>
         {
             let key = key_words(&write.slot.key);
-            let held = holds(source, names, &write.slot.key, &write.versions).unwrap_or_default();
+            let held = holds(source, names, &write.versions).unwrap_or_default();
             say::why::sends_missing(names.endpoint(name.from), names.endpoint(name.to), key, held)
         }
         (_, TraceEvent::MessageSent { name, .. }) if name.kind == MessageKind::Hashes => {
@@ -158,12 +158,8 @@ fn sentence(source: &Source<'_>, link: &Step, names: Names<'_>) -> Option<String
         (_, TraceEvent::OperationEnded { request, ended: Ended::Found { siblings } })
             if !siblings.is_empty() =>
         {
-            let started = source.trace.iter().find_map(|(_, record)| match &record.event {
-                TraceEvent::OperationStarted(it) if it.request == *request => Some(&it.key),
-                _ => None,
-            })?;
-            let found: Vec<RequestId> = siblings.iter().map(|it| it.request).collect();
-            say::why::ends_finding(request.client, version_list(source, names, started, &found))
+            let found = Version::all(source.letters, &mut siblings.iter());
+            say::why::ends_finding(request.client, naming::name(names, Style::Nouns, &found)?)
         }
         (_, TraceEvent::MessageSent { name, message, .. }) => say::why::sends(
             names.endpoint(name.from),
@@ -175,14 +171,21 @@ fn sentence(source: &Source<'_>, link: &Step, names: Names<'_>) -> Option<String
     (!text.is_empty()).then_some(text)
 }
 
-/// Those of some puts that had begun before a record.
-fn begun_before(source: &Source<'_>, id: EventId, puts: &[RequestId]) -> Vec<RequestId> {
+/// Names the versions of those puts that had begun before a record.
+fn begun_before(
+    source: &Source<'_>,
+    names: Names<'_>,
+    id: EventId,
+    puts: &[RequestId],
+) -> Option<String> {
     let mut begun = Vec::new();
     source.trace.show(0, id.0 as usize, |_, record| match &record.event {
-        TraceEvent::OperationStarted(it) if puts.contains(&it.request) => begun.push(it.request),
+        TraceEvent::OperationStarted(put) if puts.contains(&put.request) => {
+            begun.push(Sibling { request: put.request, value: naming::value(put).cloned() });
+        }
         _ => {}
     });
-    begun
+    naming::name(names, Style::Nouns, &Version::all(source.letters, &mut begun.iter()))
 }
 
 /// A message in words.
@@ -192,79 +195,12 @@ fn what(
     kind: dynamo_core::MessageKind,
     message: &Message,
 ) -> String {
-    let carried = match (message.key(), message.as_write()) {
-        (Some(key), Some(write)) => holds(source, names, key, &write.versions),
-        _ => None,
-    };
-    match carried {
+    match message.as_write().and_then(|write| holds(source, names, &write.versions)) {
         Some(carried) => say::why::message_with(kind, carried),
         None => kind.to_string(),
     }
 }
 
-/// What a set of versions holds, in words: letters, or how many.
-fn holds(
-    source: &Source<'_>,
-    names: Names<'_>,
-    key: &Key,
-    versions: &dynamo_core::Versions,
-) -> Option<String> {
-    let count = versions.siblings().count();
-    if source.letters.is_about(key) {
-        let numbers = source.letters.versions(versions);
-        let letters: Vec<String> = numbers.into_iter().map(|it| names.version(it)).collect();
-        // A bare letter could be mistaken for a node's display name.
-        match letters.as_slice() {
-            [] => {}
-            [only] => return Some(say::why::version(only)),
-            all => return Some(say::why::versions(listed(all))),
-        }
-    }
-    (count > 0).then(|| say::number::versions(count))
-}
-
-/// A version by its letter, else by the put that wrote it.
-fn name(source: &Source<'_>, names: Names<'_>, key: &Key, put: RequestId) -> String {
-    let letter = source
-        .letters
-        .index(put)
-        .map(|it| names.version(it))
-        .filter(|_| source.letters.is_about(key));
-    letter.unwrap_or_else(|| put.to_string())
-}
-
-/// The first few versions by name, and how many more there are.
-fn version_list(source: &Source<'_>, names: Names<'_>, key: &Key, puts: &[RequestId]) -> String {
-    const MOST: usize = 4;
-    let shown = puts.iter().take(MOST).map(|put| name(source, names, key, *put));
-    let mut names: Vec<String> = shown.collect();
-    if puts.len() > MOST {
-        names.push(say::common::more(puts.len() - MOST));
-    }
-    listed(&names)
-}
-
-/// A version's name and its value.
-fn version(source: &Source<'_>, names: Names<'_>, key: &Key, put: RequestId) -> (String, String) {
-    let name = name(source, names, key, put);
-    let value = source.trace.iter().find_map(|(_, record)| match &record.event {
-        TraceEvent::OperationStarted(it) if it.request == put => Some(&it.access),
-        _ => None,
-    });
-    let value = match value {
-        Some(Access::Put { value: Some(value), .. }) => {
-            format!(" = \u{201c}{}\u{201d}", shortened(value.as_str(), 30))
-        }
-        Some(Access::Put { value: None, .. }) => String::from(say::why::A_DELETION),
-        _ => String::new(),
-    };
-    (name, value)
-}
-
-/// A put that has ended well, in words.
-fn stored(source: &Source<'_>, names: Names<'_>, put: RequestId) -> String {
-    match source.letters.index(put).map(|it| names.version(it)) {
-        Some(letter) => say::why::has_stored(put, letter),
-        None => say::why::is_stored(put),
-    }
+fn holds(source: &Source<'_>, names: Names<'_>, versions: &Versions) -> Option<String> {
+    naming::name(names, Style::Nouns, &Version::stored(source.letters, versions))
 }

@@ -160,19 +160,15 @@ pub fn setup(
             continue;
         };
         if let Err(expected) = field.enter(&mut setup, text) {
-            errors.push((*name, say::form::expected(readable(&expected))));
+            errors.push((*name, say::form::expected(expected)));
         }
     }
     if errors.is_empty()
         && let Some((name, expected)) = setup.contradiction()
     {
-        errors.push((name, say::form::expected(readable(&expected))));
+        errors.push((name, say::form::expected(expected)));
     }
     if errors.is_empty() { Ok(setup) } else { Err(errors) }
-}
-
-fn readable(expected: &str) -> String {
-    expected.replace("n=", say::form::N_IS).replace("nodes=", say::form::N_IS_NODES)
 }
 
 /// A request keeps its number while it keeps its client, or else gets one that no branch uses.

@@ -7,7 +7,8 @@ use dynamo_check::audit::{Anomaly, Flag};
 use dynamo_check::diagnosis::diagnose;
 use dynamo_core::Key;
 use dynamo_scene::ladder::Source;
-use dynamo_scene::steps::explanation::{Case, Reason};
+use dynamo_scene::steps::explanation::{self, Case, Reason};
+use dynamo_scene::steps::naming::{Naming, Style};
 use dynamo_scene::why::{Told, numbered, told_named};
 use dynamo_scene::words::Names;
 use dynamo_sim::explain::Question;
@@ -68,13 +69,15 @@ pub fn find(shared: &SharedRun, selection: &Selection, question: &Question) -> W
         pick: None,
         because: &[],
     };
-    let diagnosis = diagnose(&run, &audit, question, &|put| flags::version_name(shared, key, put));
+    let steps = index.steps.all();
+    let view = run.view_at(explanation::moment(&run, steps, question).unwrap_or_default());
+    let naming = Naming { view: &view, style: Style::Nouns, focus: key };
+    let diagnosis = &diagnose(&run, &audit, question, &|put| naming.of_put(put));
     let names = Names::of_setup(&run.script().setup);
     let mut told = told_named(&source, &diagnosis.steps, names);
     for event in told.iter_mut().filter(|it| diagnosis.possible.contains(&it.id)) {
         event.text.insert_str(0, "Possible cause: ");
     }
-    let (steps, diagnosis) = (index.steps.all(), &diagnosis);
     let reasons = Case { run: &run, steps, question, flag, diagnosis, told: &told }.reasons();
     let key = flag.map(|it| it.key.clone());
     let about_flag = flag.map(|it| about(it, flags::subject(shared, it)));

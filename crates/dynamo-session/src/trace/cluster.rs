@@ -1,7 +1,7 @@
 //! Whether the cluster has finished reacting to a membership change or a recovery.
 
 use dynamo_core::{NodeId, Operation, Store};
-pub use dynamo_sim::reach::{are_connected, is_running};
+pub use dynamo_sim::reach::{are_connected, is_running, unreachable};
 use dynamo_sim::script::Setting;
 use dynamo_sim::{Command, View};
 use dynamo_words as say;
@@ -21,21 +21,6 @@ pub(crate) fn is_stalled(view: &View) -> bool {
     let (newest, missing) = (view.newest(), unreachable(view));
     let knows = |node: NodeId| view.membership(node).history.len() >= newest.history.len();
     !missing.is_empty() && newest.participants().iter().all(|it| missing.contains(it) || knows(*it))
-}
-
-/// The nodes that a membership change needs, but that are down, paused or partitioned off.
-pub fn unreachable(view: &View) -> Vec<NodeId> {
-    let newest = view.newest();
-    let mut missing: Vec<NodeId> = newest.participants().iter().copied().collect();
-    let origin = newest.history.iter().next_back().map(|(stamp, _)| stamp.by);
-    let mut candidates = origin.into_iter().chain(missing.iter().copied());
-    let mut reached: Vec<NodeId> =
-        candidates.find(|it| is_running(view, *it)).into_iter().collect();
-    // Gossip also takes indirect routes.
-    while let Some(node) = reached.pop() {
-        reached.extend(missing.extract_if(.., |other| are_connected(view, node, *other)));
-    }
-    missing
 }
 
 /// Whether a running node still stores a key that has moved to other nodes.

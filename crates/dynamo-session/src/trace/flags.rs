@@ -1,7 +1,7 @@
 //! The names of flags, as the result card, the ring and the time bar show them.
 
 use dynamo_check::audit::{Anomaly, Flag};
-use dynamo_core::{Key, RequestId};
+use dynamo_core::RequestId;
 use dynamo_scene::words::Names;
 use dynamo_sim::View;
 use dynamo_words::result_card as say;
@@ -10,12 +10,6 @@ use crate::trace::shared::SharedRun;
 
 /// The most characters of a label. It has to fit on a client's card.
 const LABEL: usize = 16;
-
-/// The name of the version that a put wrote, or else the put's ID.
-pub fn version_name(run: &SharedRun, key: Option<&Key>, put: RequestId) -> String {
-    let name = |index| Names::of_setup(&run.get().script().setup).version(index);
-    run.index().puts(key).iter().position(|it| *it == put).map_or_else(|| put.to_string(), name)
-}
 
 /// The name of an anomaly.
 pub fn title(anomaly: Anomaly) -> &'static str {
@@ -32,7 +26,9 @@ pub fn title(anomaly: Anomaly) -> &'static str {
 /// The name of the version that was missed, lost or resurrected.
 pub fn subject(run: &SharedRun, flag: &Flag) -> String {
     let put = if let Anomaly::Resurrected(value) = flag.anomaly { value } else { flag.write };
-    version_name(run, Some(&flag.key), put)
+    let name = |index| Names::of_setup(&run.get().script().setup).version(index);
+    let index = run.index().puts(Some(&flag.key)).iter().position(|other| *other == put);
+    index.map_or_else(|| put.to_string(), name)
 }
 
 /// A short label, such as "stale: missed B".

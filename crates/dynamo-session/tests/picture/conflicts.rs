@@ -107,12 +107,12 @@ fn the_ring_why_and_the_cli_name_the_same_discarded_write() {
         let label = format!("Last write wins kept {winner} and discarded {loser}");
         assert_eq!(texts(&session, WIDE, "conflict"), label);
         let why = why_of_last_result(&session).reasons.pop().unwrap().text.join(" ");
-        let sentence = |name| format!("Last write wins discarded the acknowledged write {name}:");
-        assert!(why.contains(&sentence(loser)), "{why}");
+        let sentence = |name| format!("Last write wins discarded the acknowledged {name}:");
+        assert!(why.contains(&sentence(format!("version {loser}"))), "{why}");
         let run = session.document.run.get();
         let summary = Summary::of(&run);
         assert_eq!((summary.discarded_writes, summary.lost_writes), (1, lost));
-        assert!(report(&run).contains(&sentence(put)));
+        assert!(report(&run).contains(&sentence(format!("write {put}"))));
     }
 }
 

@@ -57,11 +57,18 @@ pub(super) fn read(text: &str, levels: Option<Levels>) -> Result<u8, String> {
         ("three", _) => Ok(3),
         ("quorum", Some(replicas)) => Ok(replicas / 2 + 1),
         ("all", Some(replicas)) => Ok(replicas),
-        ("each_quorum" | "each-quorum" | "any" | "serial" | "local_serial", _) => {
-            Err(say::terms::unmodelled_level(text.to_ascii_uppercase()))
-        }
-        _ if text.starts_with("local") => Err(say::terms::LOCAL_LEVEL.to_string()),
+        _ if let Some(expected) = unsupported(text) => Err(expected),
         (_, Some(_)) => quorum_number(text).map_err(say::terms::or_level),
         (_, None) => quorum_number(text),
+    }
+}
+
+/// The error for a level of Cassandra that R and W cannot express.
+pub(super) fn unsupported(text: &str) -> Option<String> {
+    match text {
+        "each_quorum" | "each-quorum" | "any" | "serial" | "local_serial" => {
+            Some(say::terms::unmodelled_level(text.to_ascii_uppercase()))
+        }
+        _ => text.starts_with("local").then(|| say::terms::LOCAL_LEVEL.to_string()),
     }
 }

@@ -325,8 +325,7 @@ fn level(setup: &Setup, text: &str) -> Result<u8, String> {
     let n = setup.quorum.n();
     match levels::read(text, Some(Levels::of(setup))) {
         Ok(needed) if needed <= n => Ok(needed),
-        // A level of Cassandra has an error of its own.
-        Err(expected) if !expected.starts_with(say::script::NUMBER_OF_NODES) => Err(expected),
+        _ if let Some(expected) = levels::unsupported(text) => Err(expected),
         _ => Err(say::terms::or_level(say::script::number_to_n(n))),
     }
 }

@@ -47,15 +47,31 @@ pub fn warnings(script: &Script, trace: &Trace, until: Time) -> Vec<String> {
 }
 
 /// Timeouts that are too short, and an estimate of better ones.
+#[doc(hidden)]
 #[derive(Clone, Debug)]
-struct Advice {
+pub struct Advice {
     symptoms: String,
-    estimate: String,
+    /// The names of settings, with their better values.
+    pub estimate: Vec<(&'static str, Duration)>,
 }
 
 impl Advice {
-    fn sentence(&self, confirmed: Option<&str>) -> String {
-        format!("{} Try {}.", self.symptoms, confirmed.unwrap_or(&self.estimate))
+    /// That for the request which this event started.
+    pub fn of_request(settings: &Settings, trace: &Trace, started: EventId) -> Option<Self> {
+        let record = trace.get(started)?;
+        let TraceEvent::OperationStarted(operation) = &record.event else { return None };
+        let until = record.moment.time + settings.client_timeout + LATE_RESPONSES;
+        measure(settings.clone(), trace, started.0 as usize, until, Some(operation.request))
+            .advice()
+    }
+
+    /// The warning, with the `confirmed` timeouts or else the estimate.
+    pub fn sentence(&self, confirmed: Option<&str>) -> String {
+        let mut estimate = String::new();
+        for (name, value) in &self.estimate {
+            estimate += &format!(" {name}={value}");
+        }
+        format!("{} Try {}.", self.symptoms, confirmed.unwrap_or(estimate.trim_start()))
     }
 }
 
@@ -95,12 +111,7 @@ const LATE_RESPONSES: Duration = Duration::seconds(5);
 
 /// Like [`warnings`], for the round trips of the one request that this event started.
 pub fn request_warnings(settings: &Settings, trace: &Trace, started: EventId) -> Vec<String> {
-    let Some(record) = trace.get(started) else { return Vec::new() };
-    let TraceEvent::OperationStarted(operation) = &record.event else { return Vec::new() };
-    let until = record.moment.time + settings.client_timeout + LATE_RESPONSES;
-    let trips =
-        measure(settings.clone(), trace, started.0 as usize, until, Some(operation.request));
-    Vec::from_iter(trips.advice().map(|advice| advice.sentence(None)))
+    Vec::from_iter(Advice::of_request(settings, trace, started).map(|advice| advice.sentence(None)))
 }
 
 fn measure(
@@ -199,7 +210,8 @@ impl RoundTrips {
                 None => format!("Most {late}, so nodes that are up time out."),
                 Some(_) => format!("Most of this request’s {late}."),
             });
-            better.push(format!("replica-timeout={} deadline={}", ms(2 * trip), ms(5 * trip)));
+            better.push(("replica-timeout", ms(2 * trip)));
+            better.push(("deadline", ms(5 * trip)));
             // A client must outlast the new deadline, its own round trip and that of a forward.
             client_timeout = Some(ms(7 * trip)).filter(|needed| *needed > settings.client_timeout);
         }
@@ -213,9 +225,8 @@ impl RoundTrips {
             client_timeout = client_timeout.max(Some(ms(3 * trip)));
         }
         if let Some(timeout) = client_timeout {
-            better.push(format!("client-timeout={timeout}"));
+            better.push(("client-timeout", timeout));
         }
-        (!symptoms.is_empty())
-            .then(|| Advice { symptoms: symptoms.join(" "), estimate: better.join(" ") })
+        (!symptoms.is_empty()).then(|| Advice { symptoms: symptoms.join(" "), estimate: better })
     }
 }

@@ -193,6 +193,18 @@ texts! {
     #[deprecated = "The page no longer shows this text."]
     mod reason;
 
+    STRANDED = "the write survives only on nodes that are no longer members; keep one of them up until it has handed the write off";
+    rejected(why) = "the change was accepted, but another change made it impossible: {why}; issue changes one at a time";
+    TOO_SLOW = "the request failed in a healthy cluster, because messages or disks were too slow; raise the timeouts";
+    FALSE_SUSPICION = "the request failed in a healthy cluster, because healthy nodes were suspected; raise replica-timeout or shorten probe-every";
+    STALE_RING = "the request failed in a healthy cluster, because the client had an outdated ring; shorten ring-poll-every";
+    FORGED = "a forged context claimed this write; send only contexts that the cluster returned";
+    BACKUP = "a backup or an outdated disk record brought the deleted value back; wipe such a disk instead of starting from it";
+    OLD_WRITE = "a message was in flight for longer than tombstones live; raise tombstone-life or gc-grace";
+    SHORT_LIFE = "tombstone-life or gc-grace is shorter than messages can be in flight; raise it";
+    FORMER_MEMBER = "a former member served the deleted value before it learned that it was fenced; keep clients away from removed nodes";
+    grace_expired(node) = "the tombstone was collected after gc-grace while {node} still stored the value; repair {node} within gc-grace, or raise gc-grace";
+    GRACE_AFTER_FAULT = "the tombstone was collected after gc-grace, although a fault had delayed the value or the delete; raise gc-grace";
     CHANGE_LOST = "the change was lost in a crash or wipe before it spread; issue it again";
     HINT_FORBIDDEN = "a hint was sent although hinted handoff is off or the hint window has passed";
     REPAIR_INCOMPLETE = "a manual repair reported success, but this replica still lacks the write";
@@ -412,6 +424,12 @@ texts! {
     #[deprecated = "The page no longer shows this text."]
     mod why;
 
+    A_DELETION = " (a tombstone)";
+    has_stored(put, letter) = "Put {put} (version {letter})";
+    is_stored(put) = "Put {put}";
+    writes(client, key, value) = "{client} writes {key}{value}.";
+    writes_version(client, key, value, version) =
+        "{client} writes {key}{value}: version {version}.";
     reads(client, key) = "{client} reads {key}.";
     ABOUT =
         "The events that caused this, in order. Their numbers also appear on the ring, in the \
@@ -764,4 +782,12 @@ texts! {
     stragglers(request) = "read repair after {request}";
     timer_at(what, time) = "{what} at {time}";
     unknown(id) = "This run has no {id}.";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod form;
+
+    N_IS = "N = ";
+    N_IS_NODES = "the number of nodes, ";
 }

@@ -45,7 +45,7 @@ texts! {
 
     fallback_for(node, primary) = "{node} (fallback for {primary})";
     quorums(version, writers, readers) =
-        "Version {version} was acknowledged by {writers}, but the get used the responses of \
+        "{version} was acknowledged by {writers}, but the get used the responses of \
          {readers}.";
     SLOPPY_QUORUM =
         "The quorum is sloppy: fallbacks count toward R and W, so the two quorums need not overlap \
@@ -54,32 +54,32 @@ texts! {
         "With R = {r}, W = {w} and N = {n}, R + W ≤ N, so the two quorums need not overlap.";
     LOCAL_QUORUM = "A local quorum does not wait for replicas in other zones.";
     REPLICAS_CHANGED = "The write and the read used different preference lists.";
-    disk_lost(node, version) = "A disk fault removed version {version} from {node}.";
+    disk_lost(node, version) = "A disk fault removed {version} from {node}.";
     handed_off(node, version) =
-        "{node} had version {version} only as a hint, and deleted it after the handoff.";
+        "{node} had {version} only as a hint, and deleted it after the handoff.";
     random_loss(rate) = "The network drops messages at random (loss={rate}).";
 
     grace_expired(delete, grace, value) =
-        "The tombstone {delete} was garbage-collected after gc-grace={grace}, while a copy of \
-         version {value} still existed.";
+        "{delete} was garbage-collected after gc-grace={grace}, while a copy of \
+         {value} still existed.";
     collected(delete, value) =
-        "The tombstone {delete} was garbage-collected, so nothing supersedes an old copy of version \
+        "{delete} was garbage-collected, so nothing supersedes an old copy of \
          {value}.";
-    forged_context(version) = "A forged context claimed to have seen version {version}.";
+    forged_context(version) = "A forged context claimed to have seen {version}.";
     last_write_wins(version) =
-        "Last write wins keeps only the version with the highest timestamp, so version {version} \
+        "Last write wins keeps only the version with the highest timestamp, so {version} \
          was discarded.";
     plain_clocks(version) =
         "Plain vector clocks cannot tell that two writes through one coordinator are concurrent, \
-         so version {version} was overwritten.";
+         so {version} was overwritten.";
 
-    concurrent(version, other, reason) = "Version {version} is concurrent with {other}: {reason}.";
-    sent_to_fallbacks(version, nodes) = "The quorum is sloppy, so version {version} was sent to {nodes}.";
+    concurrent(version, other, reason) = "{version} is concurrent with {other}: {reason}.";
+    sent_to_fallbacks(version, nodes) = "The quorum is sloppy, so {version} was sent to {nodes}.";
     hint_destroyed(node, primary) =
         "The hint was stored only on {node}, so it can no longer be handed off to {primary}.";
-    in_flight(version, node) = "The write with version {version} is still in flight to {node}.";
+    in_flight(version, node) = "The write with {version} is still in flight to {node}.";
     no_hint(node, version) =
-        "No fallback stored version {version} for {node}, so only read repair or anti-entropy \
+        "No fallback stored {version} for {node}, so only read repair or anti-entropy \
          will deliver it.";
 
     strict_quorum(quorum, needed) =

@@ -114,13 +114,13 @@ texts! {
         "a setting that can change during a run ({name} is fixed at setup): {expected}";
     number(from, to) = "a number from {from} to {to}";
     SEEDS = "up to 8 nodes, such as \"n1 n2\"";
-    number_to_n(n) = "a number from 1 to n={n}";
-    number_to_nodes(nodes) = "a number from 1 to nodes={nodes}";
-    at_most_n_primaries(n) = "at most n={n} primaries";
+    number_to_n(n) = "a number from 1 to N = {n}";
+    number_to_nodes(nodes) = "a number from 1 to the number of nodes, {nodes}";
+    at_most_n_primaries(n) = "at most N = {n} primaries";
     nodes(nodes) = "nodes from n1 to n{nodes}";
     every_node(nodes) = "every node from n1 to n{nodes}";
     of_nodes(nodes) = "limited to nodes from n1 to n{nodes}";
-    at_least_nodes(nodes) = "at least nodes={nodes}";
+    at_least_nodes(nodes) = "at least the number of nodes, {nodes}";
     at_least_weights(weights) = "at least {weights}, the sum of the weights";
     ANOTHER_KEY = "another key";
     LINK_RULE = "latency=constant-5ms, loss=0.05 or duplicates=0.05";
@@ -211,7 +211,7 @@ texts! {
     transferring(node) = "the change waits for {node}, which is transferring its ranges; run longer";
     uninformed(node) = "the change waits for {node}, which has not heard of it yet; run longer";
     SPREADING = "the members have not all confirmed the change yet; run longer";
-    lost(node) = "{node} accepted the change, but it was lost in a crash or wipe before it spread; issue it again";
+    lost(node) = ["{node} accepted the change, but it was lost in a crash or wipe before it spread", "issue it again"];
     NEVER_TRANSFERRED = "the range transfer did not finish although the cluster is healthy";
     NEVER_INFORMED = "gossip did not deliver the change although the cluster is healthy";
     NEVER_COMPLETED = "the change did not complete although every member knows it and is healthy";

@@ -372,18 +372,12 @@ texts! {
     trees_differ(from, to) = "{from} finds that its Merkle tree differs from {to}'s.";
     ends_finding(client, found) = "{client}'s get returns {found}.";
     sends(from, message, to) = "{from} sends the {message} to {to}.";
-    A_DELETION = " (a tombstone)";
-    has_stored(put, letter) = "Put {put} (version {letter})";
-    is_stored(put) = "Put {put}";
     version(letter) = "version {letter}";
     versions(letters) = "versions {letters}";
     WHY = "Why?";
     NO_CAUSES = "The trace records no causes for this.";
     replica_question(node, key, time) = "Why is {node}'s replica of {key} in this state at {time}?";
     message_with(message, versions) = "{message} with {versions}";
-    writes(client, key, value) = "{client} writes {key}{value}.";
-    writes_version(client, key, value, version) =
-        "{client} writes {key}{value}: version {version}.";
     about(about) = "Why? {about}";
 }
 

@@ -383,7 +383,7 @@ texts! {
 
 texts! {
     /// Wrong fields.
-    mod form;
+    mod form + deprecated;
 
     KEY_MISSING = "Enter a key, such as cart.";
     not_whole(letter, n) = "{letter} must be a whole number from 1 to N = {n}";
@@ -392,6 +392,4 @@ texts! {
     too_few_nodes(most, nodes) = "N can be at most {most}: the cluster has {nodes}.";
     too_many_primaries(n) = "A quorum cannot require more than N = {n} primary replicas.";
     labelled(label, error) = "{label}: {error}";
-    N_IS = "N = ";
-    N_IS_NODES = "the number of nodes, ";
 }

@@ -136,9 +136,7 @@ fn chapters(dispatch: &Dispatch, progress: &Progress, lessons: &[Entry]) -> Html
         |chapter: &Chapter| lessons.iter().any(|entry| entry.name == chapter.first_lesson());
     let rows = Chapter::all().filter(belongs).map(|chapter| {
         let done = progress.has_finished(chapter).then(|| mark(say::lesson::DONE.into(), true));
-        // The question may follow a sentence that sets the scene.
-        let question = progress.stop(chapter).and_then(|text| text.split(". ").last());
-        let stop = question.map(|text| mark(format!("continue at “{text}”"), false));
+        let stop = progress.stop(chapter).map(|text| mark(format!("continue at “{text}”"), false));
         let next = Next::Chapter(chapter);
         row("Tour".into(), onward::title(&next), None, done.or(stop), onward::open(dispatch, next))
     });

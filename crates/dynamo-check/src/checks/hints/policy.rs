@@ -13,6 +13,7 @@ use dynamo_words::operation;
 
 use crate::by_request::insert_all;
 use crate::causes::NOW;
+use crate::check::Named;
 use crate::check::property::Step;
 use crate::model::Reply;
 
@@ -127,7 +128,7 @@ impl Policy {
             _ => return,
         };
         let (request, node, detail) = (Some(request), Some(owner), Some(detail));
-        step.violate(Finding { request, node, detail, ..step.breach() });
+        step.report_naming(Named::Node, None, Finding { request, node, detail, ..step.breach() });
     }
 }
 

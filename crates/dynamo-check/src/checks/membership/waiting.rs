@@ -6,6 +6,7 @@ use dynamo_sim::{Finding, Status, Time, Wait};
 use dynamo_words::operation as say;
 
 use super::NAME;
+use crate::check::Named;
 use crate::known::Known;
 
 /// The status of a change that has not taken effect.
@@ -29,7 +30,7 @@ pub(super) fn pending(
     membership: &Membership,
     givers: &Set<NodeId>,
     known: &Known,
-) -> Finding {
+) -> (Finding, Named) {
     let cluster = &known.cluster;
     let name = |node| cluster.setup().name(node);
     let result = |status, node, detail| Finding {
@@ -44,15 +45,15 @@ pub(super) fn pending(
         members.iter().copied().find(|node| !membership.is_removed(*node) && test(*node))
     };
     if let Some(node) = first(&|node| cluster.is_down(node)) {
-        return blocked(Some(node), say::down(name(node)));
+        return (blocked(Some(node), say::down(name(node))), Named::Node);
     }
     let giver = first(&|node| givers.contains(&node));
     let unaware = first(&|node| cluster.memberships.of(node).history.get(stamp).is_none());
     let Some(faulty) = cluster.faulty() else {
-        return blocked(giver.or(unaware), say::NETWORK.into());
+        return (blocked(giver.or(unaware), say::NETWORK.into()), Named::Nothing);
     };
     if let Some(node) = first(&|node| faulty.contains(&node)) {
-        return blocked(Some(node), say::faulty(name(node)));
+        return (blocked(Some(node), say::faulty(name(node))), Named::Node);
     }
     let status = status(now, cluster.setup().config.detector != Detector::Contrary, known);
     let detail = match (status, giver, unaware) {
@@ -63,5 +64,6 @@ pub(super) fn pending(
         (_, None, Some(node)) => say::uninformed(name(node)),
         (_, None, None) => say::SPREADING.into(),
     };
-    result(status, giver.or(unaware), detail)
+    let named = if status == Status::Violated { Named::Nothing } else { Named::Node };
+    (result(status, giver.or(unaware), detail), named)
 }

@@ -10,6 +10,7 @@ use dynamo_sim::{Finding, TraceEvent};
 use dynamo_words::predicate;
 
 use crate::causes::Evidence;
+use crate::check::Named;
 use crate::check::names;
 use crate::check::property::Step;
 use crate::known::Known;
@@ -59,7 +60,7 @@ impl Reads {
         let breach =
             Finding { request: Some(request), key: Some(get.key.clone()), ..step.breach() };
         let detail = Some(format!("{} {what}", names::subject(&breach, known)));
-        step.report(evidence, Finding { detail, ..breach });
+        step.report_naming(Named::All, evidence, Finding { detail, ..breach });
         true
     }
 }

@@ -9,6 +9,7 @@ use dynamo_sim::disk::DiskFault;
 use dynamo_sim::{EventId, Finding, TraceEvent};
 use dynamo_words::operation;
 
+use crate::check::Named;
 use crate::check::property::Step;
 use crate::known::Known;
 use crate::oracle::Cause;
@@ -112,7 +113,11 @@ fn judge(repairer: NodeId, key: Key, due: &Set<RequestId>, step: &mut Step) {
             let setup = known.cluster.setup();
             let detail = operation::repair_missed(setup.name(repairer), setup.name(node));
             let (key, detail) = (Some(key.clone()), Some(detail));
-            step.violate(Finding { key, node: Some(node), detail, ..step.breach_of(*put) });
+            step.report_naming(
+                Named::Node,
+                None,
+                Finding { key, node: Some(node), detail, ..step.breach_of(*put) },
+            );
         }
     }
 }

@@ -108,9 +108,9 @@ pub(in crate::stage) fn arrows(scene: &Scene<'_>, placement: &Placement) -> Vec<
         let ([giver, taker], keys) =
             ([from, to].map(|it| scene.view.name(it)), number::keys(count));
         let title = format!("{giver} sent {keys} to {taker}");
-        let (class, texts) = (format!("move {}", node_class(to)), [keys, count.to_string()].into());
+        let (tint, texts) = (Some(node_class(to)), [keys, count.to_string()].into());
         let message = moves.and_then(|it| it.last_transfer(from, to));
-        Arrow { from, to, class, texts, title, lost_at: None, message }
+        Arrow { from, to, kind: "move", tint, texts, title, lost_at: None, message }
     };
     moves.iter().flat_map(|it| it.flows.iter()).map(arrow).collect()
 }

@@ -19,8 +19,10 @@ use crate::stage::parts::text::{SMALLEST, centred, text_width};
 pub(in crate::stage) struct Arrow {
     pub from: NodeId,
     pub to: NodeId,
-    /// The first of its classes says what it means, and begins its ID.
-    pub class: String,
+    /// What it means, which begins its ID and is one of its classes.
+    pub kind: &'static str,
+    /// The class of its colour, unless its kind has one.
+    pub tint: Option<&'static str>,
     /// Its label, from the longest wording.
     pub texts: Vec<String>,
     pub title: String,
@@ -32,7 +34,7 @@ pub(in crate::stage) struct Arrow {
 
 impl Arrow {
     fn id(&self) -> String {
-        format!("{}.{}.{}", self.class.split(' ').next().unwrap_or_default(), self.from, self.to)
+        format!("{}.{}.{}", self.kind, self.from, self.to)
     }
 
     /// Draws the line, below the tiles.
@@ -40,7 +42,8 @@ impl Arrow {
         let (plan, picked) =
             (scene.plan, self.message.map_or("", |it| scene.mark(&Pick::Message(it))));
         let Some(way) = plan.way(self.from.into(), self.to.into()) else { return };
-        let (id, class) = (self.id(), format!("arrow {}{picked}", self.class));
+        let tint = self.tint.map(|tint| format!(" {tint}")).unwrap_or_default();
+        let (id, class) = (self.id(), format!("arrow {}{tint}{picked}", self.kind));
         let end = self.lost_at.unwrap_or(1.0);
         let size = if plan.detail.has_body() { 11.0 } else { 7.0 };
         // The line ends inside its head, which would otherwise be blunt.

@@ -80,10 +80,11 @@ fn is_informed(rumour: &Rumour, node: NodeId) -> bool {
 /// The messages that have changed what a node knows or believes.
 pub(in crate::stage) fn arrows(scene: &Scene<'_>, rumour: &Rumour) -> Vec<Arrow> {
     let name = |node| scene.view.name(node);
-    let arrow = |from, to, class: &str, texts: Vec<String>, title, message| Arrow {
+    let arrow = |from, to, kind, texts: Vec<String>, title, message| Arrow {
         from,
         to,
-        class: class.into(),
+        kind,
+        tint: None,
         texts,
         title,
         lost_at: None,

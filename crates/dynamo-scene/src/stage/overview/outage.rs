@@ -100,15 +100,22 @@ pub(in crate::stage) fn paint_availability(
     items: &mut Vec<Item>,
 ) {
     let all = outage.availability(scene.view, inventory);
-    let block = |font: f64, title: String, text: &dyn Fn(&str, &[Predictions; 2]) -> String| {
+    let block = |font: f64,
+                 title: String,
+                 [put, get]: [&str; 2],
+                 text: &dyn Fn(&str, &[Predictions; 2]) -> String| {
         let row = |id, text| Line { font, class: "note plain works", ..Line::plain(id, text) };
         let title = Line { font, ..Line::new("works", "note works", title) };
-        [title, row("works.put", text("put", &all.puts)), row("works.get", text("get", &all.gets))]
+        [title, row("works.put", text(put, &all.puts)), row("works.get", text(get, &all.gets))]
     };
     let (_, r, w) = scene.view.settings.quorum.into();
     for font in [14.0, SMALLEST] {
         let lines =
-            block(font, format!("Keys that work (R={r}, W={w})"), &|verb, [sloppy, strict]| {
+            block(font, format!("Keys that work (R={r}, W={w})"), ["put", "get"], &|verb,
+                                                                                    [
+                sloppy,
+                strict,
+            ]| {
                 format!("{verb}: {} if sloppy, {} if strict", sloppy.working(), strict.working())
             });
         if legend::fits(scene.plan, &lines, [1.0, 1.0], room) {
@@ -117,10 +124,12 @@ pub(in crate::stage) fn paint_availability(
     }
     // A phone has room for one kind of quorum in each lower corner.
     for (column, ids) in SHORT.into_iter().enumerate().filter(|_| scene.plan.size.width >= 300.0) {
-        let mut lines = block(SMALLEST, format!("if {}", ids[0]), &|verb, predictions| {
-            let ability = if verb == "put" { "writable" } else { "readable" };
-            format!("{} {ability}", predictions[column].working())
-        });
+        let mut lines = block(
+            SMALLEST,
+            format!("if {}", ids[0]),
+            ["writable", "readable"],
+            &|ability, predictions| format!("{} {ability}", predictions[column].working()),
+        );
         lines.iter_mut().zip(ids).for_each(|(line, id)| line.id = id);
         legend::force(scene.plan, &lines, [column as f64 * 0.99, 1.0], room, items);
     }

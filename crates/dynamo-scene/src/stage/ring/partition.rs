@@ -122,11 +122,12 @@ enum Blockage {
 /// that ends at its cross. Links that hold messages back are drawn alike, in another colour.
 pub(in crate::stage) fn paint_links(scene: &Scene<'_>, items: &mut Vec<Item>) {
     let links = &scene.view.links;
-    let cut = blocked(scene).map(|it| (it, Blockage::Cut, links.cuts.holds_back(it.1, it.0)));
-    let held =
-        links.clogs.iter().map(|it| (it, Blockage::Held, links.clogs.holds_back(it.1, it.0)));
-    let all = cut.chain(held).filter(|((from, to), _, is_both)| !is_both || from < to);
-    for ((from, to), blockage, is_both) in all.take(LINKS_DRAWN) {
+    let cut = blocked(scene).map(|link| (link, Blockage::Cut, &links.cuts));
+    let held = links.clogs.iter().map(|link| (link, Blockage::Held, &links.clogs));
+    let all =
+        cut.chain(held).filter(|((from, to), _, alike)| from < to || !alike.holds_back(*to, *from));
+    for ((from, to), blockage, alike) in all.take(LINKS_DRAWN) {
+        let is_both = alike.holds_back(to, from);
         let Some(way) = scene.plan.way(from, to) else { continue };
         let names = Names::of(scene.view);
         let link = say::cut::from_to(names.endpoint(from), names.endpoint(to));

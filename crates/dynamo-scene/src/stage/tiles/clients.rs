@@ -29,7 +29,7 @@ pub(in crate::stage) fn content(scene: &Scene<'_>, trail: &Trail, client: Client
     if let Some((_, request)) = last {
         let result = request.ended.as_ref().map(|(_, ended, _)| phrases::tone(ended));
         tone = result.map_or("waits", Tone::class);
-        describe(scene, request, &mut tile);
+        describe(scene, request, flag.is_some(), &mut tile);
         let is_past = trail.is_cleared || trail.is_overtaken(scene.view);
         // Once the ring shows something later, only a word still marks an earlier failure.
         if is_past && result == Some(Tone::Bad) {
@@ -52,9 +52,7 @@ pub(in crate::stage) fn content(scene: &Scene<'_>, trail: &Trail, client: Client
         );
         tile.roles.truncate(1);
         for role in &mut tile.roles {
-            role.texts
-                .iter_mut()
-                .for_each(|it| *it = format!("{} ⚠", it.trim_end_matches([' ', '✓'])));
+            role.texts.iter_mut().for_each(|text| *text += " ⚠");
             role.texts.push("⚠".into());
         }
     }
@@ -75,16 +73,13 @@ pub(in crate::stage) fn content(scene: &Scene<'_>, trail: &Trail, client: Client
 }
 
 /// Says what a request did, and shows the versions that it wrote or read.
-fn describe(scene: &Scene<'_>, request: &RequestView, tile: &mut Content) {
+fn describe(scene: &Scene<'_>, request: &RequestView, is_flagged: bool, tile: &mut Content) {
     let (id, key) = (request.started.request, &request.started.key);
     let ended = request.ended.as_ref().map(|(_, ended, _)| ended);
     let (chips, [doing, done]) = match (&request.started.access, ended) {
         (Access::Put { value, .. }, _) => {
-            let words = if value.is_some() {
-                ["writing", "wrote ✓"]
-            } else {
-                ["deleting", "deleted ✓"]
-            };
+            let words =
+                if value.is_some() { ["writing", "wrote"] } else { ["deleting", "deleted"] };
             (Vec::from([scene.chip(id, value.as_ref())]), words)
         }
         (_, Some(Ended::Found { siblings })) => (scene.chips(siblings.iter()), ["reading", "read"]),
@@ -95,6 +90,10 @@ fn describe(scene: &Scene<'_>, request: &RequestView, tile: &mut Content) {
         None => action(Style::Role, doing).or("…"),
         Some(Tone::Good) if chips.len() > 1 => {
             action(Style::Role, &say::ring_label::siblings(chips.len())).or(done)
+        }
+        Some(Tone::Good) if is_flagged => action(Style::Role, done),
+        Some(Tone::Good) if ended == Some(&Ended::Stored) => {
+            action(Style::Role, &format!("{done} ✓")).or("✓")
         }
         Some(Tone::Good) => action(Style::Role, done).or("✓"),
         Some(Tone::Bad) => action(Style::Fault, say::card::FAILED).or("✗"),

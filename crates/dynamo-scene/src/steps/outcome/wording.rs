@@ -8,19 +8,12 @@ use dynamo_check::audit::{Anomaly, Flag};
 use dynamo_core::collections::sorted;
 use dynamo_core::{NodeId, RequestId, Sibling};
 use dynamo_sim::trace::{Access, Ended, Started};
+use dynamo_words::capitalized;
 
 use super::{Clause, Report, setbacks};
 use crate::phrases::{Names, ended_after_named, listed};
 use crate::steps::naming::{Naming, Style};
 use crate::steps::narrator::{nodes, quoted};
-
-/// A clause that begins with a word or a version, as the beginning of a sentence.
-pub fn capitalized(mut clause: String) -> String {
-    if let Some(first) = clause.get_mut(..1) {
-        first.make_ascii_uppercase();
-    }
-    clause
-}
 
 impl Report<'_> {
     /// The result with the clauses that fit, unless the state adds nothing to the response.

@@ -12,9 +12,9 @@ use dynamo_sim::{EventId, TraceEvent};
 use dynamo_words as say;
 
 use crate::phrases::{Names, ended_after_named, key_words, listed};
-use crate::steps::naming::Style;
+use crate::steps::naming::{self, Style, Version};
 use crate::steps::narrator::{MOST_READ, Narrator, few, quoted, written};
-use crate::steps::outcome::{Report, capitalized};
+use crate::steps::outcome::Report;
 use crate::steps::{Kind, Step, Subject, handoff};
 
 fn batch<'a>(it: &Narrator<'a>) -> Option<&'a Step> {
@@ -45,7 +45,7 @@ pub fn replicas(names: Names<'_>, replicas: &[Replica]) -> (String, String) {
 
 /// A disk write that changed a replica or a hint.
 pub fn write(it: &Narrator<'_>, node: NodeId, asked: EventId, outcome: &Outcome) -> Option<String> {
-    let (slot, numbers, value) = match (it.trace.operation(asked)?, outcome) {
+    let (slot, versions, value) = match (it.trace.operation(asked)?, outcome) {
         (Operation::Update { slot, request, value, .. }, Outcome::Updated { .. }) => {
             if let Some(naming) = it.naming(Style::Tombstones)
                 && let Some((_, Ended::Unknown(_), end)) = naming.view.requests.get(request)?.ended
@@ -57,18 +57,19 @@ pub fn write(it: &Narrator<'_>, node: NodeId, asked: EventId, outcome: &Outcome)
                     request.client
                 ));
             }
-            let value = value.as_ref().map(|value| quoted(":", value.as_str()));
-            let numbers = (it.letters)(&slot.key).numbers([*request].into_iter());
-            (slot, numbers, value.unwrap_or_else(|| ": a tombstone".into()))
+            let (number, value) = ((it.letters)(&slot.key).index(*request), value.as_ref());
+            let text = value.map(|value| quoted(":", value.as_str())).unwrap_or_default();
+            (slot, Vec::from([Version { number, value }]), text)
         }
         (Operation::Merge { slot, .. }, Outcome::Merged { versions, changed: true }) => {
-            (slot, (it.letters)(&slot.key).versions(versions), String::new())
+            (slot, Version::stored(&(it.letters)(&slot.key), versions), String::new())
         }
         _ => return None,
     };
-    let letters: Vec<String> = numbers.into_iter().map(|at| it.names.version(at)).collect();
-    let noun = if letters.len().checked_sub(1)? == 0 { "version" } else { "concurrent versions" };
-    let what = format!("{noun} {} of {}", listed(&letters), key_words(&slot.key));
+    // Only the key in focus has letters, and its writes alone are told.
+    versions.iter().find_map(|version| version.number)?;
+    let what =
+        format!("{} of {}", naming::name(it.names, Style::Nouns, &versions)?, key_words(&slot.key));
     let place = if it.engine == EngineKind::Buffered { "in its write buffer" } else { "on disk" };
     Some(match slot.store {
         Store::Main => format!("{} stores {what} {place}{value}.", it.names.node(node)),
@@ -144,7 +145,7 @@ pub fn with_conflict(narrator: &Narrator<'_>, text: String) -> String {
         (Some(conflict), Some(TraceEvent::MessageLost { .. })) => {
             format!("The write succeeded, but {conflict}.")
         }
-        (Some(conflict), _) => format!("{text} {}.", capitalized(conflict)),
+        (Some(conflict), _) => format!("{text} {}.", say::capitalized(conflict)),
     }
 }
 
