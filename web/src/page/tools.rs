@@ -29,15 +29,13 @@ use crate::timeline::tools::time_tools;
 /// The ID of the element that holds the open tool.
 const PANEL: &str = "tool-panel";
 
-/// Where time stands, whether it passes, and whether it runs on to something.
-pub type Now = (Moment, bool, bool);
+/// Where time stands, and whether it runs on to something.
+pub type Now = (Moment, bool);
 
 /// The same at every moment while no tool is open, so that none is drawn again.
 pub fn now(session: &Session) -> Now {
     match session.selection.tool {
-        Some(_) => {
-            (session.playhead(), session.player.is_playing(), session.player.search().is_some())
-        }
+        Some(_) => (session.playhead(), session.player.search().is_some()),
         None => Now::default(),
     }
 }

@@ -154,6 +154,7 @@ texts! {
     #[deprecated = "The page no longer shows this text."]
     mod tool;
 
+    LOAD = "Traffic";
     NEW = "New cluster";
     BRANCHES = "Branches";
     COMPARE = "Compare two runs";
@@ -644,6 +645,10 @@ texts! {
     #[deprecated = "The page no longer shows this text."]
     mod time;
 
+    NOW = "Current time";
+    STEPS = "Step";
+    TIME_STANDS_STILL = "Paused.";
+    time_runs_at(rate) = "Slow motion: time runs at {rate}.";
     STEP_BACK = "Step back";
     STEP_FORWARD = "Step forward";
     MARK_BACK = "Previous marker";
@@ -790,4 +795,19 @@ texts! {
 
     N_IS = "N = ";
     N_IS_NODES = "the number of nodes, ";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
+    mod meter;
+
+    NONE_TOOK = "None took";
+    ONE_MS = "1 ms";
+    OVER_TARGET = " (over 300 ms)";
+    SORT = "Request";
+    ended(ended) = "{ended} completed";
+    of_them_failed(failed) = ", {failed} of them failed or timed out";
+    percentiles(p50, p99, p999, missed) =
+        "p50 {p50}, p99 {p99}, p99.9 {p999}. {missed} longer than the paper’s 300 ms SLA.";
+    some_took(missed) = "{missed} took";
 }

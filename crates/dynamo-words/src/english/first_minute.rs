@@ -43,7 +43,6 @@ texts! {
     RUN = "This run";
     FAULTS = "Faults and partitions";
     SETTINGS = "Settings";
-    LOAD = "Traffic";
     SEARCH = "Find a counterexample";
     LOG = "Log";
     CHECKS = "Checks";

@@ -144,20 +144,12 @@ texts! {
 
 texts! {
     /// What operations cost.
-    mod meter;
+    mod meter + deprecated;
 
     TITLE = "Request latency in this run";
-    SORT = "Request";
-    OVER_TARGET = " (over 300 ms)";
     COST = "Cost";
     WAITS = "Latency breakdown";
     millis(time) = "{time} ms";
-    ended(ended) = "{ended} completed";
-    of_them_failed(failed) = ", {failed} of them failed or timed out";
-    NONE_TOOK = "None took";
-    some_took(missed) = "{missed} took";
-    percentiles(p50, p99, p999, missed) =
-        "p50 {p50}, p99 {p99}, p99.9 {p999}. {missed} longer than the paper’s 300 ms SLA.";
     messages_after(messages, after) = "{messages}, {after} of them after the response";
     OVER = "over";
     WITHIN = "within";
@@ -168,7 +160,6 @@ texts! {
     waits_for_deadline(node) = "quorum timeout on {node}";
     waits_for_timer(node) = "a timer on {node}";
     waits_for_answer(client) = "client timeout on {client}";
-    ONE_MS = "1 ms";
     MESSAGES = "Messages";
     BYTES = "Bytes";
     TOOK = "Latency";

@@ -156,16 +156,12 @@ texts! {
     mod time + deprecated;
 
     TIME = "Time";
-    time_runs_at(rate) = "Slow motion: time runs at {rate}.";
-    TIME_STANDS_STILL = "Paused.";
     TRANSPORT = "Playback controls";
     PAUSE = "Pause";
     PLAY = "Play";
     SPEED = "Speed";
     PLACE_IN_TIME = "Simulation time";
-    NOW = "Current time";
     exactly(time) = "{time} ms after the start";
-    STEPS = "Step";
     EVENT_BACK = "Previous event";
     EVENT_ON = "Next event";
     TO_START = "Go to start";

@@ -54,7 +54,7 @@ pub fn details(graph: &Graph<'_>, dispatch: &Dispatch, it: &Version) -> Html {
         <section class="version-details" aria-label={format!("Version {}", graph.name(it))}>
             <p>{ graph.chip(it).with_put(graph.view, it.put, &graph.values(it)) }{ graph.clocks(it) }</p>
             <p>
-                { tag::button("link", format!("The put of {}", it.put.client), dispatch.callback::<MouseEvent>(Select::Mark(Some(Pick::Request(it.put))))) }
+                { tag::button("link", format!("Put by {}", it.put.client), dispatch.callback::<MouseEvent>(Select::Mark(Some(Pick::Request(it.put))))) }
                 { for it.births.iter().map(|birth| woven([marked_node(dispatch, birth.node)], |[node]| say::views::coordinated_by(node))) }
                 if let Some(birth) = it.births.first() {
                     { " " }

@@ -52,22 +52,6 @@ impl Rate {
     pub fn is_fast(self) -> bool {
         self.0 >= 0.2
     }
-
-    /// The rate as `1:50` or `3:1`, rounded to one digit because it changes with every frame.
-    pub fn name(self) -> String {
-        let round = |ratio: f64| {
-            let mut unit = 1.0;
-            while ratio / unit >= 9.5 {
-                unit *= 10.0;
-            }
-            ((ratio / unit).round() * unit) as u64
-        };
-        if self.0 < 1.0 {
-            format!("1:{}", round(1.0 / self.0))
-        } else {
-            format!("{}:1", round(self.0))
-        }
-    }
 }
 
 /// How long a still picture stays when the person prefers reduced motion, in milliseconds.
