@@ -126,6 +126,19 @@ fn an_early_restart_does_not_claim_that_replicas_agree_before_the_handoff() {
 }
 
 #[test]
+fn a_full_disk_blocks_only_a_change_that_gives_it_keys() {
+    let is_blocked = |session: &Session| {
+        status(session).problems.iter().any(|problem| problem.concern == Concern::Blocked)
+    };
+    assert!(is_blocked(&clicked(&[PUT, "fill n4", "leave n3"])));
+    let joining = clicked(&[PUT, "fill n3", "join n6"]);
+    for millis in (0..joining.playhead().time.as_micros() / 1_000).step_by(50) {
+        let moment = dynamo_sim::Moment::at(dynamo_sim::Time(millis * 1_000));
+        assert!(!is_blocked(&joining.reduce(Playback::Seek(moment))), "at {millis} ms");
+    }
+}
+
+#[test]
 fn recover_all_is_one_change_that_plays_within_the_limit_of_an_action() {
     let broken = clicked(&[PUT, "wipe n2", "pause n3", "c1 put user ada", "fill n5", "join n6"]);
     assert!(status(&broken).offers_recovery);

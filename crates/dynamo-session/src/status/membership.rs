@@ -52,7 +52,13 @@ fn blocked(run: &SharedRun, view: &View) -> Option<Problem> {
     let change = unfinished(view)?;
     let mut missing = unreachable(view);
     let is_full = |id: &NodeId| view.nodes.get(id).is_some_and(|node| node.machine.full);
-    missing.extend(view.newest().participants().iter().copied().filter(is_full));
+    // A full disk can still give keys away.
+    let pending = view.newest().pending.as_ref()?;
+    for (giver, receiver) in pending.moves.keys() {
+        if !pending.given.contains(giver) && is_full(receiver) && !missing.contains(receiver) {
+            missing.push(*receiver);
+        }
+    }
     if missing.is_empty() {
         return None;
     }
