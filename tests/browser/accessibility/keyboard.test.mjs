@@ -70,6 +70,7 @@ journey("a phone's Back button closes the card, then the tool, and stays on the 
   await begun(page);
   const back = () => page.evaluate(() => watchers.at(-1).close());
   await tool(page, "Log");
+  await button(page, "Shrink this panel").click();
   await onRing(page, "n2").press("Enter");
   await card(page).waitFor();
   await back();
@@ -121,9 +122,10 @@ journey("the keyboard is back where it was when a card or the tools close", asyn
   for (const opener of [onRing(page, "n2"), button(page, "Why? c1.1"), button(page, "Tools")]) {
     await opener.focus();
     await page.keyboard.press("Enter");
-    await button(page, "Close").focus();
+    const close = page.getByRole("button", { name: /^(Close|Back to Versions)$/ });
+    await close.focus();
     await page.keyboard.press("Escape");
-    await button(page, "Close").waitFor({ state: "detached" });
+    await close.waitFor({ state: "detached" });
     assert.ok(await opener.evaluate((it) => it === document.activeElement), `${opener}`);
   }
 });

@@ -23,7 +23,7 @@ journey("results are sentences, and those that are not ok come first", async ({ 
   assert.equal(await page.locator(".finding:visible").count(), 1, "the rest is folded");
   await page.getByText("Holding so far (18)").press("Enter");
   await seek(page, 500_000);
-  await page.getByText("No problems so far.").waitFor();
+  await page.getByText("No check has failed so far.").waitFor();
   await page.getByText("Linearizability", { exact: true }).waitFor();
 });
 
@@ -32,7 +32,7 @@ journey("a change that makes local quorums impossible is named above the results
   await page.evaluate((text) => dynamo.open(text), `dynamo 1\n${setup}\nat 1s replicas 3\nuntil 20s\n`);
   await seek(page, 500_000);
   await tool(page, "Checks");
-  await page.getByText("No problems so far.").waitFor();
+  await page.getByText("No check has failed so far.").waitFor();
   const warning = page.locator("p.error", { hasText: "replicas 3" });
   assert.equal(await warning.count(), 0);
   await seek(page, 20_000_000);

@@ -348,7 +348,7 @@ journey("an engineer chooses W for the run on the stage", async ({ page }) => {
   await room(page).getByRole("button", { name: "Run experiment" }).waitFor();
 });
 
-journey("a load shows how long its requests take", { frame: 0 }, async ({ page }) => {
+journey("a load shows how long its requests take", { hash: "#free", frame: 0 }, async ({ page }) => {
   await trafficView(page);
   await page.getByLabel("Delete fraction").fill("0.5");
   await page.getByRole("button", { name: "Start", exact: true }).click();

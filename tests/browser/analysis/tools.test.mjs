@@ -84,5 +84,5 @@ journey("the laboratory accepts repeated values", { timeout: 300_000 }, async ({
   await page.getByLabel("Parameters to vary").fill("r=1,2,2");
   await button(page, "Run experiment").click();
   await page.getByText("Based on 400 runs.").waitFor({ timeout: 240_000 });
-  assert.deepEqual(await page.locator(".chart-lines li").allInnerTexts(), ["r=1", "r=2"]);
+  assert.deepEqual(await page.locator(".chart-lines li").allInnerTexts(), ["R = 1", "R = 2"]);
 });

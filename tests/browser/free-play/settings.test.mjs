@@ -292,3 +292,14 @@ journey("a deferred render resets neither a choice nor pasted text", { frame: 0,
   await page.keyboard.press("Enter");
   assert.match(await text(page), /strategy 1 tokens=4\n/);
 });
+
+journey("no preset is named while N, R and W match none", { hash: "#free" }, async ({ page }) => {
+  await page.evaluate(() => dynamo.act("set w=3"));
+  await tool(page, "Settings");
+  const preset = page.locator("#set-preset");
+  await expect(preset).toHaveValue("");
+  await preset.selectOption({ index: 1 });
+  await expect(preset).not.toHaveValue("");
+  await page.locator("#set-w").fill("9");
+  await expect(preset).toHaveValue("");
+});

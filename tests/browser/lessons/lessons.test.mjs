@@ -40,7 +40,7 @@ journey("what a text speaks of is lit on the ring, and a term explains itself", 
   await page.locator(".stage .node.picked").waitFor();
   assert.equal(await page.locator(".stage .node.picked").count(), 1);
   await lesson(page).getByText("n3", { exact: true }).first().click();
-  await card(page).getByRole("heading", { name: "n3" }).waitFor();
+  await card(page).getByRole("heading", { name: "Node n3" }).waitFor();
   await page.goto(page.url().replace(/#.*/, "#lesson=when-the-keeper-dies-too"));
   await button(page, "See what happens").click();
   await page.evaluate((end) => dynamo.seek(end), END);

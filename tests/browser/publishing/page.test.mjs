@@ -122,7 +122,7 @@ journey("the ring takes clicks while the static picture dissolves", UNVISITED, a
   await begun(page);
   assert.ok(await page.evaluate(() => window.held) > 0);
   await page.locator(".stage-field [role=button][aria-label^=n1]").first().click();
-  await expect(button(page, "Close")).toBeVisible();
+  await expect(button(page, "Back")).toBeVisible();
 });
 
 const status = (page) => page.locator(".loading").getByRole("status");

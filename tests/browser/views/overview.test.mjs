@@ -126,7 +126,7 @@ journey("every mode, view and chapter can be chosen by a link, and exports show 
     ["free&mode=Keys", "All keys", "Load"],
     ["free&view=gossip", "Gossip", "Gossip"],
     ["free&mode=keys&view=merkle", "Merkle"],
-    ["open=merkle-repair&view=traffic", "One key", "Latency"],
+    ["open=merkle-repair&view=traffic", "One key", "Traffic"],
   ]) {
     await visit(`#${fragment}`);
     await isIn(page, name);

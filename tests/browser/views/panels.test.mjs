@@ -48,6 +48,7 @@ journey("Why? keeps the diagram, and a selection keeps the log and Gossip", LAPT
   await button(page, "Back to Log").press("Enter");
   await expect(button(page, "Details")).toBeFocused();
   await button(page, "Close").click();
+  await perform(page, "New cluster");
   await mode(page, "Gossip");
   await perform(page, "Add node");
   await button(page.getByRole("tabpanel"), "n2").press("Enter");

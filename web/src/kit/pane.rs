@@ -20,6 +20,13 @@ pub fn rewind(text: &NodeRef) {
     std::iter::successors(body, |it| it.parent_element()).for_each(|it| it.set_scroll_top(0));
 }
 
+/// Scrolls an element to the top of its pane, or as near as the pane allows.
+pub fn reveal_start(element: &web_sys::Element) {
+    let Ok(Some(body)) = element.closest(".pane-body") else { return };
+    let below = element.get_bounding_client_rect().top() - body.get_bounding_client_rect().top();
+    body.set_scroll_top(body.scroll_top() + below as i32);
+}
+
 /// Scrolls an element's pane down to its end. `scrollIntoView` would also move an embed's host page.
 pub fn reveal_end(element: &web_sys::Element) {
     /// Clears the shadow at the edge of the pane; in pixels.

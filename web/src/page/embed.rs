@@ -50,6 +50,7 @@ use crate::panels::selected::selection_bar;
 use crate::panels::totals::Totals;
 use crate::panels::tour::Tour;
 use crate::panels::write::{Row, Write};
+use crate::parts::enlarge::Size;
 use crate::platform::frame::{Controls, text_option};
 use crate::platform::location::hash;
 use crate::platform::presentation::use_presenting;
@@ -173,6 +174,9 @@ pub fn Embed(props: &EmbedProps) -> Html {
         let onclick = move |_| switched.set(Some(!is_staged));
         html! { <button type="button" class="button is-small stage-switch" aria-label={format!("Show {other}")} {onclick}>{ other }</button> }
     });
+    let is_narrow = use_media(NARROW);
+    let fills_window = is_narrow && session.selection.fills_window();
+    let panel_size = is_narrow.then_some(Size::Window(fills_window));
     let wanted = Wanted {
         desk: (study.is_some() || chapter.is_some()).then(|| Desk::of(session)),
         is_text_only,
@@ -181,7 +185,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
         is_staged: false,
         tool: session.selection.tool.filter(|_| is_all),
         panel: if is_all || shown.why.is_some() { session.selection.panel() } else { Panel::View },
-        fills_window: false,
+        fills_window,
         more: Some(match (*is_open && has_row, has_fields) {
             (false, _) => More::Closed,
             (true, true) => More::BesideRing,
@@ -193,7 +197,8 @@ pub fn Embed(props: &EmbedProps) -> Html {
     let has_bar = is_all && room != Room::Presenting && wanted.panel != Panel::Inspector;
     let bar = if has_bar { selection_bar(shown, true) } else { Html::default() };
     let has_controls = room != Room::Presenting || session.is_solvable_slide();
-    let can_act = regions.is_timed() && !is_merging && has_controls;
+    let can_act =
+        regions.is_timed() && regions.stage != regions::Part::Card && !is_merging && has_controls;
     let places = (can_act.then_some("actions"), regions.find(|it| it == regions::Part::More));
     let place = use_callback(places, |(row, more), places| {
         html! { <>{ region(places.0, row) }{ region(places.1, more) }</> }
@@ -212,7 +217,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
         </>
     };
     // In a small frame, the chart gives way to the controls, or to a text with its view.
-    let is_crowded = match (use_media(NARROW), use_media(LOW)) {
+    let is_crowded = match (is_narrow, use_media(LOW)) {
         (_, true) => has_row || is_exercise(session) || shown.step_view.takes_stage,
         (true, _) => wanted.desk.is_some() && (has_row || is_exercise(session) || is_staged),
         _ => false,
@@ -276,8 +281,8 @@ pub fn Embed(props: &EmbedProps) -> Html {
             }
         },
         chart: report.map(|report| html! { <div class="embed-health">{ totals }<HealthPanel {report} now={pictured.playhead().time} /></div> }),
-        tools: html! { if is_all { <Tools tool={wanted.tool} shown={shown.clone()} now={tools::now(session)} {theme} {on_open} /> } },
-        card: card(session, shown, &regions, wanted, None),
+        tools: html! { if is_all { <Tools tool={wanted.tool} size={panel_size} shown={shown.clone()} now={tools::now(session)} {theme} {on_open} /> } },
+        card: card(session, shown, &regions, wanted, panel_size),
         time: html! {
             if is_timed && !is_text_only { <TimeBar session={session.clone()} chart_end={shown.chart().map(|it| it.end)} /> }
         },

@@ -45,7 +45,7 @@ pub fn now(session: &Session) -> Now {
 pub struct ToolsProps {
     /// The tool that is open.
     pub tool: Option<Tool>,
-    /// The room that it can take. `None` in an embed.
+    /// The room that it can take. `None` in a wide embed.
     #[prop_or_default]
     pub size: Option<Size>,
     /// The run at its place.

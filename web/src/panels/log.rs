@@ -86,6 +86,7 @@ pub fn Log(props: &LogProps) -> Html {
                         <span>{ woven([html! { <b>{ text(focus.as_str()) }</b> }], |[key]| say::log::only(key)) }</span>
                     </label>
                 }
+                <span class="hint">{ "Times in ms" }</span>
                 <span class="log-pages">
                     if rows.more_before {
                         { tag::button("button is-small", say::log::EARLIER, page(1)) }

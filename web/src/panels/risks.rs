@@ -20,7 +20,7 @@ use wasm_bindgen::JsValue;
 use super::quorums::{self, key_of};
 use super::search::FindCounterexample;
 use crate::kit::hooks::find;
-use crate::kit::pane::reveal_end;
+use crate::kit::pane::reveal_start;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::location::is_embedded;
@@ -41,7 +41,7 @@ pub fn Risks(PanelProps { shown }: &PanelProps) -> Html {
     let last = use_mut_ref(|| Last::None);
     // They could be the answers to a lesson's prediction.
     let has_answers = !dispatch.session().document.is_lesson();
-    let ontoggle = |_| _ = find(".risks > details[open]").inspect(reveal_end);
+    let ontoggle = |_| _ = find(".risks > details[open]").inspect(reveal_start);
     html! {
         <div class="risks">
             if has_answers { { answers(shown, &dispatch, &last) } }

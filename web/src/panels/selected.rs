@@ -41,7 +41,7 @@ fn Bar(BarProps { shown, pick, has_details }: &BarProps) -> Html {
     };
     html! {
         <div class="selection-bar" role="group" aria-label="Selection">
-            <b>{ name }</b>
+            <b>{ name }if !matches!(pick, Pick::Message(_)) { { " is selected." } }</b>
             { actions }
             if *has_details { { link(&dispatch, pick.clone(), "Details") } }
         </div>

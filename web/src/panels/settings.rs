@@ -12,7 +12,7 @@ use dynamo_sim::script::{SETTINGS, SettingGroup, SettingSpec, standard_term};
 use dynamo_sim::{Script, Seed};
 use dynamo_words as say;
 
-use crate::kit::fields::{Field, on_choose, on_submit, on_type};
+use crate::kit::fields::{Choice, Field, on_submit, on_type};
 use crate::kit::pane::pane;
 use crate::kit::prelude::*;
 use crate::kit::tag;
@@ -263,13 +263,12 @@ fn presets(draft: &Draft) -> Html {
         hint: say::new_run::PRESET_ABOUT,
         ..Field::default()
     };
-    field.around(html! {
-        <select id="set-preset" class="input" aria-describedby="set-preset-more" onchange={on_choose(choose)}>
-            <option value="">{ say::new_run::AS_BELOW }</option>
-            { for PRESETS.iter().map(|(label, values)| {
-                let selected = preset(draft, *values).iter().all(|(name, value)| draft.value(name) == *value);
-                html! { <option value={*label} {selected}>{ *label }</option> }
-            }) }
-        </select>
-    })
+    let (mut of, mut now) = (vec![("", say::new_run::AS_BELOW)], "");
+    for (label, values) in PRESETS {
+        of.push((label, label));
+        if preset(draft, values).iter().all(|(name, value)| draft.value(name) == *value) {
+            now = label;
+        }
+    }
+    field.around(html! { <Choice id="set-preset" {of} {now} on_choose={choose} /> })
 }

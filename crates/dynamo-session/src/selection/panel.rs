@@ -90,7 +90,7 @@ impl Selection {
         (self.tool, self.why, self.inspection) = (Some(tool), None, Inspection::Marked);
         self.filling.clear();
         // These are long lists, while the others refer to the ring.
-        self.fill_window(matches!(tool, Tool::Settings | Tool::Log));
+        self.fill_window(matches!(tool, Tool::All | Tool::Settings | Tool::Log));
     }
 
     pub(crate) fn show_view(&mut self, view: Tab) {

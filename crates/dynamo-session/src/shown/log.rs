@@ -2,11 +2,10 @@
 
 use dynamo_core::message::{GetOutcome, PutOutcome};
 use dynamo_core::{Message, Operation, Outcome, RequestId, Sibling, Slot, Store, Subject};
-use dynamo_scene::Pick;
 use dynamo_scene::words::{ended_after_named, label, refusal};
 use dynamo_sim::script::MessageFault;
-use dynamo_sim::trace::{Access, Ended, Record};
-use dynamo_sim::transcript::{Row, millis};
+use dynamo_sim::trace::{Access, Ended};
+use dynamo_sim::transcript::Row;
 use dynamo_sim::{Command, TraceEvent, hold};
 use dynamo_words as say;
 
@@ -29,19 +28,10 @@ pub struct Entry {
 impl Entry {
     /// The entry for a row at or before the current moment.
     pub fn of(shown: &Shown, row: &Row) -> Self {
-        let mut entry = reworded(shown, row).unwrap_or_else(|| Entry {
+        reworded(shown, row).unwrap_or_else(|| Entry {
             what: Phrase::new(&text(&row.what)),
             note: Phrase::new(&row.note),
-        });
-        // Most messages simply arrive, so only the selected one says when.
-        if let Some(Record { event: TraceEvent::MessageSent { due, .. }, .. }) =
-            shown.run.get().trace().get(row.id)
-            && row.note == say::row::arrives(millis(*due))
-            && shown.pick != Some(Pick::Message(row.id))
-        {
-            entry.note = Phrase::default();
-        }
-        entry
+        })
     }
 }
 

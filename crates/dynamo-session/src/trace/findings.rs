@@ -65,7 +65,10 @@ impl Verdict {
                 format!("{checks} found anomalies."),
                 "The protocol allows them here, so no guarantee is violated.",
             ),
-            _ => ("No problems so far.".into(), "No check has found a violation or an anomaly."),
+            _ => (
+                "No check has failed so far.".into(),
+                "They look for wrong results, such as a lost write or a stale read. A fault or a conflict alone is none.",
+            ),
         };
         Verdict { status, title, detail }
     }

@@ -17,7 +17,7 @@ use gloo_timers::callback::Timeout;
 use super::offer::{Offer, Press};
 use super::{ClusterProps, Part, group};
 use crate::kit::hooks::{find, focus_first};
-use crate::kit::pane::reveal_end;
+use crate::kit::pane::reveal_start;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::panels::status::{ClusterStatus, Place};
@@ -126,6 +126,6 @@ impl Breaking {
 }
 
 fn show_traffic_form() {
-    find(".traffic-form").inspect(reveal_end);
+    find(".traffic-form").inspect(reveal_start);
     focus_first("#traffic-form");
 }

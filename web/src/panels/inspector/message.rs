@@ -84,7 +84,14 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: EventId) -> Html {
         line.map(|line| tag::fold("In a transcript", html! { <code class="dot">{ line }</code> }));
     Html::from_iter([
         title(say::message_card::title(purpose, is_copy), &words::capital(purpose), route),
-        faults(shown, dispatch, id, &sent.name),
+        html! {
+            <>
+                { faults(shown, dispatch, id, &sent.name) }
+                if (id.0 as usize) < shown.events && !shown.view.flights.contains_key(&id) && is_changeable(&shown.run.get(), id, true) {
+                    { tag::hint("A change replays the run from this message on.") }
+                }
+            </>
+        },
         acts(shown, dispatch, id, &sent.name),
         tag::hint(dynamo_scene::words::kind(sent.name.kind).sentence),
         facts(all),

@@ -35,7 +35,11 @@ pub fn use_opened() -> Opened {
 }
 
 pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: NodeId, open: &Opened) -> Html {
-    let name = shown.view.name(id);
+    let mut name = shown.view.name(id);
+    // Scripts and transcripts also know a named node by its number.
+    if name != id.to_string() {
+        name = format!("{name} ({id})");
+    }
     let title = |remark: String| title(say::node_card::title(&name), &name, remark.into());
     let Some(node) = shown.view.nodes.get(&id) else {
         return title("does not exist at this time".into());
