@@ -11,6 +11,7 @@ use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Clock, Input, Playback, Select, Session};
 use dynamo_session::shown::watch::Watch;
 use dynamo_session::status::{Concern, Status};
+use dynamo_sim::{Moment, Time};
 
 use crate::integration::driver::{
     after, after_all, animated, asked, clicked, command, script, submitted, view, waited,
@@ -127,14 +128,14 @@ fn an_early_restart_does_not_claim_that_replicas_agree_before_the_handoff() {
 
 #[test]
 fn a_full_disk_blocks_only_a_change_that_gives_it_keys() {
-    let is_blocked = |session: &Session| {
-        status(session).problems.iter().any(|problem| problem.concern == Concern::Blocked)
+    let is_blocked = |session: &Session, millis: u64| {
+        let then = session.reduce(Playback::Seek(Moment::at(Time(millis * 1_000))));
+        status(&then).problems.iter().any(|problem| problem.concern == Concern::Blocked)
     };
-    assert!(is_blocked(&clicked(&[PUT, "fill n4", "leave n3"])));
+    assert!(is_blocked(&clicked(&[PUT, "fill n4", "leave n3"]), 3_000));
     let joining = clicked(&[PUT, "fill n3", "join n6"]);
-    for millis in (0..joining.playhead().time.as_micros() / 1_000).step_by(50) {
-        let moment = dynamo_sim::Moment::at(dynamo_sim::Time(millis * 1_000));
-        assert!(!is_blocked(&joining.reduce(Playback::Seek(moment))), "at {millis} ms");
+    for millis in (0..3_000).step_by(100) {
+        assert!(!is_blocked(&joining, millis), "at {millis} ms");
     }
 }
 

@@ -350,6 +350,7 @@ journey("an engineer chooses W for the run on the stage", async ({ page }) => {
 
 journey("a load shows how long its requests take", { hash: "#free", frame: 0 }, async ({ page }) => {
   await trafficView(page);
+  await page.getByLabel("Read fraction").fill("0.5");
   await page.getByLabel("Delete fraction").fill("0.5");
   await page.getByRole("button", { name: "Start", exact: true }).click();
   await seek(page, 5_000_000);
