@@ -8,7 +8,6 @@ pub mod onward;
 mod options;
 pub mod practice;
 pub mod problem;
-mod reading;
 pub mod score;
 pub mod slide;
 pub mod step;

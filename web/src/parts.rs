@@ -2,6 +2,7 @@
 
 mod abridged;
 pub mod enlarge;
+pub mod reading;
 mod term;
 mod value;
 

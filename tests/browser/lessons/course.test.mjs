@@ -131,13 +131,18 @@ journey("an attempt survives a reload with its merge and its fields, and Next sk
   await page.getByRole("heading", { name: "Semantic reconciliation" }).waitFor();
 });
 
-journey("Next scrolls to the end of an explanation before it leaves", { hash: "#lesson=what-a-vector-clock-knows&step=6", viewport: { width: 640, height: 300 } }, async ({ page }) => {
-  const end = page.locator(".lesson-body > .text-blocks > *").last();
-  await expect(end).not.toBeInViewport(WHOLE);
-  await button(page, "Next").click();
-  await expect(page.locator(".lesson-place")).toContainText("· 6 of");
-  await expect(end).toBeInViewport(WHOLE);
-});
+for (const name of ["Next", "Play", "Space"]) {
+  journey(`${name} scrolls to the end of an explanation before it leaves`, { hash: "#lesson=what-a-vector-clock-knows&step=3", viewport: { width: 640, height: 300 } }, async ({ page }) => {
+    const press = () => (name === "Space" ? page.keyboard.press(name) : button(page, name).click());
+    const end = page.locator(".lesson-body > .text-blocks > *").last();
+    await expect(end).not.toBeInViewport(WHOLE);
+    await press();
+    await expect(page.locator(".lesson-place")).toContainText("· 3 of");
+    await expect(end).toBeInViewport(WHOLE);
+    await press();
+    await expect(page.locator(".lesson-place")).toContainText("· 4 of");
+  });
+}
 
 journey("the tour's merge has the text that it covers, and only then", { hash: "#chapter=conflicts", ...PHONE }, async ({ page }) => {
   for (await rested(page); await page.locator(".merge").count() === 0;) {

@@ -13,12 +13,12 @@ use dynamo_words as say;
 use super::ending::ending;
 use super::options::Options;
 use super::problem::{self, ProblemForm};
-use super::reading::{KeptInView, read_on, use_reading_place};
 use super::score::{self, Credit};
 use crate::kit::pane::pane;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::text::{Text, inlines};
+use crate::parts::reading::{KeptInView, read_on, use_reading_place};
 use crate::platform::{location, progress, skip};
 use crate::state::store::{Dispatch, use_dispatch};
 
@@ -209,7 +209,7 @@ fn on(dispatch: &Dispatch, step: &Step, study: &Study, is_over: bool, is_playing
     let dispatch = dispatch.clone();
     let onclick = (!is_waiting).then(|| {
         Callback::from(move |_: MouseEvent| {
-            if !(is_over && read_on()) {
+            if !(is_over && read_on(".lesson-actions > .is-main")) {
                 dispatch.dispatch(Action::Read(reader.clone()));
             }
         })

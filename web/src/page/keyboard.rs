@@ -16,7 +16,7 @@ use crate::kit::hooks::{find, use_window_event};
 use crate::kit::prelude::*;
 use crate::platform::{presentation, shortcuts};
 use crate::state::store::Dispatch;
-use crate::timeline::bar::present;
+use crate::timeline::bar::{present, toggle};
 
 /// The controls that keep only Space.
 const KEEPS_SPACE: &str = "button:not([aria-disabled]), a, summary, label";
@@ -153,6 +153,10 @@ pub fn use_keys(dispatch: &Dispatch, open: UseStateSetter<Option<Open>>, form: F
                 if clicker::skips_exercise(&dispatch.session(), way) =>
             {
                 event.prevent_default();
+            }
+            Some(Asked::Act(Action::Playback(Playback::Toggle))) => {
+                event.prevent_default();
+                toggle(&dispatch);
             }
             Some(Asked::Act(action)) => {
                 event.prevent_default();

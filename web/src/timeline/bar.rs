@@ -21,6 +21,7 @@ use crate::kit::icons::Icon;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::length;
+use crate::parts::reading::read_on;
 use crate::platform::location::{is_embedded, parameter};
 use crate::platform::presentation;
 use crate::state::store::{Dispatch, use_dispatch};
@@ -188,11 +189,11 @@ fn Transport(props: &TransportProps) -> Html {
             <button type="button" class="button is-icon is-quiet" aria-label={name} title={name} {onclick}>{ icon_html(icon) }</button>
         }
     };
-    let presenter = dispatch.clone();
+    let (player, presenter) = (dispatch.clone(), dispatch.clone());
     html! {
         <div class={classes!("transport", props.is_first.then_some("is-first"))} role="group" aria-label={say::time::TRANSPORT}>
             <button type="button" class="button is-main is-play" title={say::keyboard::SPACE}
-                onclick={dispatch.callback::<MouseEvent>(Playback::Toggle)}>
+                onclick={move |_| toggle(&player)}>
                 { icon }<span>{ name }</span>
             </button>
             { step(Way::Back, "Previous step", BACK) }
@@ -208,6 +209,13 @@ pub fn play_or_pause(is_playing: bool) -> (Html, &'static str) {
     match is_playing {
         true => (icon_html(PAUSE), say::time::PAUSE),
         false => (icon_html(PLAY), say::time::PLAY),
+    }
+}
+
+/// Plays or pauses. Like Next, Play shows the rest of a lesson's text before it leaves the step.
+pub fn toggle(dispatch: &Dispatch) {
+    if !(dispatch.session().play_leaves_step() && read_on(".is-play")) {
+        dispatch.dispatch(Playback::Toggle);
     }
 }
 

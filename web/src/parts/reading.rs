@@ -53,6 +53,7 @@ pub fn use_reading_place(text: &NodeRef, now: ((Rc<str>, usize, bool), bool, boo
 /// The props of [`KeptInView`].
 #[derive(PartialEq, Properties)]
 pub struct KeptInViewProps {
+    /// The controls and their result.
     pub children: Html,
 }
 
@@ -71,15 +72,16 @@ pub fn KeptInView(KeptInViewProps { children }: &KeptInViewProps) -> Html {
     html! { <div class="lesson-controls" ref={node}>{ children.clone() }</div> }
 }
 
-/// Scrolls on if the text of the step is cut off, and returns whether it has.
-pub fn read_on() -> bool {
+/// Scrolls on if the text of the step is cut off, and returns whether it has. `button` selects the
+/// control that would otherwise have left the step.
+pub fn read_on(button: &str) -> bool {
     let Some((body, hidden)) = find(BODY).zip(hidden(END)) else { return false };
     // An exercise that already has its result ends in controls, which nobody has to read.
     let is_cut_off = hidden > 1.5 * GAP && find(GOAL).is_none();
     let has_scrolled = is_cut_off && scroll(&body, hidden.min(page_height(&body)));
     if has_scrolled {
         // Not every click moves the focus, and `focus.js` would scroll back to a focused heading.
-        focus_first(".lesson-actions > .is-main");
+        focus_first(button);
     }
     has_scrolled
 }
