@@ -95,6 +95,8 @@ struct Pending {
     loading: Option<Rc<loading::Loading>>,
     rest: Option<Rc<Rest>>,
     has_advice: bool,
+    /// Whether the user's own command is playing. The steps that it passes leave the mode alone.
+    keeps_look: bool,
     race: Option<Rc<race::Race>>,
     /// The moment that an embed shows until something plays.
     poster: Option<Moment>,
@@ -168,11 +170,7 @@ impl Session {
     /// Every change ends here, where all that depends on the document and the playhead follows.
     fn finish(mut self, before: &Session) -> Session {
         self.follow_adding();
-        let is_same_run = self.document.run.is_same_run(&before.document.run);
-        let has_stepped = is_same_run && self.current_step() != before.current_step();
-        if has_stepped && !before.player.is_lagging() && before.selection.why.is_none() {
-            self.follow_look(before.step_look());
-        }
+        self.follow_step(before);
         self.separate_lesson(before);
         self.follow_answers(before);
         self.sync_comparison();

@@ -135,6 +135,7 @@ impl Session {
     pub(super) fn present(&mut self) {
         if self.chapter().is_none() && !self.document.is_lesson() {
             self.player.begin_click(&self.user.habits);
+            self.pending.keeps_look = true;
         }
         self.player.restart_caption(&self.document.run);
     }

@@ -120,6 +120,20 @@ impl Session {
         Look::of_step(&self.document.run, self.current_step()?, self.document.activity.base_look())
     }
 
+    /// Shows a step that the playhead has entered as it was recorded.
+    pub(super) fn follow_step(&mut self, before: &Session) {
+        let is_same_run = self.document.run.is_same_run(&before.document.run);
+        let has_stepped = is_same_run && self.current_step() != before.current_step();
+        let is_busy =
+            self.pending.keeps_look || before.player.is_lagging() || before.selection.why.is_some();
+        if has_stepped && !is_busy {
+            self.follow_look(before.step_look());
+        }
+        if !self.player.is_playing() && self.player.stop().is_none() && !self.is_live() {
+            self.pending.keeps_look = false;
+        }
+    }
+
     /// Between steps that look alike, the user's own choice stays.
     pub(super) fn follow_look(&mut self, before: Option<Look>) {
         let look = self.step_look();

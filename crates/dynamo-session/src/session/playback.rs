@@ -120,6 +120,7 @@ impl Session {
     }
 
     pub(super) fn seek(&mut self, moment: Moment) {
+        self.pending.keeps_look = false;
         self.simulate_to(moment.time);
         // Only now is it known whether the run goes that far.
         let limit = self.document.run.limit();
