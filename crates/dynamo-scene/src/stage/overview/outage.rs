@@ -109,15 +109,11 @@ pub(in crate::stage) fn paint_availability(
         [title, row("works.put", text(put, &all.puts)), row("works.get", text(get, &all.gets))]
     };
     let (_, r, w) = scene.view.settings.quorum.into();
+    let both = |verb: &str, [sloppy, strict]: &[Predictions; 2]| {
+        format!("{verb}: {} if sloppy, {} if strict", sloppy.working(), strict.working())
+    };
     for font in [14.0, SMALLEST] {
-        let lines =
-            block(font, format!("Keys that work (R={r}, W={w})"), ["put", "get"], &|verb,
-                                                                                    [
-                sloppy,
-                strict,
-            ]| {
-                format!("{verb}: {} if sloppy, {} if strict", sloppy.working(), strict.working())
-            });
+        let lines = block(font, format!("Keys that work (R={r}, W={w})"), ["put", "get"], &both);
         if legend::fits(scene.plan, &lines, [1.0, 1.0], room) {
             return legend::force(scene.plan, &lines, [1.0, 1.0], room, items);
         }
