@@ -168,7 +168,7 @@ impl Status {
         match &self.problems[..] {
             [] => [health, ""],
             [only] if self.is_healthy() => {
-                [&only.headline, if self.is_converged { "No replica is stale." } else { "" }]
+                [&only.headline, if self.is_converged { "Replicas agree." } else { "" }]
             }
             [first, second, ..] if second.concern < Concern::Leftover || self.is_healthy() => {
                 [&first.headline, &second.headline]

@@ -78,7 +78,7 @@ fn a_stale_replica_has_its_cause_and_two_remedies() {
     assert_eq!(remedies.len(), 2);
     for remedy in remedies {
         let repaired = after(&session, Action::in_turn(remedy.command.clone()));
-        assert_eq!(summary(&repaired), "“basket” has a conflict. No replica is stale.");
+        assert_eq!(summary(&repaired), "“basket” has a conflict. Replicas agree.");
     }
 }
 
