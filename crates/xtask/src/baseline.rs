@@ -7,11 +7,11 @@ use crate::Outcome;
 use crate::shell::{self, capture, command, root};
 
 /// The commit that the Rust API and the page budgets refer to.
-pub const BASELINE: &str = "a14a735";
+pub const BASELINE: &str = "73df82c";
 const RELEASE_0_2_0: &str = "44066c9";
 /// The versions that were published without a tag, each with its last commit.
-pub const UNTAGGED: [(&str, &str); 3] =
-    [("0.2.0", RELEASE_0_2_0), ("0.2.1", "55bf979"), ("0.2.2", "a14a735")];
+pub const UNTAGGED: [(&str, &str); 4] =
+    [("0.2.0", RELEASE_0_2_0), ("0.2.1", "55bf979"), ("0.2.2", "a14a735"), ("0.2.3", "73df82c")];
 
 /// False in an unpacked source archive, even inside another repository.
 pub fn is_repository() -> bool {
