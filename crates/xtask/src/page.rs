@@ -155,6 +155,10 @@ pub fn check_release() -> Outcome {
     if stops_at_duplicate_keys("page")? {
         return Err("Disable Yew's debug assertions: they would stop the released page.".into());
     }
+    if !has_pinned_compiler()? {
+        eprintln!("Skipping the download budget, which needs the Rust of rust-toolchain.toml.");
+        return Ok(());
+    }
     let download = weigh()?;
     match download <= DOWNLOAD_BUDGET {
         true => Ok(()),
@@ -184,6 +188,16 @@ fn flags() -> Outcome<String> {
     for registry in fs::read_dir(&crates).into_iter().flatten().flatten() {
         flags.push(format!("--remap-path-prefix={}=crates", registry.path().display()));
     }
-    flags.extend(LLVM_OPTIONS.map(|option| format!("-Cllvm-args={option}")));
+    if has_pinned_compiler()? {
+        flags.extend(LLVM_OPTIONS.map(|option| format!("-Cllvm-args={option}")));
+    }
     Ok(flags.join("\u{1f}"))
+}
+
+/// LLVM renames its options and rejects unknown ones, so only this compiler is given them.
+fn has_pinned_compiler() -> Outcome<bool> {
+    let version = capture(command("rustc").arg("--version"))?.ok()?.stdout;
+    let number = version.split_whitespace().nth(1).unwrap_or_default();
+    let toolchain = include_str!("../../../rust-toolchain.toml");
+    Ok(toolchain.contains(&format!("channel = \"{number}\"")))
 }

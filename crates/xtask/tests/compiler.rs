@@ -1,0 +1,36 @@
+//! What the release build does with a Rust other than the pinned one.
+#![cfg(unix)]
+
+use std::fs;
+
+use crate::install::Machine;
+
+#[test]
+fn only_the_pinned_compiler_has_the_options_of_llvm_and_the_download_budget() {
+    let toolchain = include_str!("../../../rust-toolchain.toml");
+    let pinned = toolchain.split('"').nth(1).expect("a channel");
+    for version in [pinned, "1.999.0"] {
+        let rustc = format!("[ \"$1\" = --version ] && echo rustc {version} || echo /");
+        let scripts = [
+            ("rustc", rustc.as_str()),
+            ("trunk", "echo \"$CARGO_ENCODED_RUSTFLAGS\" > flags; echo 0.21.14"),
+            ("mdbook", "echo 0.5.2"),
+            ("cargo", ""),
+            ("node", "echo 9000000"),
+        ];
+        let machine = Machine::new("compiler", &scripts);
+        for folder in ["dist", "target/wasm32-unknown-unknown/page"] {
+            fs::create_dir_all(machine.0.join(folder)).expect("a folder");
+            fs::write(machine.0.join(folder).join("playground.wasm"), "").expect("a module");
+        }
+        let (success, output) = machine.run("test dist");
+        let flags = fs::read_to_string(machine.0.join("flags")).expect("the flags");
+        let is_pinned = version == pinned;
+        assert_eq!(flags.contains("llvm-args"), is_pinned, "{flags}");
+        assert_eq!(
+            (success, output.contains("over the budget")),
+            (!is_pinned, is_pinned),
+            "{output}"
+        );
+    }
+}
