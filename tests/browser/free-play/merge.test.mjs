@@ -119,11 +119,13 @@ journey("records are matched as the user says, and a low window shows three rows
   const entries = [["open", 100], ["withdraw", 20], ["withdraw", 30]].map(([type, amount]) => ({ type, amount }));
   const account = (balance, ...more) => JSON.stringify({ balance, log: [entries[0], ...more] });
   await merge(page, [account(80, entries[1]), account(70, entries[2])], account(100));
-  await button(page, /^Three-way/).tap();
   const matching = page.getByLabel("Match records by");
   await expect(matching.getByRole("option")).toHaveText(["“type”", "“amount”", "the whole record", "position"]);
-  await expect(page.locator(".merge-status")).toHaveText("2 rows are open: balance, log: withdraw.amount (changed by both sides).");
+  await expect(page.locator(".merge-status")).toHaveText("2 rows are open: balance, log: withdraw.amount.");
+  await expect(page.locator(".merge-request")).toContainText("only you can decide");
+  await expect(button(page, /^(Union|Three-way)/)).toHaveCount(0);
   await matching.selectOption("the whole record");
+  await button(page, /^Three-way/).tap();
   await expect(page.locator(".is-choice")).toHaveCount(3);
   await page.locator(".is-choice").last().evaluate((it) => it.scrollIntoView({ block: "end" }));
   for (const it of await page.locator(".is-choice").all()) await expect(it).toBeInViewport({ ratio: 0.99 });

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use dynamo_core::{Key, Value};
-use dynamo_scene::json::{fields, items, offset, syntax_error};
+use dynamo_scene::json::{Notation, fields, items, offset, syntax_error};
 use dynamo_scene::replicas::merged;
 use dynamo_sim::View;
 
@@ -24,10 +24,16 @@ pub fn conflicting_values(view: &View, key: &Key) -> [String; 2] {
 fn edits(value: &str) -> [String; 2] {
     let mut unused = GROCERIES.iter().filter(|it| is_shopping_list(value) && !value.contains(**it));
     let is_json = syntax_error(value).is_none();
+    let mut numbered =
+        (1..u16::MAX).map(|number| format!("edit {number}")).filter(|it| !value.contains(it));
     [1, 2].map(|side| {
         let edited = match unused.next() {
             Some(item) => Some(format!("{value}, {item}")),
             None if is_json => edit_json(value, side),
+            // A list stays a list, so that Union can merge it.
+            None if Notation::is_plain_list(value) => {
+                numbered.next().map(|item| format!("{value}, {item}"))
+            }
             None => Some(format!("{value} (edit {side})")),
         };
         edited.filter(|it| Value::new(it.as_str()).is_ok()).unwrap_or_else(|| value.into())
@@ -74,7 +80,8 @@ mod tests {
     fn each_side_makes_its_own_edit_and_json_stays_json() {
         for (value, one, other) in [
             ("milk", "milk, eggs", "milk, bread"),
-            ("Alice", "Alice (edit 1)", "Alice (edit 2)"),
+            ("Alice", "Alice, edit 1", "Alice, edit 2"),
+            ("pen, edit 1", "pen, edit 1, edit 2", "pen, edit 1, edit 3"),
             ("{'a': 1}", "{'a': 1} (edit 1)", "{'a': 1} (edit 2)"),
             ("41", "42", "43"),
             ("[1.5, null]", "[1.51, null]", "[1.52, null]"),

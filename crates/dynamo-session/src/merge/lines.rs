@@ -35,8 +35,11 @@ impl Comparison {
         sentences::reflow(lines, self.rows())
     }
 
-    /// Names the rows that are open, if there are any.
+    /// Names the rows that are open, if there are any. A single row needs no naming.
     pub fn open_rows(&self, draft: &Draft) -> Option<String> {
+        if self.rows().len() == 1 {
+            return None;
+        }
         let (mut names, mut is_left_by_rule) = (Vec::new(), true);
         for (row, result) in self.rows().iter().zip(self.results(draft)) {
             if result.is_none() {

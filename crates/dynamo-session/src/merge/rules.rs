@@ -1,17 +1,55 @@
 //! The rules that fill the result of a row. None applies until the user chooses it.
 
+use dynamo_scene::json::{Matching, Notation, syntax_error};
 use itertools::Itertools;
 
 use super::comparison::Comparison;
-use super::draft::Rule;
+use super::draft::{Draft, Rule, Start};
 use super::row::{Cell, Row};
 
 impl Comparison {
-    /// The rules that the user can apply.
-    pub fn rules(&self) -> Vec<Rule> {
+    /// The rules that a draft may name.
+    pub(super) fn rules(&self) -> Vec<Rule> {
         let keep = (0..self.ancestry.siblings.len()).map(Rule::Keep);
         let three_way = self.ancestry.common.is_some().then_some(Rule::ThreeWay);
         keep.chain((!self.is_exercise).then_some(Rule::Union)).chain(three_way).collect()
+    }
+
+    /// The rules that have a button: one for each sibling, and the others that settle a row.
+    pub fn offered_rules(&self, draft: &Draft) -> Vec<Rule> {
+        let mut rules = self.rules();
+        rules.retain(|rule| matches!(rule, Rule::Keep(_)) || self.settles_a_row(draft, *rule));
+        rules
+    }
+
+    fn settles_a_row(&self, draft: &Draft, rule: Rule) -> bool {
+        // A rule drops the typed value and can change the matching, which gives other rows.
+        let then = Comparison::of(&self.ancestry, &self.applying(draft, rule), self.is_exercise);
+        (0..then.rows().len())
+            .any(|at| then.by_rule(None, at).is_none() && then.by_rule(Some(rule), at).is_some())
+    }
+
+    /// The draft after the button of a rule. Union needs items, so it reads `milk` as a list of one.
+    pub fn applying(&self, draft: &Draft, rule: Rule) -> Draft {
+        let mut next = draft.starting(Start::Rule(rule));
+        if !self.has_plain_lists() {
+            return next;
+        }
+        if rule == Rule::Union {
+            return next.matching("", Matching::Whole);
+        }
+        // Trying Union first must not change what another rule gives.
+        if self.rule(draft) == Some(Rule::Union) {
+            next.matchings.retain(|(_, matching)| *matching != Matching::Whole);
+        }
+        next
+    }
+
+    /// Whether the siblings are short texts or lists of them, and not numbers or other JSON.
+    fn has_plain_lists(&self) -> bool {
+        let columns = 0..self.ancestry.siblings.len();
+        let mut texts = columns.filter_map(|column| self.ancestry.sibling(column).value.as_deref());
+        texts.clone().all(Notation::is_plain_list) && texts.any(|text| syntax_error(text).is_some())
     }
 
     /// The result of a row under a rule, or without one. `None` leaves it open.

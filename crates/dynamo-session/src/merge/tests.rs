@@ -8,6 +8,7 @@ use super::Rule::{Keep, ThreeWay, Union};
 use super::numbers::sum;
 use super::*;
 
+mod buttons;
 mod cards;
 
 pub(super) fn version(client: usize, value: Option<&str>, parents: &[usize]) -> Version {

@@ -16,6 +16,7 @@ use super::cards::Cards;
 use super::layout::Layout;
 use super::markup::{all, div, one_line, span};
 use super::outlook::Outlook;
+use super::rules::Offer;
 use crate::kit::fields::{on_submit, switch};
 use crate::kit::hooks::{focus_first, use_size};
 use crate::kit::pane::rewind;
@@ -62,6 +63,9 @@ pub fn MergeTable(MergeTableProps { shown, merging, brief }: &MergeTableProps) -
     let typed = draft.typed().map(String::from);
     let compared = (draft.conflict, typed, draft.matchings.clone(), draft.hides_ancestor);
     let comparison = use_memo(compared, |_| merging.comparison());
+    let rule = comparison.rule(draft);
+    let offered = (draft.conflict, rule, draft.matchings.clone(), draft.hides_ancestor);
+    let offer = use_memo(offered, |_| Offer::of(merging, &comparison));
     let puts = (0..ancestry.siblings.len()).map(|it| ancestry.sibling(it).put).collect_vec();
     let session = dispatch.session();
     // While time passes, nobody knows when the put will be sent.
@@ -161,13 +165,14 @@ pub fn MergeTable(MergeTableProps { shown, merging, brief }: &MergeTableProps) -
                     <h2 tabindex="-1" data-focus="merge" data-say="text">{ title }</h2>
                     { div("merge-ancestor", None, ancestor(merging, &cards.choose, &chip_of)) }
                 </div>
+                { offer.request() }
                 { body }
                 if outlook.is_some_and(|it| it.is_dotted) {
                     <p class="hint">{ "A " }<Term name="dot" />{ " names one write, and its context those that it replaces: [n1:2] means the first two of node n1." }</p>
                 }
             </div>
             <div class="pane-foot">
-                { cards.rules() }
+                { cards.rules(&offer) }
                 { div("merge-summary", None, vec![status, warnings.unwrap_or_default()]) }
                 <div class="merge-actions">
                     { button("button", edit, cards.switch_to(other)) }
@@ -245,7 +250,7 @@ fn status(Cards { comparison, draft, merged, .. }: &Cards<'_>) -> Html {
             ("merge-value", Some("Merged version"), all(parts))
         }
         Err(_) => {
-            ("merge-status", None, to_open_row(comparison.open_rows(draft).unwrap_or_default()))
+            ("merge-status", None, comparison.open_rows(draft).map(to_open_row).unwrap_or_default())
         }
     };
     // A screen reader would repeat the whole text after each typed letter.

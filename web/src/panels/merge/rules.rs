@@ -1,26 +1,58 @@
 //! The buttons that apply a rule to the whole value.
 
-use dynamo_session::merge::{Draft, Rule, Start};
+use dynamo_session::merge::{Comparison, Draft, Merging, Rule};
 use yew::prelude::*;
 
 use super::cards::Cards;
 use super::markup::{all, span};
 
+/// The ways to a result. No choice or typed letter changes them, so no button moves.
+pub struct Offer {
+    rules: Vec<Rule>,
+    /// Replaces the usual instruction, and is shown in any window.
+    request: Option<&'static str>,
+}
+
+impl Offer {
+    pub fn of(merging: &Merging, comparison: &Comparison) -> Offer {
+        let rules = comparison.offered_rules(&merging.draft);
+        let can_combine = rules.iter().any(|rule| !matches!(rule, Rule::Keep(_)));
+        let blank = Draft::default();
+        let untouched = Comparison::of(&comparison.ancestry, &blank, merging.is_exercise);
+        let request = if merging.is_exercise {
+            (untouched.rows().len() == 1).then_some("Choose what to keep.")
+        } else if untouched.text(&blank).is_ok() {
+            Some("The values are equal. A put still has to replace the siblings.")
+        } else if !can_combine {
+            Some("No rule settles this, so only you can decide. Choose a side, or type.")
+        } else {
+            (untouched.rows().len() == 1).then_some("Choose what to keep, or use a rule.")
+        };
+        Offer { rules, request }
+    }
+
+    /// What the user is asked to do, directly above the cards.
+    pub fn request(&self) -> Html {
+        html! { if let Some(text) = self.request { <p class="merge-request" data-say="text">{ text }</p> } }
+    }
+}
+
 impl Cards<'_> {
     /// The rules that are not in the head of a card.
-    pub fn rules(&self) -> Html {
-        let mut rules = self.comparison.rules();
+    pub fn rules(&self, offer: &Offer) -> Html {
+        let mut rules = offer.rules.clone();
         if self.layout.has_keep_in_heads() {
             rules.retain(|rule| !matches!(rule, Rule::Keep(_)));
         }
         let lead = match (self.draft.is_text, rules.is_empty()) {
+            _ if offer.request.is_some() => "",
             (true, true) => "",
             (true, false) => "Type the value, or use a rule:",
             (false, true) => "Choose a side in each row.",
             (false, false) => "Choose a side in each row, or use a rule:",
         };
         let buttons: Html = rules.into_iter().map(|rule| self.rule(rule)).collect();
-        html! { <div class="merge-rules" role="group" aria-label="Rules">{ span("merge-lead", lead.into()) }{ buttons }</div> }
+        html! { <div class="merge-rules" role="group" aria-label="Rules">if !lead.is_empty() { { span("merge-lead", lead.into()) } }{ buttons }</div> }
     }
 
     pub fn rule(&self, rule: Rule) -> Html {
@@ -30,7 +62,7 @@ impl Cards<'_> {
             Rule::ThreeWay => ("Three-way".into(), " keeps each side’s changes"),
         };
         let is_applied = self.comparison.rule(self.draft) == Some(rule);
-        let onclick = self.switch_to(self.draft.starting(Start::Rule(rule)));
+        let onclick = self.switch_to(self.comparison.applying(self.draft, rule));
         html! {
             <button type="button" class="merge-rule" aria-pressed={is_applied.to_string()} {onclick}>
                 { all(vec![name.into(), span("merge-about", about.into())]) }
