@@ -14,6 +14,7 @@ mod lists;
 mod numbers;
 mod order;
 mod prose;
+pub(crate) mod reading;
 mod replacements;
 mod row;
 mod rules;

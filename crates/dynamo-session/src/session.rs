@@ -98,6 +98,7 @@ struct Pending {
     /// Whether the user's own command is playing. The steps that it passes leave the mode alone.
     keeps_look: bool,
     race: Option<Rc<race::Race>>,
+    get_to_merge: Option<merge::GetToMerge>,
     /// The moment that an embed shows until something plays.
     poster: Option<Moment>,
     /// The question that the playing step of the tour answers.
@@ -176,6 +177,7 @@ impl Session {
         self.sync_comparison();
         self.follow_lesson();
         self.follow_loading(before);
+        self.follow_get_to_merge();
         self.follow_rest();
         self.follow_schedule();
         let was_at_limit = before.is_at_limit() && before.document.run == self.document.run;

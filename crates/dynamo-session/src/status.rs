@@ -51,11 +51,13 @@ pub struct Remedy {
     pub label: String,
     /// What it does.
     pub command: Command,
+    /// Whether that is a get whose siblings the user goes on to merge.
+    pub opens_merge: bool,
 }
 
 impl Remedy {
     fn new(name: String, command: Command) -> Remedy {
-        Remedy { label: name.clone(), name, command }
+        Remedy { label: name.clone(), name, command, opens_merge: false }
     }
 
     fn labelled(self, label: &str) -> Remedy {
@@ -103,7 +105,7 @@ impl Damage {
         let survey = Survey::of(run, view);
         let mut problems = stale::handoffs(view, &survey);
         problems.extend(stale::replicas(run, view, &survey, focus, client));
-        problems.extend(leftovers::all(run, view, &survey, focus));
+        problems.extend(leftovers::all(run, view, &survey, focus, client));
         Damage { problems, repairs: survey.unhinted().len(), is_converged: survey.is_converged() }
     }
 }
@@ -142,7 +144,9 @@ impl Status {
         problems.extend(membership::change(run, in_turn, on_screen));
         problems.extend(faults::settings(in_turn));
         for mut problem in damage.problems.iter().cloned() {
-            problem.remedies.retain(|it| has_shortcuts && can_repair(run, in_turn, &it.command));
+            problem.remedies.retain(|remedy| {
+                has_shortcuts && (remedy.opens_merge || can_repair(run, in_turn, &remedy.command))
+            });
             problems.push(problem);
         }
         let problems: Vec<Problem> = problems.into_iter().in_order(|it| it.concern).collect();
@@ -167,9 +171,7 @@ impl Status {
         };
         match &self.problems[..] {
             [] => [health, ""],
-            [only] if self.is_healthy() => {
-                [&only.headline, if self.is_converged { "Replicas agree." } else { "" }]
-            }
+            [only] if self.is_healthy() => [&only.headline, ""],
             [first, second, ..] if second.concern < Concern::Leftover || self.is_healthy() => {
                 [&first.headline, &second.headline]
             }

@@ -1,6 +1,7 @@
 //! The status names what is wrong, and its remedies lead back.
 
 mod at_rest;
+mod merge;
 pub mod walks;
 
 use std::rc::Rc;
@@ -78,7 +79,7 @@ fn a_stale_replica_has_its_cause_and_two_remedies() {
     assert_eq!(remedies.len(), 2);
     for remedy in remedies {
         let repaired = after(&session, Action::in_turn(remedy.command.clone()));
-        assert_eq!(summary(&repaired), "“basket” has a conflict. Replicas agree.");
+        assert_eq!(summary(&repaired), "Replicas hold siblings of “basket”.");
     }
 }
 
@@ -170,7 +171,7 @@ fn recover_all_at_an_earlier_step_makes_one_branch() {
 #[test]
 fn recover_all_names_what_is_left() {
     let left = |session: &Session| status(&after(session, RECOVER)).summary()[0].to_string();
-    assert_eq!(left(&healed()), "“basket” has a conflict.");
+    assert_eq!(left(&healed()), "Replicas hold siblings of “basket”.");
     assert_eq!(left(&clicked(&[PUT, "wipe n1", "wipe n2", "wipe n3"])), "The write A is lost.");
     assert_eq!(
         left(&clicked(&[PUT, "wipe n1", "wipe n2", "crash n3", "remove n3"])),

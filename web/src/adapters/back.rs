@@ -1,7 +1,7 @@
-//! A phone's Back button closes a card or a tool, which have no entry in the history. In browsers
-//! without close watchers it goes to the previous entry.
+//! A phone's Back button closes a card, a tool or a merge, which have no entry in the history. In
+//! browsers without close watchers it goes to the previous entry.
 
-use dynamo_session::session::Select;
+use dynamo_session::session::{Action, Merge, Select};
 use wasm_bindgen::prelude::*;
 
 use crate::kit::hooks::{WIDE, use_media};
@@ -22,14 +22,15 @@ extern "C" {
     fn destroy(this: &CloseWatcher);
 }
 
-/// Closes the top one of so many things that are open.
+/// Closes the top one of so many panels, or else the merge beneath them.
 #[hook]
-pub fn use_back_button(open: usize, dispatch: &Dispatch) {
-    let open = if use_media(WIDE) { 0 } else { open };
+pub fn use_back_button(panels: usize, is_merging: bool, dispatch: &Dispatch) {
+    let open = if use_media(WIDE) { 0 } else { panels + usize::from(is_merging) };
     let dispatch = dispatch.clone();
-    use_effect_with(open, move |open| {
-        let watcher = (*open > 0).then(CloseWatcher::new).and_then(Result::ok);
-        let close = Closure::<dyn Fn()>::new(move || dispatch.dispatch(Select::Close));
+    use_effect_with((open, panels), move |&(open, panels)| {
+        let action = if panels > 0 { Select::Close.into() } else { Action::Merge(Merge::Close) };
+        let watcher = (open > 0).then(CloseWatcher::new).and_then(Result::ok);
+        let close = Closure::<dyn Fn()>::new(move || dispatch.dispatch(action.clone()));
         if let Some(watcher) = &watcher {
             watcher.set_onclose(close.as_ref());
         }

@@ -66,7 +66,8 @@ pub fn Page(props: &PageProps) -> Html {
         let open = open.setter();
         move |_| open.set(None)
     });
-    use_back_button(closable + usize::from(session.selection.has_whole_view()), &dispatch);
+    let panels = closable + usize::from(session.selection.has_whole_view());
+    use_back_button(panels, shown.merging.is_some(), &dispatch);
 
     let room = match (use_presenting(), use_media(WIDE)) {
         (true, _) => Room::Presenting,

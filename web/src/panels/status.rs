@@ -58,18 +58,18 @@ pub fn ClusterStatus(StatusProps { status, place }: &StatusProps) -> Html {
 
     let (problems, set_open) = (&status.problems, open.setter().to_callback());
     let is_open = *open && !problems.is_empty();
-    let give = |input: Input| {
+    let give = |action: Action| {
         let dispatch = dispatch.clone();
         set_open.reform(move |_: MouseEvent| {
-            dispatch.dispatch(Action::InTurn(input.clone()));
+            dispatch.dispatch(action.clone());
             false
         })
     };
     let button = |remedy: &Remedy| {
-        let Remedy { name, label, command } = remedy.clone();
+        let Remedy { name, label, .. } = remedy.clone();
         html! {
             <button type="button" class="link" aria-label={name.clone()} title={name.clone()}
-                onclick={give(command.into())}>{ if is_open { name.clone() } else { label } }</button>
+                onclick={give(Action::of_remedy(remedy))}>{ if is_open { name.clone() } else { label } }</button>
         }
     };
     let entry = |problem: &Problem| {
@@ -99,7 +99,7 @@ pub fn ClusterStatus(StatusProps { status, place }: &StatusProps) -> Html {
             <div class="status-remedies">
                 if !is_open { { for first_remedies(problems).map(button) } }
                 if status.offers_recovery {
-                    <button type="button" class="link is-main" onclick={give(Input::Recover)}
+                    <button type="button" class="link is-main" onclick={give(Action::InTurn(Input::Recover))}
                         title="End every fault, let hints arrive, then repair what still differs">{ "Recover all" }</button>
                 }
             </div>

@@ -10,6 +10,7 @@ use super::{
 };
 use crate::course::results::Results;
 use crate::course::study::Reader;
+use crate::status::Remedy;
 
 /// A change of the session.
 #[derive(Clone, Debug)]
@@ -82,6 +83,14 @@ impl Action {
         match command {
             Command::Crash(_) | Command::Cut(_) => Action::now(command),
             _ => Action::in_turn(command),
+        }
+    }
+
+    /// A button of the status.
+    pub fn of_remedy(remedy: &Remedy) -> Action {
+        match remedy.command.clone() {
+            Command::Operation(get) if remedy.opens_merge => Action::Merge(Merge::Begin(get)),
+            command => Action::in_turn(command),
         }
     }
 

@@ -3,15 +3,21 @@
 use std::rc::Rc;
 
 use dynamo_core::{Key, RequestId, Value};
-use dynamo_sim::View;
+use dynamo_sim::script::OperationCommand;
+use dynamo_sim::{Moment, View};
 
-use super::Session;
+use super::{Input, Session};
 use crate::commands::presets;
-use crate::merge::{Draft, Merging, put};
+use crate::merge::{Draft, Merging, put, reading};
+use crate::selection::topic::Topic;
+use crate::trace::shared::SharedRun;
+use crate::trace::stops;
 
 /// What the user does about a conflict.
 #[derive(Clone, Debug)]
 pub enum Merge {
+    /// Opens the table for the key of this get, which is sent only if no client has the siblings.
+    Begin(OperationCommand),
     /// Opens the table for the siblings of a get.
     Open(RequestId),
     /// Replaces the choices.
@@ -24,9 +30,19 @@ pub enum Merge {
     Cancel,
 }
 
+/// A get that is playing, and whose siblings the user wants to merge.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct GetToMerge {
+    run: SharedRun,
+    request: RequestId,
+    start: Moment,
+    end: Moment,
+}
+
 impl Session {
     pub(super) fn merge(&mut self, action: Merge) -> Result<(), String> {
         match action {
+            Merge::Begin(get) => self.begin_merge(get)?,
             Merge::Open(read) => {
                 self.go_to_turn();
                 self.open_merge(read);
@@ -43,6 +59,53 @@ impl Session {
             }
         }
         Ok(())
+    }
+
+    fn begin_merge(&mut self, get: OperationCommand) -> Result<(), String> {
+        if !self.has_shortcuts() {
+            return Err("Finish the lesson’s exercise first.".into());
+        }
+        self.go_to_turn();
+        let (view, client) = (self.view(), get.request.client);
+        // The status does not change while an action plays, which may be a merge.
+        if reading::stored_siblings(&view, &get.key).len() < 2 {
+            self.say_briefly("These siblings have been replaced.".into());
+            return Ok(());
+        }
+        self.selection_mut().show_topic(Topic::OneKey);
+        self.pending.keeps_look = true;
+        if let Some(read) = reading::complete_read(&self.document.run, &view, &get.key) {
+            self.open_merge(read);
+            return Ok(());
+        }
+        let operation = self.document.run.get().script().next_operation(client);
+        self.give(Input::Request(get))?;
+        let run = self.document.run.clone();
+        let end = match self.player.stop() {
+            Some(stop) => stop.end,
+            None => stops::response(&run, &self.view(), client),
+        };
+        let request = RequestId { client, operation };
+        self.pending.get_to_merge = Some(GetToMerge { run, request, start: self.playhead(), end });
+        Ok(())
+    }
+
+    /// Opens the table once that get has played, unless the user has turned to something else.
+    pub(super) fn follow_get_to_merge(&mut self) {
+        let Some(get) = self.pending.get_to_merge.take() else { return };
+        let (run, now) = (self.document.run.clone(), self.playhead());
+        if !run.is_same_run(&get.run) || now < get.start || self.selection.why.is_some() {
+            return;
+        }
+        if now < get.end {
+            self.pending.get_to_merge = Some(get);
+            return;
+        }
+        let before = run.get().view_at(get.start);
+        match reading::obstacle(&run, &before, &self.view(), get.request) {
+            Some(obstacle) => self.say(obstacle, true),
+            None => self.open_merge(get.request),
+        }
     }
 
     pub(super) fn create_conflict(&mut self, values: [Value; 2]) -> Result<(), String> {

@@ -1,14 +1,15 @@
 //! What no repair undoes: lost writes, resurrected values and conflicts.
 
 use dynamo_check::audit::Anomaly;
-use dynamo_core::{Key, RequestId};
+use dynamo_core::{ClientId, Key, RequestId};
 use dynamo_scene::replicas::merged;
 use dynamo_scene::steps::versions;
 use dynamo_sim::View;
 use dynamo_sim::trace::Ended;
 
 use super::survey::Survey;
-use super::{Concern, Problem, quoted};
+use super::{Concern, Problem, Remedy, quoted};
+use crate::trace::hold::get;
 use crate::trace::shared::SharedRun;
 
 pub(super) fn all(
@@ -16,6 +17,7 @@ pub(super) fn all(
     view: &View,
     survey: &Survey<'_>,
     focus: Option<&Key>,
+    client: ClientId,
 ) -> Vec<Problem> {
     let is_acknowledged = |put: &RequestId| {
         view.requests.get(put).is_some_and(|it| matches!(it.ended, Some((_, Ended::Stored, _))))
@@ -44,17 +46,25 @@ pub(super) fn all(
             count => format!("{count} {noun}s are {state}."),
         })
     };
-    let conflicts = match survey.conflicts[..] {
-        [] => None,
-        [key] => Some(format!("{} has a conflict.", quoted(key))),
-        _ => Some(format!("{} keys have conflicts.", survey.conflicts.len())),
-    };
     let all = [
         (sentence(&lost, "write", "lost"), "No repair brings back what no member stores."),
         (sentence(&back, "deleted value", "back"), "A client has to get it and delete it again."),
-        (conflicts, "A client has to get the siblings and merge them."),
     ];
     all.into_iter()
         .filter_map(|(headline, detail)| Some(Problem::new(Concern::Leftover, headline?, detail)))
+        .chain(conflicts(&survey.conflicts, focus, client))
         .collect()
+}
+
+/// The keys with siblings. The remedy merges the focused one first.
+fn conflicts(keys: &[&Key], focus: Option<&Key>, client: ClientId) -> Option<Problem> {
+    let key = focus.filter(|focus| keys.contains(focus)).or(keys.first().copied())?;
+    let subject = if keys.len() == 1 { quoted(key) } else { format!("{} keys", keys.len()) };
+    let merge = Remedy::new(format!("Merge {}", quoted(key)), get(client, key, None));
+    Some(Problem {
+        concern: Concern::Leftover,
+        headline: format!("Replicas hold siblings of {subject}."),
+        detail: "Only a client can merge them.".into(),
+        remedies: vec![Remedy { opens_merge: true, ..merge.labelled("Merge") }],
+    })
 }

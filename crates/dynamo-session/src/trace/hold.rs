@@ -30,11 +30,16 @@ pub fn overtaking_get(view: &View, id: EventId) -> Option<(NodeId, Command)> {
 
 /// A get with this coordinator.
 pub fn get_through(client: ClientId, key: &Key, node: NodeId) -> Command {
+    get(client, key, Some(node))
+}
+
+/// A get through a node, or else through the load balancer.
+pub fn get(client: ClientId, key: &Key, via: Option<NodeId>) -> Command {
     Command::Operation(OperationCommand {
         request: RequestId { client, operation: 0 },
         kind: OperationKind::Get { not_found: None },
         key: key.clone(),
-        via: Some(node),
+        via,
         needed: None,
         strictness: None,
     })
