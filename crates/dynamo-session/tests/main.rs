@@ -21,6 +21,7 @@ mod modes;
 mod motion;
 mod narration;
 mod outdated;
+mod own_values;
 mod pair;
 mod panels;
 mod picture;

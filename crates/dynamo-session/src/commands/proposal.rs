@@ -101,7 +101,10 @@ fn by_hand(view: &View, put: RequestId) -> Option<&str> {
 pub fn value(view: &View, key: &Key, client: ClientId) -> String {
     let held = held(view, key, client);
     let minted = view.minted.get(key).map_or(&[][..], |it| it.as_slice());
-    let last = held.last().or(minted.last()).and_then(|put| by_hand(view, *put));
+    // After a delete, the value before it tells whether the key is the user's own.
+    let mut newest = held.iter().rev().chain(minted.iter().rev().take(MOST_SEARCHED));
+    let last =
+        newest.find(|put| written(view, **put).is_some()).and_then(|put| by_hand(view, *put));
     if let Some(own) = last.filter(|it| !is_shopping_list(it)) {
         return own.into();
     }

@@ -116,13 +116,18 @@ fn facts(run: &SharedRun, step: &Step, view: &View) -> String {
 }
 
 /// Whether version 0.2.2 certainly had the same caption. It worded conflicts, tombstones, failed
-/// repairs and membership changes differently.
+/// repairs, slow coordinators and membership changes differently.
 fn keeps_wording(run: &SharedRun, step: &Step, view: &View) -> bool {
     let has_delete = view
         .requests
         .values()
         .any(|request| matches!(request.started.access, Access::Put { value: None, .. }));
+    let has_slow_coordinator = step.requests.iter().any(|id| {
+        let coordinator = view.requests.get(id).and_then(|request| request.coordinator);
+        coordinator.and_then(|node| view.nodes.get(&node)).is_some_and(|node| node.machine.slow > 1)
+    });
     match step.kind {
+        _ if has_slow_coordinator => false,
         Kind::Request | Kind::Hint => {
             !has_delete && step.requests.iter().all(|id| run.audit().concurrent(*id).is_empty())
         }

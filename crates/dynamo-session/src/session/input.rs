@@ -68,14 +68,25 @@ impl Input {
 }
 
 impl Session {
-    /// Like [`Action::Now`], for a caller that reports a failure itself.
+    /// Like [`Action::Now`], for a caller that reports a failure itself. Its reader has not
+    /// chosen the moment, and so is not told of a branch.
     pub(crate) fn with_input(&self, input: Input) -> Result<Session, String> {
         let mut outcome = Ok(());
-        let next = self.changed(|next| outcome = next.give(input));
+        let next = self.changed(|next| outcome = next.enter_input(input));
         outcome.map(|()| next)
     }
 
     pub(super) fn give(&mut self, input: Input) -> Result<(), String> {
+        let branches = self.document.tree.branches().len();
+        self.enter_input(input)?;
+        let has_branched = self.document.tree.branches().len() > branches;
+        if has_branched && self.has_status() && self.notice.is_none() {
+            self.say_briefly("This starts a branch. The original run is kept.".into());
+        }
+        Ok(())
+    }
+
+    fn enter_input(&mut self, input: Input) -> Result<(), String> {
         if !input.has_own_time() && self.awaited().is_some() {
             self.wait_for_loading(Action::InTurn(input));
             return Ok(());
@@ -85,7 +96,6 @@ impl Session {
         self.take_up_step();
         let has_rewound = !input.has_own_time() && self.rewind_exercise();
         let is_attempt = self.extends_attempt();
-        let branches = self.document.tree.branches().len();
         match input {
             Input::Command(command) => self.submit(command),
             Input::Request(request) => self.submit_request(request),
@@ -103,10 +113,6 @@ impl Session {
         }?;
         if is_attempt {
             self.note_attempt();
-        }
-        let has_branched = self.document.tree.branches().len() > branches;
-        if has_branched && self.has_status() && self.notice.is_none() {
-            self.say_briefly("This starts a branch. The original run is kept.".into());
         }
         if has_rewound && self.notice.is_none() {
             self.say(dynamo_words::exercise::REWOUND.into(), false);

@@ -77,6 +77,9 @@ pub(super) fn delay(trace: &Trace, view: &View, account: &Account) -> Option<Str
         (None, None) => return None,
         _ if faults.len() > 1 => format!(" late: {}", words.lead(&faults)?),
         (Some(detour), _) => format!(". {}", words.detour(detour)?),
+        (None, Some(slow)) if attempt.coordinator == slow.into() => {
+            format!(" late: its coordinator {} is slow.", view.name(slow))
+        }
         (None, Some(slow)) => format!(", after waiting for slow {}.", view.name(slow)),
     })
 }
