@@ -7,7 +7,7 @@ import { answer, ask, card, onRing, rested, seek, text, trace } from "../helpers
 const ends = async (page) => (await trace(page)).map(({ event }) => event.OperationEnded).filter(Boolean);
 
 journey("a first visitor writes, reads and deletes, and is told where it went", { hash: "", frame: FAST }, async ({ page }) => {
-  await page.getByRole("button", { name: "Free play" }).click();
+  await page.getByRole("button", { name: "Open free play" }).click();
   await ask(page, "Put");
   await answer(page).getByText(/^Put succeeded in \d+ ms\./).waitFor();
   await answer(page).getByText(/Acknowledged by n[123] and n[123], later by n[123]\./).waitFor();

@@ -1,6 +1,6 @@
 //! The tour: what the picture shows, the next question with its button or answers, and the chapters.
 
-use dynamo_session::session::Touring;
+use dynamo_session::session::{Navigate, Touring};
 use dynamo_session::shown::Shown;
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::insight::{Insight, Piece, pieces, unbroken};
@@ -95,9 +95,17 @@ pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html
     };
     let is_page = !location::is_embedded();
     // These are rendered twice, because only the style sheet knows whether they have room outside
-    // the text. The first screen has room for only one of them.
-    let article = (is_page && is_opening).then(|| manual::article("link tour-leave")).flatten();
-    let has_exit = is_page && article.is_none();
+    // the text.
+    let links = (is_page && is_opening).then(|| {
+        let onclick = dispatch.callback::<()>(Navigate::FreePlay).reform(|_: MouseEvent| progress::leave());
+        html! {
+            <div class="tour-links">
+                { manual::article("link tour-leave") }
+                <button type="button" class="link tour-leave" aria-label="Open free play" {onclick}>{ "Free play" }</button>
+            </div>
+        }
+    });
+    let has_exit = is_page && !is_opening;
     let exit = has_exit.then(|| tag::button("link tour-leave", "Show all controls", leave));
     let body = html! {
         <>
@@ -112,7 +120,7 @@ pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html
                     </p>
                     if insight.has_quorums { { quorums::drawing(shown, false) } }
                 </div>
-                { article.clone() }
+                { links.clone() }
                 if is_over && !is_watching { { Html::clone(&lessons) } }
                 if is_page { <p class="tour-place">{ format!("Chapter {} of {}: {}", chapter.number(), Chapter::all().count(), chapter.row().heading) }</p> }
             </div>
@@ -131,7 +139,7 @@ pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html
     };
     html! {
         <article ref={node} class={classes!("tour", is_opening.then_some("is-opening"), insight.has_quorums.then_some("has-drawing"), answers.map(|_| "is-asking"))}>
-            { pane("tour-body", body, footer) }{ exit.or(article) }
+            { pane("tour-body", body, footer) }{ exit.or(links) }
         </article>
     }
 }
