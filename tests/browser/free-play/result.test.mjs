@@ -49,9 +49,9 @@ journey("a stale read names the write that it missed, and Why starts with the pa
   await clean(page);
 });
 
-journey("a concurrent put tells not having read from not being able to", async ({ page }) => {
+journey("a concurrent put has one sentence on its conflict", async ({ page }) => {
   await open(page, PARTITIONED, 2.5);
-  assert.match(await said(page), /Put .* C tea .* Concurrent with stale A: c2 had not read the key\. Concurrent with B: c2 had not read the write across the partition\./);
+  assert.match(await said(page), /Put .* C tea Why\? Concurrent with B: c2 had not read the write across the partition\.$/);
   // Selecting a client brings its own result back.
   for (const client of ["c2", "c1"]) await select(page, client);
   assert.match(await said(page), /^Put succeeded .* B jam /);
@@ -59,7 +59,7 @@ journey("a concurrent put tells not having read from not being able to", async (
 
 journey("on a phone, the sentences of a result have a space between them", { hash: "#free", viewport: { width: 390, height: 664 } }, async ({ page }) => {
   await open(page, PARTITIONED, 2.5);
-  const second = answer(page).locator("p.stored-on").nth(1);
+  const second = answer(page).locator("p.stored-on");
   await expect(second).toHaveText(/^Concurrent with/);
   assert.equal(await second.evaluate((it) => getComputedStyle(it, "::before").content), '" "');
 });

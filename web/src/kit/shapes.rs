@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use dynamo_scene::Item;
-use dynamo_scene::badges::badge_of;
+use dynamo_scene::badges::{Origin, badge_of};
 use dynamo_scene::shape::{Shape, number};
 use yew::prelude::*;
 
@@ -71,9 +71,9 @@ pub fn element(item: &Item) -> Html {
     }
 }
 
-/// The title of a shape, and whether its kind is from the paper.
+/// The title of a shape, and for a part of the protocol, whether that is from the paper.
 fn told(title: &str, class: &str) -> String {
-    match badge_of(class) {
+    match badge_of(class).filter(|badge| badge.origin != Origin::Drawn) {
         Some(badge) => format!("{title} · {}", badge.origin.words()),
         None => title.to_string(),
     }

@@ -18,6 +18,7 @@ use dynamo_words::result_card;
 use crate::kit::prelude::*;
 use crate::kit::text::{length, list, text, woven};
 use crate::panels::dropped::Dropped;
+use crate::panels::risks::stale_read_offer;
 use crate::panels::timeout_hint::TimeoutHint;
 use crate::parts::{chip, node, typed, version, why};
 use crate::state::store::use_dispatch;
@@ -75,6 +76,7 @@ pub fn Answer(props: &AnswerProps) -> Html {
     card(shown, last, *client, &|control| match control {
         Control::Node(id) => node(&dispatch, id),
         Control::Why(event, about) => why(&dispatch, Question::Event(event), about),
+        Control::StaleRead => stale_read_offer(&dispatch, shown, last).unwrap_or_default(),
         Control::Edit(client, value) => {
             let onclick = on_edit.reform(move |_: MouseEvent| (client, value.clone()));
             html! { <button type="button" class="link" aria-label="Edit what was read" {onclick}>{ "Edit" }</button> }
@@ -90,6 +92,8 @@ pub(crate) enum Control {
     Why(EventId, String),
     /// Edits the value that a client has read.
     Edit(ClientId, String),
+    /// Demonstrates a stale read, if the quorum allows one.
+    StaleRead,
 }
 
 type Controls<'a> = &'a dyn Fn(Control) -> Html;
@@ -219,16 +223,32 @@ fn answer(
     }
     let is_stored = matches!(ended, Ended::Stored);
     let other_client = (request.client != selected).then(|| format!("{}: ", request.client));
+    let (conflict, reason) = (concurrent(shown, asked), reason(shown, account, failure.as_ref()));
+    // A conflict matters more than the way that the put took, which "Why?" tells.
+    let reason = reason.filter(|_| !is_stored || conflict.is_none());
+    let written = || typed(shown, key, request, &[], MOST_WRITTEN);
+    let details = match conflict {
+        Some(conflict) if is_stored => html! {
+            <><p>{ written() }{ " " }<span class="stored-on">{ why.clone() }</span></p><p class="stored-on">{ conflict }</p></>
+        },
+        Some(conflict) => html! { <p class="stored-on">{ conflict }</p> },
+        None if is_stored => html! {
+            <p>{ written() }{ " " }<span class="stored-on">{ places(shown, control, account) }{ why.clone() }</span></p>
+        },
+        None if siblings.is_empty() => Html::default(),
+        None => {
+            html! { <p class={classes!("returned", (siblings.len() > 1).then_some("has-siblings"))}>{ got }</p> }
+        }
+    };
     html! {
         <>
             if is_stored { <Dropped shown={shown.clone()} put={request} /> }
             <p class={classes!("ending", class)}>
-                { for other_client }{ other_key }{ said }if !is_stored { { " " }{ why.clone() }{ edit } }
+                { for other_client }{ other_key }{ said }if !is_stored { { " " }{ why }{ edit } }
             </p>
-            if is_stored { <p>{ typed(shown, key, request, &[], MOST_WRITTEN) }{ " " }<span class="stored-on">{ places(shown, control, account) }{ why }</span></p> }
-            else if !siblings.is_empty() { <p class={classes!("returned", (siblings.len() > 1).then_some("has-siblings"))}>{ got }</p> }
-            { concurrent(shown, asked) }
-            if let Some(reason) = reason(shown, account, failure.as_ref()) { <p class="stored-on">{ reason }</p> }
+            { details }
+            if read.is_some() { { control(Control::StaleRead) } }
+            if let Some(reason) = reason { <p class="stored-on">{ reason }</p> }
             if matches!(ended, Ended::Failed(_) | Ended::Unknown(_)) {
                 <TimeoutHint shown={shown.clone()} started={asked.event} />
             }
@@ -352,23 +372,25 @@ fn places(shown: &Shown, control: Controls<'_>, put: &Account) -> Html {
     sentence.into_iter().collect()
 }
 
-/// The versions that a put did not replace, grouped by the reason.
-fn concurrent(shown: &Shown, put: &RequestView) -> Html {
+/// One sentence on the versions that a put did not replace, with the reason if they share one.
+fn concurrent(shown: &Shown, put: &RequestView) -> Option<Html> {
     let (audit, request) = (shown.run.audit(), put.started.request);
+    let mut others = audit.concurrent(request).to_vec();
+    // A stale version will be no sibling once the replicas have converged.
+    if others.iter().any(|other| other.replaced_by.is_none()) {
+        others.retain(|other| other.replaced_by.is_none());
+    }
+    let (first, rest) = others.split_first()?;
     // One reason is worded for a single version.
-    let groups = audit
-        .concurrent(request)
-        .chunk_by(|one, other| one.reason == other.reason && one.reason != Unseen::MissedByRead);
-    let lines = groups.map(|group| {
-        let named = |other: &Concurrent| {
-            let stale = other.replaced_by.map(|_| "stale ");
-            html! { <>{ for stale }{ version(shown, &put.started.key, other.with) }</> }
-        };
-        let versions = group.iter().map(named).collect();
-        let reason = group[0].reason.describe(request);
-        let line =
-            woven([list(versions)], |[versions]| result_card::concurrent_with(versions, reason));
-        html! { <p class="stored-on">{ line }</p> }
-    });
-    lines.collect()
+    let is_shared =
+        |other: &Concurrent| other.reason == first.reason && other.reason != Unseen::MissedByRead;
+    let reason = rest.iter().all(is_shared).then(|| first.reason.describe(request));
+    let named = |other: &Concurrent| {
+        let stale = other.replaced_by.map(|_| "stale ");
+        html! { <>{ for stale }{ version(shown, &put.started.key, other.with) }</> }
+    };
+    Some(woven([list(others.iter().map(named).collect())], |[versions]| match reason {
+        Some(reason) => result_card::concurrent_with(versions, reason),
+        None => format!("Concurrent with {versions}."),
+    }))
 }

@@ -15,6 +15,7 @@ use dynamo_session::session::{Action, Input, Select};
 use dynamo_session::shown::Shown;
 use dynamo_session::tour::insight::unbroken;
 use dynamo_session::trace::shared::SharedRun;
+use dynamo_sim::view::RequestView;
 use wasm_bindgen::JsValue;
 
 use super::quorums::{self, key_of};
@@ -111,6 +112,26 @@ fn answers(shown: &Shown, dispatch: &Dispatch, last: &Rc<RefCell<Last>>) -> Html
             <ul class="plain">{ for Risk::QUESTIONS.map(card) }</ul>
         </>
     }
+}
+
+/// Offers a stale read after a get that was fresh although its quorum guarantees no overlap.
+pub fn stale_read_offer(dispatch: &Dispatch, shown: &Shown, get: &RequestView) -> Option<Html> {
+    let (session, (n, r, w)) = (dispatch.session(), shown.view.quorum().into());
+    let is_weak = r.max(get.started.needed) + w <= n;
+    if !is_weak || !session.has_shortcuts() || !session.has_status() {
+        return None;
+    }
+    let answers = Answers::of(&shown.run.get().script().setup, &shown.view)?;
+    let (dispatch, shown) = (dispatch.clone(), shown.clone());
+    let onclick = move |_| show(&dispatch, &shown, Risk::StaleRead, &RefCell::default());
+    answers.is_possible(Risk::StaleRead).then(|| {
+        html! {
+            <p class="stored-on">
+                { "Fresh, but not always. " }
+                <button type="button" class="link" aria-label="Show me a stale read" {onclick}>{ "Show me" }</button>
+            </p>
+        }
+    })
 }
 
 /// Adds a demonstration to the run and plays it, with the ring in view.

@@ -211,12 +211,13 @@ pub fn Write(props: &WriteProps) -> Html {
         true => fold_heading(&form.key, is_unfolded),
         false => html! { <h2>{ "Request" }</h2> },
     };
+    let warning = replaced.as_ref().filter(|_| is_folded).map(|it| hidden_put(it, &value.text));
     let all = RequestProps { pieces, known, client, form, value, replaced, is_main, errors, ask };
     let request = |pieces| html! { <Request {pieces} ..all.clone() /> };
     let faults = props.faults.clone().unwrap_or_default();
     let result = offer.unwrap_or_else(|| {
         html! {
-            if has_result { <Answer shown={shown.clone()} client={id} {on_edit} /> }
+            <>{ warning.unwrap_or_default() }if has_result { <Answer shown={shown.clone()} client={id} {on_edit} /> }</>
         }
     });
     let body = match &props.row {
@@ -284,6 +285,16 @@ fn replaced(shown: &Shown, key: &Key, client: ClientId) -> Option<String> {
         [] | [_] => None,
         [one, other] => Some(format!("{} and {}", name(one)?, name(other)?)),
         ref all => Some(format!("all {}", all.len())),
+    }
+}
+
+/// What Put would do to the siblings, while its value is folded away.
+fn hidden_put(siblings: &str, value: &str) -> Html {
+    html! {
+        <p class="hidden-put" title={value.to_string()}>
+            { format!("Put replaces {siblings}") }
+            <span>if value.is_empty() { { " with an empty value" } } else { { " with “" }<bdi translate="no">{ value }</bdi>{ "”" } }</span>
+        </p>
     }
 }
 

@@ -160,6 +160,10 @@ fn judge_line(line: &str, result: &str, id: RequestId, facts: &Facts<'_>, verdic
             let (kind, is_true) = judge_reason(reason, id, other, facts);
             judge(kind, is_true);
         }
+    } else if let Some([others]) = parts(line, "Concurrent with *.") {
+        for other in facts.versions(others) {
+            judge("card: concurrent", facts.are_concurrent(id, other));
+        }
     } else if line.contains(['.', ':']) && !line.to_lowercase().contains("acknowledged by") {
         let is_known = [" got ", "Waiting", "at ", " more "].iter().any(|part| line.contains(part));
         judge("card: unknown sentence", is_known);

@@ -46,11 +46,16 @@ impl Settings {
             let dispatch = dispatch.clone();
             Callback::from(move |action| dispatch.dispatch(action))
         };
-        let ((_, r, w), most) = (self.quorum.into(), self.most);
+        let ((n, r, w), most) = (self.quorum.into(), self.most);
         let set = send.reform(|setting| Action::in_turn(Command::Set(setting)));
         let mode =
             |is_on| Setting::Mode(if is_on { Strictness::Sloppy } else { Strictness::Strict });
         let risks = dispatch.callback::<MouseEvent>(Select::Tool(Some(Tool::Risks)));
+        let risks = if r + w <= n && dispatch.session().has_shortcuts() {
+            tag::button("link is-warning", "Reads can be stale", risks)
+        } else {
+            tag::button("link", Tool::Risks.name(), risks)
+        };
         let body = html! {
             <>
                 <div class="quorum-numbers">
@@ -64,7 +69,7 @@ impl Settings {
                 </div>
             </>
         };
-        group(say::controls::QUORUM, tag::button("link", Tool::Risks.name(), risks), body)
+        group(say::controls::QUORUM, risks, body)
     }
 }
 
