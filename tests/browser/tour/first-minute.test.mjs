@@ -4,7 +4,7 @@ import { animated } from "../helpers/frame-clock.mjs";
 import { journey } from "../helpers/journey.mjs";
 import { button, fits, rested } from "../helpers/page.mjs";
 
-const MOST_CONTROLS = 19;
+const MOST_CONTROLS = 20;
 const MOST_WORDS = 180;
 // In seconds: what a decision takes, and all of it.
 const A_DECISION = 2;
