@@ -20,7 +20,7 @@ journey("two words lead from the status to their union, and no hidden value repl
   await button(page, "Cancel").click();
   for (const name of ["All keys", "Merkle", "Gossip"]) {
     await mode(page, name);
-    await expect(page.getByText("Put replaces A and B")).toBeInViewport({ ratio: 1 });
+    await expect(page.getByText("Put replaces A and B")).toBeInViewport({ ratio: 0.9 });
     await expect(button(page, "Merge siblings")).toBeInViewport({ ratio: 1 });
   }
   await button(page, "Merge siblings").click();

@@ -51,16 +51,16 @@ journey("a stale read names the write that it missed, and Why starts with the pa
 
 journey("a concurrent put has one sentence on its conflict", async ({ page }) => {
   await open(page, PARTITIONED, 2.5);
-  assert.match(await said(page), /Put .* C tea Why\? Concurrent with B: c2 had not read the write across the partition\.$/);
+  assert.match(await said(page), /Put .* C tea Concurrent with B: c2 had not read the write across the partition\. Why\?$/);
   // Selecting a client brings its own result back.
   for (const client of ["c2", "c1"]) await select(page, client);
   assert.match(await said(page), /^Put succeeded .* B jam /);
 });
 
 journey("on a phone, the sentences of a result have a space between them", { hash: "#free", viewport: { width: 390, height: 664 } }, async ({ page }) => {
-  await open(page, PARTITIONED, 2.5);
+  await open(page, "textbook w=3; at 0s slow n3 50; at 100ms c1 put basket milk via n1", 0.3);
   const second = answer(page).locator("p.stored-on");
-  await expect(second).toHaveText(/^Concurrent with/);
+  await expect(second).toHaveText(/^n3 was slow/);
   assert.equal(await second.evaluate((it) => getComputedStyle(it, "::before").content), '" "');
 });
 

@@ -226,15 +226,12 @@ fn answer(
     let (conflict, reason) = (concurrent(shown, asked), reason(shown, account, failure.as_ref()));
     // A conflict matters more than the way that the put took, which "Why?" tells.
     let reason = reason.filter(|_| !is_stored || conflict.is_none());
-    let written = || typed(shown, key, request, &[], MOST_WRITTEN);
     let details = match conflict {
-        Some(conflict) if is_stored => html! {
-            <><p>{ written() }{ " " }<span class="stored-on">{ why.clone() }</span></p><p class="stored-on">{ conflict }</p></>
-        },
+        _ if is_stored => {
+            let sentence = conflict.unwrap_or_else(|| places(shown, control, account));
+            html! { <p>{ typed(shown, key, request, &[], MOST_WRITTEN) }{ " " }<span class="stored-on">{ sentence }{ why.clone() }</span></p> }
+        }
         Some(conflict) => html! { <p class="stored-on">{ conflict }</p> },
-        None if is_stored => html! {
-            <p>{ written() }{ " " }<span class="stored-on">{ places(shown, control, account) }{ why.clone() }</span></p>
-        },
         None if siblings.is_empty() => Html::default(),
         None => {
             html! { <p class={classes!("returned", (siblings.len() > 1).then_some("has-siblings"))}>{ got }</p> }
@@ -390,7 +387,7 @@ fn concurrent(shown: &Shown, put: &RequestView) -> Option<Html> {
         html! { <>{ for stale }{ version(shown, &put.started.key, other.with) }</> }
     };
     Some(woven([list(others.iter().map(named).collect())], |[versions]| match reason {
-        Some(reason) => result_card::concurrent_with(versions, reason),
-        None => format!("Concurrent with {versions}."),
+        Some(reason) => result_card::concurrent_with(versions, reason) + " ",
+        None => format!("Concurrent with {versions}. "),
     }))
 }

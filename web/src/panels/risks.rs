@@ -123,14 +123,10 @@ pub fn stale_read_offer(dispatch: &Dispatch, shown: &Shown, get: &RequestView) -
     }
     let answers = Answers::of(&shown.run.get().script().setup, &shown.view)?;
     let (dispatch, shown) = (dispatch.clone(), shown.clone());
-    let onclick = move |_| show(&dispatch, &shown, Risk::StaleRead, &RefCell::default());
+    let onclick =
+        move |_: MouseEvent| show(&dispatch, &shown, Risk::StaleRead, &RefCell::default());
     answers.is_possible(Risk::StaleRead).then(|| {
-        html! {
-            <p class="stored-on">
-                { "Fresh, but not always. " }
-                <button type="button" class="link" aria-label="Show me a stale read" {onclick}>{ "Show me" }</button>
-            </p>
-        }
+        html! { <p>{ "Fresh this time. " }{ tag::button("link", "Show me a stale read", onclick) }</p> }
     })
 }
 
