@@ -8,6 +8,7 @@ mod browser;
 mod edits;
 mod lecture;
 mod random;
+mod released;
 mod removal;
 
 use browser::{Fake, Tab};

@@ -3,14 +3,14 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { checking } from "../helpers/checking.mjs";
-import { expect } from "../helpers/expect.mjs";
+import { eventually, expect } from "../helpers/expect.mjs";
 import { hosted } from "../helpers/hosted.mjs";
 import { inside, POLL } from "../helpers/hosts.mjs";
 import { hostJourney } from "../helpers/journey.mjs";
-import { moment, rested, text } from "../helpers/page.mjs";
+import { button, moment, rested, text } from "../helpers/page.mjs";
 import { statement } from "../helpers/problems.mjs";
 import { CAPTIONED, commands, eachSample, hasMode, hasNoError, hasView, json, lines, namedLines, sample } from "../helpers/released.mjs";
-import { DIST } from "../helpers/support.mjs";
+import { DIST, opened } from "../helpers/support.mjs";
 
 const post = (page, message) => page.evaluate((message) => frames[0].postMessage(message, "*"), message);
 const isResized = (page) => page.waitForFunction(() => document.querySelector("iframe").style.height !== "560px");
@@ -174,5 +174,44 @@ hostJourney("the buttons of a copied article apply once and in order, with its s
       await expect(put).toHaveAttribute("data-state", "done");
       assert.deepEqual((await text(frame)).match(/\b(put|crash)\b/g), ["put", "crash", "crash", "crash", "put"]);
     }));
+  }
+}));
+
+// How long a figure waits between commands may change.
+const untimed = (script) => commands(script).map((line) => line.replace(/^at \S+ /, ""));
+
+async function playsFigure(page, release) {
+  const [element, embed] = [page.locator("dynamo-playground"), page.frameLocator("iframe")];
+  const shown = async () => untimed(await text(await inside(page.locator("iframe"))));
+  const [start, end] = [await shown(), untimed(sample(`${release}/runs/figure.txt`))];
+  await page.locator("select").selectOption("3");
+  for (const step of await page.locator("[data-queue]").all()) {
+    await step.click();
+    await expect(step).toHaveAttribute("data-state", "done");
+  }
+  await button(embed, "Restart n3").click();
+  const results = await element.evaluate((it) => it.queue(["put basket jam", "get basket"]));
+  expect(results).toMatchObject(json(`${release}/browser/figure.json`).results);
+  await expect(embed.locator(".quorums")).toContainText(/W\s=\s3/);
+
+  const link = await element.evaluate((it) => it.link());
+  await page.evaluate(() => { window.open = (url) => { window.openedUrl = url; }; });
+  await page.locator("[data-open]").click();
+  await page.waitForFunction((link) => window.openedUrl === link, link);
+  await page.locator("[type=reset]").click();
+  await eventually(async () => assert.deepEqual(await shown(), start));
+  await opened(page, link);
+  assert.deepEqual(untimed(await text(page)), end);
+}
+
+hostJourney("the manual's figure keeps its controls, `power`, `quorums` and `link()`, with its scripts or today's", (visit) => eachSample("browser/figure.html", async (path, release) => {
+  const names = ["embed.js", "article/article.js", "article/figure.css"];
+  const files = Object.fromEntries(names.map((name) => [name, sample(`${release}/browser/${basename(name)}`)]));
+  const pages = {
+    bundled: `<div data-dynamo-home="${visit.url}">${sample(path).replaceAll("https://HOST/", "")}</div>`,
+    current: sample(path).replaceAll("https://HOST/", visit.url),
+  };
+  for (const [name, html] of Object.entries(pages)) {
+    await checking(`${name} scripts`, () => hosted(visit, { html, files }, (page) => playsFigure(page, release)));
   }
 }));

@@ -49,6 +49,9 @@ const TABS = {
   "a14a735/browser/reminders.json": (page) => hasReminders(page, 1),
   // Undo has restored the result for which the answer was written.
   "a14a735/browser/withdrawn-reminders.json": (page) => hasReminders(page, 0),
+  "73df82c/browser/reminders.json": (page) => hasReminders(page, json("73df82c/browser/reminders.json").unchecked.length),
+  "73df82c/browser/withdrawn-reminders.json": (page) => hasReminders(page, 0),
+  "73df82c/browser/comparison.json": (page) => expect(page.locator(".totals select")).toHaveValue(/R = 1.*W = 3/),
 };
 
 async function hasReminders(page, count) {
@@ -56,7 +59,7 @@ async function hasReminders(page, count) {
   await expect(page.getByText("Check answer")).toHaveCount(count);
   await button(page.getByRole("banner"), "Share").click();
   await page.locator("#share-link").waitFor();
-  await expect(page.getByRole("list", { name: "Warnings" }).getByText("a new link")).toHaveCount(count);
+  await expect(page.getByRole("list", { name: "Warnings" }).getByText("a new link")).toHaveCount(Math.min(count, 1));
   await page.keyboard.press("Escape");
 }
 

@@ -16,7 +16,8 @@ fn markdown(run: &SharedRun) -> String {
 #[test]
 fn lessons_reopen_as_steps_and_are_shared_as_the_same_text() {
     let mut kinds = BTreeSet::new();
-    for script in samples("saved/*.txt").filter(|sample| sample.name().starts_with("every-")) {
+    let is_lesson = |name: &str| name.starts_with("every-") || name.starts_with("mode-");
+    for script in samples("saved/*.txt").filter(|sample| is_lesson(sample.name())) {
         let (name, saved) = (script.name(), SharedRun::play(script.parse::<Saved>().script()));
         let text = script.related(&format!("lessons/{name}.md")).text.clone();
         assert_eq!(markdown(&saved), text, "{name}");
