@@ -33,6 +33,8 @@ pub struct Search {
     pub levels: Vec<Level>,
     /// Whether writes are in flight, and nothing else makes the trees differ.
     pub is_being_written: bool,
+    /// What the user has to do before the trees can be compared. It replaces the headline.
+    pub prerequisite: Option<String>,
     /// The nodes whose tokens bound the tree's range.
     bounds: [NodeId; 2],
     roots: [Hash; 2],
@@ -190,6 +192,7 @@ impl Search {
         });
         Search {
             is_being_written: false,
+            prerequisite: None,
             bounds,
             nodes,
             exchange,
@@ -242,6 +245,7 @@ impl Search {
         let [one, other] = self.nodes.map(|it| view.name(it));
         let shared = count(self.shared, "key", "keys");
         match &self.exchange {
+            None if let Some(text) = &self.prerequisite => text.clone(),
             None if self.is_being_written => "A write changes the hashes above its key".into(),
             None if self.shared == 0 => format!("{one} and {other} share no keys yet"),
             None if self.roots[0] == self.roots[1] => {

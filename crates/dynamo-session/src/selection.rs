@@ -23,7 +23,7 @@ use crate::selection::look::Look;
 use crate::selection::panel::{Inspection, Panel};
 use crate::selection::tab::Tab;
 use crate::selection::tool::Tool;
-use crate::trace::shared::SharedRun;
+use crate::trace::shared::{SharedRun, Viewer};
 
 /// What is selected, highlighted and open.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -32,7 +32,11 @@ pub struct Selection {
     pub mode: Mode,
     /// The focused key.
     pub focus: Option<Key>,
-    /// Whether that key has been typed since the last command.
+    /// The user's key, while Merkle has focused another one.
+    pub(super) own_key: Option<Key>,
+    /// When the user chose the mode.
+    pub entered: Moment,
+    /// Whether the focused key has been typed since the last command.
     pub is_typed: bool,
     /// The selected node, client, key, message or request.
     pub pick: Option<Pick>,
@@ -83,13 +87,13 @@ impl Selection {
     /// Shows the versions of a key.
     pub(super) fn follow(&mut self, key: Key) {
         self.show_mode(Mode::Key);
-        self.focus = Some(key);
+        (self.focus, self.own_key) = (Some(key), None);
     }
 
     /// Focuses a key as it is typed, in any mode.
     pub(super) fn type_key(&mut self, key: Key) {
         self.pick.take_if(|it| matches!(it, Pick::Key(_)));
-        (self.focus, self.is_typed) = (Some(key), true);
+        (self.focus, self.own_key, self.is_typed) = (Some(key), None, true);
     }
 
     /// Focuses the key of a step. One key draws only that key, and All keys highlights it.
@@ -124,6 +128,11 @@ impl Selection {
         self.show_mode(Mode::Key);
         self.focus = why::workload_key(run, &question).or(self.focus.take());
         (self.why, self.before_why) = (Some(question), before);
+    }
+
+    /// What All keys and Gossip need to know of it.
+    pub fn viewer(&self) -> Viewer {
+        Viewer { client: self.client, entered: self.entered }
     }
 
     /// How the run is shown.

@@ -23,7 +23,7 @@ use dynamo_scene::steps::explanation::Reason;
 use dynamo_scene::words::Names;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::view::RequestView;
-use dynamo_sim::{Command, EventId, Place, TraceEvent, Tree, View};
+use dynamo_sim::{Command, EventId, Moment, Place, TraceEvent, Tree, View};
 use dynamo_words as say;
 
 use crate::merge::Merging;
@@ -36,7 +36,7 @@ use crate::shown::health::Report;
 use crate::shown::pair::Beside;
 use crate::sort::InOrder;
 use crate::status::Status;
-use crate::trace::shared::SharedRun;
+use crate::trace::shared::{SharedRun, Viewer};
 use crate::words;
 
 /// The run at the current moment, with the selection and the key in focus.
@@ -60,6 +60,8 @@ pub struct Shown {
     pub pick: Option<Pick>,
     /// The client whose reach All keys shows.
     pub client: Option<dynamo_core::ClientId>,
+    /// When the user last chose Gossip.
+    pub entered: Moment,
     /// The node whose view is shown. Without one, the actual state is shown.
     pub eyes: Option<NodeId>,
     /// The open merge table, while its client holds the siblings.
@@ -89,7 +91,7 @@ impl PartialEq for Shown {
             && self.mode == other.mode
             && self.focus == other.focus
             && self.pick == other.pick
-            && self.client == other.client
+            && self.viewer() == other.viewer()
             && self.eyes == other.eyes
             && self.merging == other.merging
             && self.comparison == other.comparison
@@ -158,6 +160,11 @@ impl Shown {
     /// The report for the health chart. A step can add traffic for its view alone.
     pub fn chart(&self) -> Option<Rc<Report>> {
         self.report.clone().filter(|it| !(it.is_added && self.step_view.hides_health))
+    }
+
+    /// For whom All keys and Gossip are drawn.
+    pub fn viewer(&self) -> Viewer {
+        Viewer { client: self.client, entered: self.entered }
     }
 
     /// The zones, if there are several.

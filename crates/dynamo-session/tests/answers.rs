@@ -200,7 +200,7 @@ fn all_keys_says_where_a_key_lands_while_its_put_plays() {
             Mode::Keys,
             &view,
             None,
-            None,
+            Default::default(),
             run.playing_caption(view.moment),
             None,
         ));

@@ -69,7 +69,7 @@ fn sentence(shown: &Shown, held: Option<EventId>) -> Option<String> {
             shown.mode,
             &shown.view,
             shown.pick.as_ref(),
-            shown.client,
+            shown.viewer(),
             held,
             shown.focus.as_ref(),
         )

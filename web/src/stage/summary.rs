@@ -19,8 +19,14 @@ pub fn summary(shown: &Shown) -> String {
         said += " The network is partitioned.";
     }
     let Some(key) = shown.focus.as_ref().filter(|_| shown.mode == Mode::Key) else {
-        let state =
-            shown.run.caption_in(shown.mode, view, None, shown.client, None, shown.focus.as_ref());
+        let state = shown.run.caption_in(
+            shown.mode,
+            view,
+            None,
+            shown.viewer(),
+            None,
+            shown.focus.as_ref(),
+        );
         return format!("{said} {}", state.unwrap_or_default());
     };
     said += &format!(" {} belongs on {}.", text(key.as_str()), names(view.primaries(key)));

@@ -18,7 +18,7 @@ use crate::state::store::Dispatch;
 pub fn gossip(shown: &Shown, dispatch: &Dispatch) -> Html {
     let view = &*shown.view;
     let line = |id, text: String| html! { <li>{ marked_node(dispatch, id) }{ " " }{ text }</li> };
-    let rumour = shown.run.rumour(view, shown.pick.as_ref());
+    let rumour = shown.run.rumour(view, shown.pick.as_ref(), shown.entered);
     let count = match &rumour {
         Rumour::Change(it, ..) => format!(
             "Nodes that know: {} of {}.",

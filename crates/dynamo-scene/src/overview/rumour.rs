@@ -64,8 +64,15 @@ pub enum Reason {
 }
 
 impl Rumour {
-    /// The beliefs about the selected node. Without one, the latest change or failure.
-    pub fn of(trace: &Trace, chronicle: &Chronicle, view: &View, selected: Option<NodeId>) -> Self {
+    /// The beliefs about the selected node. Without one, the latest change or failure. A failure
+    /// that had ended when the viewer `entered` the mode does not count.
+    pub fn of(
+        trace: &Trace,
+        chronicle: &Chronicle,
+        view: &View,
+        selected: Option<NodeId>,
+        entered: Moment,
+    ) -> Self {
         let events = trace.count_until(view.moment);
         let past = &chronicle.suspicions;
         let past = &past[..past.partition_point(|it| is_among(it.id, events))];
@@ -76,7 +83,25 @@ impl Rumour {
                 .filter(|it| matches!(it.1, Step::Learned { .. }));
             (told.last().map(|it| it.0), spread)
         });
-        let failure = past.iter().rfind(|it| it.is_down);
+        let seen = if entered <= view.moment { trace.count_until(entered) } else { 0 };
+        let recent = &past[past.partition_point(|it| is_among(it.id, seen))..];
+        let is_down = |node| view.nodes.get(&node).is_some_and(|it| !it.is_up());
+        let is_news = |node: NodeId| {
+            is_down(node)
+                || view.nodes.values().any(|it| it.is_up() && it.suspects.contains_key(&node))
+                || recent.iter().any(|it| it.about == node)
+        };
+        // A node that is busy with the keys of a change may miss a timeout, which is no failure.
+        let began =
+            change.as_ref().and_then(|(_, spread)| chronicle.steps(spread.stamp, events).next());
+        let is_side_effect = |failure: &Suspicion| {
+            let command = chronicle.last_command(failure.id.0 as usize);
+            !is_down(failure.about) && command < began.map(|(id, _)| id)
+        };
+        let failure = past
+            .iter()
+            .rfind(|it| it.is_down && is_news(it.about))
+            .filter(|it| !is_side_effect(it));
         match (selected, change, failure) {
             (Some(node), ..) => health(trace, view, past, node),
             // A failure is part of the story of a change that it may be holding up.

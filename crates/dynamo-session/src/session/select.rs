@@ -62,7 +62,7 @@ impl Session {
             Select::Type(key) => selection.type_key(key),
             Select::Client(client) => selection.client = Some(client),
             Select::Mode(mode) => selection.show_mode(mode),
-            Select::Topic(topic) => selection.show_topic(topic),
+            Select::Topic(topic) => self.show_topic(topic),
             Select::Eyes(node) => selection.view_from(node),
             Select::View(view) => selection.show_view(view),
             Select::WholeView(view) => {

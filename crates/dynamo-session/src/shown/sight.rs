@@ -13,7 +13,7 @@ use crate::selection::{Mode, Selection};
 use crate::session::Session;
 use crate::tour::chapter::Chapter;
 use crate::trace::flags;
-use crate::trace::shared::SharedRun;
+use crate::trace::shared::{SharedRun, Viewer};
 
 /// A view of the run, and how it is drawn.
 #[derive(Clone, Debug)]
@@ -36,8 +36,8 @@ pub struct Sight {
     pub is_typed: bool,
     /// The selection.
     pub pick: Option<Pick>,
-    /// The client whose reach All keys shows.
-    pub client: Option<dynamo_core::ClientId>,
+    /// For whom All keys and Gossip are drawn.
+    pub viewer: Viewer,
     /// The node whose view is shown. Without one, the actual state is shown.
     pub eyes: Option<NodeId>,
     /// The quorums that an explanation outlines.
@@ -95,7 +95,7 @@ impl Sight {
             focus: selection.focus.clone(),
             is_typed: selection.is_typed,
             pick: selection.pick.clone(),
-            client: selection.client,
+            viewer: selection.viewer(),
             eyes: selection.eyes,
             quorums: None,
             has_shortcuts: true,
@@ -124,7 +124,7 @@ impl Sight {
             self.mode,
             &self.view,
             self.pick.as_ref(),
-            self.client,
+            self.viewer,
             held,
             self.focus.as_ref(),
         )
@@ -152,7 +152,7 @@ impl Sight {
         (self.mode, self.is_typed) == (other.mode, other.is_typed)
             && self.focus == other.focus
             && self.pick == other.pick
-            && self.client == other.client
+            && self.viewer == other.viewer
             && self.eyes == other.eyes
             && self.quorums == other.quorums
             && self.has_shortcuts == other.has_shortcuts
@@ -213,7 +213,7 @@ impl Sight {
             has_contexts: Chapter::of(self.run.get().script()).is_none_or(Chapter::has_contexts),
         };
         let mut layers = wanted.map(|_| Vec::new());
-        self.run.with_overview(self.mode, view, pick, self.client, &mut |overview| {
+        self.run.with_overview(self.mode, view, pick, self.viewer, &mut |overview| {
             layers = Drawing { overview, ..drawing }.next_layers(wanted, last);
         });
         for id in self.marked.iter().map(|node| format!("{POWER}{node}")) {

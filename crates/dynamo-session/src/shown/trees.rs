@@ -61,6 +61,7 @@ impl Scope {
             if let Some(pair) = difference.as_ref().or(target.as_ref()) {
                 let mut search = Search::of(&run, view, [pair.behind, pair.ahead], None, &pair.key);
                 search.is_being_written = difference.is_none() && is_writing(view);
+                search.prerequisite = pair.prerequisite(view);
                 return Some(search);
             }
         }

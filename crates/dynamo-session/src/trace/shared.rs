@@ -27,6 +27,15 @@ const SAVE_EVERY: usize = 10_000;
 /// What had been read from the beginning of a trace. After a command, reading resumes there.
 type Reading = (Rc<RunIndex>, Rc<Health>);
 
+/// For whom All keys and Gossip are drawn.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Viewer {
+    /// The client whose reach All keys shows.
+    pub client: Option<ClientId>,
+    /// When Gossip was chosen. A suspicion that had ended by then is no news.
+    pub entered: Moment,
+}
+
 /// A shared run. Playing on extends it in place. That is safe because the trace follows from the
 /// script: an older handle sees more of the same run, never another one.
 #[derive(Clone, Debug)]
@@ -187,9 +196,9 @@ impl SharedRun {
     }
 
     /// The subject of Gossip in a view of this run, given the selection.
-    pub fn rumour(&self, view: &View, pick: Option<&Pick>) -> Rumour {
+    pub fn rumour(&self, view: &View, pick: Option<&Pick>, entered: Moment) -> Rumour {
         let node = if let Some(Pick::Node(node)) = pick { Some(*node) } else { None };
-        Rumour::of(self.get().trace(), &self.index.chronicle, view, node)
+        Rumour::of(self.get().trace(), &self.index.chronicle, view, node, entered)
     }
 
     /// Passes what a mode is drawn from to a function. One key needs only the view.
@@ -198,13 +207,13 @@ impl SharedRun {
         mode: Mode,
         view: &View,
         pick: Option<&Pick>,
-        client: Option<ClientId>,
+        viewer: Viewer,
         with: &mut dyn FnMut(Option<Overview<'_>>),
     ) {
         match mode {
             Mode::Key => with(None),
-            Mode::Keys => with(Some(Overview::Keys(&self.placement(view, client)))),
-            Mode::Gossip => with(Some(Overview::Gossip(&self.rumour(view, pick)))),
+            Mode::Keys => with(Some(Overview::Keys(&self.placement(view, viewer.client)))),
+            Mode::Gossip => with(Some(Overview::Gossip(&self.rumour(view, pick, viewer.entered)))),
         }
     }
 
@@ -230,7 +239,7 @@ impl SharedRun {
         mode: Mode,
         view: &View,
         pick: Option<&Pick>,
-        client: Option<ClientId>,
+        viewer: Viewer,
         held: Option<EventId>,
         focus: Option<&Key>,
     ) -> Option<String> {
@@ -240,7 +249,7 @@ impl SharedRun {
         let step = self.index.steps.resting(view.moment).filter(|it| held == Some(it.record));
         let is_request = mode == Mode::Keys && step.is_some_and(|it| it.kind == Kind::Command);
         if !is_request && !caption.as_ref().is_some_and(|it| it.is_narrated) {
-            self.with_overview(mode, view, pick, client, &mut |it| {
+            self.with_overview(mode, view, pick, viewer, &mut |it| {
                 text = it.and_then(|it| steps::state(view, it));
             });
         }

@@ -160,6 +160,7 @@ pub fn shown(session: &Session, moment: Moment) -> Shown {
         focus: session.selection.focus.clone(),
         pick: None,
         client: None,
+        entered: session.selection.entered,
         eyes: None,
         merging: None,
         why: None,

@@ -3,8 +3,10 @@
 use dynamo_core::{Key, NodeId};
 use dynamo_scene::search::Search;
 use dynamo_session::address;
-use dynamo_session::commands::merkle::MerkleStep::{self, AddKeys, Compare, MissWrite, Wipe};
-use dynamo_session::commands::merkle::too_many_tokens;
+use dynamo_session::commands::merkle::MerkleStep::{
+    self, AddKeys, Compare, MissWrite, OneToken, Periodic, Wipe,
+};
+use dynamo_session::commands::merkle::{Experiment, too_many_tokens};
 use dynamo_session::session::Navigate;
 use dynamo_session::shown::sight::Sight;
 use dynamo_session::shown::trees::{self, Scope};
@@ -47,7 +49,8 @@ pub fn first_clicks(session: &Session) -> Session {
     if too_many_tokens(&view(&session)).is_some() {
         session = steps(&session, &[MissWrite, Compare]);
         assert_eq!(shown(&session, Scope::Cluster).0.stale.len(), 1);
-        session = press(&session, Preset::Tokens(1));
+        assert_eq!(Experiment::of(&session.document.run, &view(&session), &key()).next(), OneToken);
+        session = steps(&session, &[OneToken]);
     }
     let missed = steps(&session, &[MissWrite]);
     let (before, headline) = shown(&missed, Scope::Cluster);
@@ -140,4 +143,44 @@ fn each_button_takes_its_turn_is_one_undo_and_survives_a_reload() {
         let reloaded = Session::default().reduce(Navigate::Open(Box::new(hasty.autosave())));
         assert_eq!(script(&reloaded), script(&patient));
     }
+}
+
+#[test]
+fn each_missed_write_is_another_stale_key_of_the_same_tree() {
+    let missed = steps(&played(&[], Topic::Merkle), &[AddKeys, MissWrite, MissWrite, MissWrite]);
+    assert_eq!(missed.selection.focus, Some(key()));
+    let (search, headline) = shown(&steps(&missed, &[Compare]), Scope::Cluster);
+    assert!(headline.starts_with("3 stale keys") && search.key == key(), "{headline}");
+}
+
+#[test]
+fn periodic_plays_up_to_the_repair() {
+    let missed = steps(&played(&[], Topic::Merkle), &[AddKeys, MissWrite]);
+    let repaired = driver::animated(&missed, Action::InTurn(Input::Merkle(Periodic)));
+    let (_, headline) = shown(&repaired, Scope::Cluster);
+    assert!(headline.starts_with("1 stale key"), "{headline}");
+    assert_eq!(steps(&repaired, &[Periodic]).playhead().time, repaired.playhead().time);
+}
+
+#[test]
+fn trees_that_cannot_be_compared_say_what_comes_first() {
+    for (fault, remedy) in
+        [("crash n3", "Restart n3"), ("partition n3 from n1 n2 n4 n5", "Heal the network")]
+    {
+        let session =
+            played(&["c1 put basket milk", fault, "c1 put basket tea via n1"], Topic::Merkle);
+        assert_eq!(shown(&session, Scope::Cluster).1, format!("{remedy} to compare trees"));
+        assert!(shown(&session, Scope::Key).1.ends_with("but where?"), "a lesson has no buttons");
+    }
+}
+
+#[test]
+fn the_ring_has_the_repaired_key_until_another_mode_is_chosen() {
+    let conflict = press(&played(&["c1 put basket milk"], Topic::Merkle), Preset::Conflict);
+    let missed = steps(&conflict, &[AddKeys, MissWrite]);
+    let repaired = Some(shown(&missed, Scope::Cluster).0.key);
+    assert!(missed.selection.focus == repaired && repaired != Some(key()));
+    let left = missed.reduce(Select::Topic(Topic::OneKey));
+    assert_eq!(left.selection.focus, Some(key()));
+    assert_eq!(left.reduce(Select::Topic(Topic::Merkle)).selection.focus, repaired);
 }
