@@ -34,7 +34,7 @@ pub struct Selection {
     pub focus: Option<Key>,
     /// The user's key, while Merkle has focused another one.
     pub(super) own_key: Option<Key>,
-    /// When the user chose the mode.
+    /// When the user last chose Gossip.
     pub entered: Moment,
     /// Whether the focused key has been typed since the last command.
     pub is_typed: bool,
@@ -57,6 +57,8 @@ pub struct Selection {
     pub tool: Option<Tool>,
     /// Whether the view or the diagram takes the stage, if the user has chosen.
     pub enlarged: Option<bool>,
+    /// Whether the user prefers the true ring to a magnified one.
+    pub is_to_scale: bool,
     /// Whether a click on the ring marks nodes and clients for a partition.
     pub cutting: bool,
     /// The open merge table.

@@ -42,6 +42,8 @@ pub enum Select {
     Traffic(Vec<String>),
     /// Gives the stage to the view or the diagram, or back to the ring.
     Enlarge(bool),
+    /// Shows the true ring, or lets it be magnified.
+    ToScale(bool),
     /// Highlights what a text refers to, or nothing.
     Light(Option<Pick>),
     /// Opens another tool, or closes it.
@@ -73,6 +75,7 @@ impl Session {
             Select::Fill(fills) => selection.fill_window(fills),
             Select::Traffic(fields) => selection.traffic = Some(fields),
             Select::Enlarge(is_large) => selection.enlarged = Some(is_large),
+            Select::ToScale(is_to_scale) => selection.is_to_scale = is_to_scale,
             Select::Light(lit) => selection.lit = lit,
             Select::Cutting(cutting) => selection.cutting = cutting,
             Select::Tool(None) => selection.tool = None,

@@ -221,6 +221,9 @@ pub(in crate::stage) fn paint_notes(
 ) {
     let (view, plan, inventory) = (scene.view, scene.plan, &placement.inventory);
     let (is_roomy, outage) = (plan.size.width > 500.0, placement.outage.as_ref());
+    if scene.is_brief && outage.is_some() {
+        return;
+    }
     let look = |state| Look {
         is_lane: spokes.are_ranges(),
         risk: outage.map(|_| Risk::Reduced),
