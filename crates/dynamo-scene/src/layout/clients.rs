@@ -42,7 +42,7 @@ pub(super) fn place(view: &View, plan: &mut Plan, limit: Detail) {
     for client in clients {
         let wanted = neighbours(view, plan, client);
         // The first client keeps the upper right corner, if it can show a value there.
-        let keeps_corner = wanted.is_empty() && plan.clients.is_empty() && plan.detail.has_values();
+        let keeps_corner = wanted.is_empty() && plan.clients.is_empty() && has_lanes;
         let least_near = match plan.sides.is_split() {
             true => Mini,
             false if keeps_corner => Compact,

@@ -26,6 +26,8 @@ use crate::phrases::members::standing;
 const LEVELS: [Detail; 9] = [Large, Small, Compact, Narrow, Letters, Mini, Tiny, Name, Number];
 /// The length of arc that a name needs, with room for an arrow beside it.
 const NAME_PITCH: f64 = 43.0;
+/// The length of arc that a name without its `n` needs.
+const NUMBER_PITCH: f64 = 38.0;
 /// The length of arc that a dot takes inside the ring, and its greatest diameter.
 const DOT: f64 = 9.0;
 /// The distance of the key's marker from the nodes on both sides.
@@ -56,7 +58,11 @@ impl Emphasis {
     /// The detail and the size of a node that has no tile.
     pub fn small_look(&self, node: NodeId) -> Option<(Detail, (f64, f64))> {
         let dot = (self.pitch * 0.75).min(DOT);
-        let look = if self.pitch >= NAME_PITCH { (Name, Name.size()) } else { (Dot, (dot, dot)) };
+        let look = match self.pitch {
+            NAME_PITCH.. => (Name, Name.size()),
+            NUMBER_PITCH.. => (Number, Number.size()),
+            _ => (Dot, (dot, dot)),
+        };
         self.small.contains(&node).then_some(look)
     }
 

@@ -86,6 +86,25 @@ fn a_sloppy_quorum_has_its_values_on_up_to_thirty_nodes() {
 }
 
 #[test]
+#[ignore = "slow"]
+fn a_partition_divides_a_magnified_ring_truthfully() {
+    for nodes in [7, 9, 13, 20, 30] {
+        for ring in RINGS.into_iter().chain(["strategy=1 tokens=32"]) {
+            let start = hinted(&format!("nodes={nodes} {ring}"), "basket");
+            let split = after(&start, Action::in_turn(Preset::Partition));
+            let end = after_all(&split, &["c2 put basket ef", "c1 put basket gh"]);
+            // On a phone, a striped ring has no room for any tile.
+            for size in
+                [LAPTOP, EMBED, WIDE].into_iter().chain(RINGS.contains(&ring).then_some(PHONE))
+            {
+                let picture = check_at(&end, &view(&end), size);
+                assert!(is_magnified(&picture) || size != PHONE);
+            }
+        }
+    }
+}
+
+#[test]
 fn the_true_ring_stays_where_it_has_values_or_positions_are_the_point() {
     let zones = r#"nodes=12 positions=even zones="east: n1-n6, west: n7-n12""#;
     let listed = r#"nodes=6 positions="n1: 1, n2: 5, n3: 9, n4: 30, n5: 60, n6: 70""#;
