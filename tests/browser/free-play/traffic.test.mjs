@@ -1,6 +1,7 @@
 // Live traffic, the health chart, and the same run with another setting.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
 import { button, card, clean, fits, moment, seek, settled, text } from "../helpers/page.mjs";
 
@@ -47,7 +48,8 @@ journey("traffic keeps playing through a crash, and shows all keys until one is 
   await chart(page).getByText(/^n\d down$/).last().waitFor();
   await button(page, "Pause").waitFor();
   assert.match(await cards(page), /\d+ keys/);
-  await page.locator(".stage .note").getByText(/^\d+ hints?$/).waitFor();
+  await page.locator(".stage .load").getByText(/\d+ hints?$|^■ \d+$/).first().waitFor();
+  await expect(page.locator(".stage .works")).toHaveCount(0);
   await page.locator('[data-id="stop.key.k2"]').dispatchEvent("click");
   await page.locator(".stage").getByText("1st replica").waitFor();
   await traffic.click();
