@@ -74,8 +74,8 @@ journey("the same run with a strict quorum shows what each mode costs", { hash: 
   await open(page, OUTAGE);
   await totals(page).getByRole("combobox", { name: "Same run with…" }).selectOption("strict quorum");
   await totals(page).getByRole("columnheader", { name: "strict quorum" }).waitFor();
-  assert.match((await cells(page, "Stale reads")).join(), /^[78](\.\d)?\s?% \(\d+\),none$/);
-  assert.match((await cells(page, "Failed requests")).join(), /,12\s?% \(\d+\)$/);
+  assert.match((await cells(page, "Stale reads")).join(), /^[78](\.\d)?\s?% \(\d+ of \d+\),none$/);
+  assert.match((await cells(page, "Failed requests")).join(), /,12\s?% \(\d+ of \d+\)$/);
   await button(page, "More about the chart").click();
   await totals(page).getByText("partition from 10 s to 15 s").waitFor();
   await clean(page);
