@@ -123,7 +123,9 @@ fn each_mode_works_with_what_the_others_have_left() {
 fn a_blocked_change_does_not_rest_on_gossip_that_spreads() {
     for fault in ["crash n3", "partition n3 from n1 n2 n4 n5"] {
         let blocked = played(&[fault, "replicas 4"], Topic::OneKey);
-        assert_eq!(caption(&blocked), "Gossip cannot reach n3, so the change waits.");
+        let caption = caption(&blocked);
+        assert!(caption.starts_with("The change to N = 4 waits for n3, which is "), "{caption}");
+        assert!(caption.ends_with("This implementation needs every member."), "{caption}");
     }
 }
 

@@ -1,6 +1,7 @@
 //! The ring in a few sentences, for screen readers.
 
 use dynamo_core::NodeId;
+use dynamo_scene::condition::NodeFault;
 use dynamo_scene::replicas::rows;
 use dynamo_session::selection::Mode;
 use dynamo_session::shown::Shown;
@@ -12,7 +13,7 @@ use crate::kit::text::text;
 pub fn summary(shown: &Shown) -> String {
     let view = &shown.view;
     let names = |nodes: Vec<NodeId>| nodes.into_iter().map(|it| view.name(it)).join(", ");
-    let down = names(view.nodes.iter().filter(|it| !it.1.is_up()).map(|it| *it.0).collect());
+    let down = names(NodeFault::Down.nodes(view));
     let mut said = format!("A ring of {}", view.ring.members().len());
     said += &if down.is_empty() { ", all up.".into() } else { format!(", with {down} down.") };
     if !view.links.cuts.is_empty() {

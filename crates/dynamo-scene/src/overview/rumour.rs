@@ -9,6 +9,7 @@ use dynamo_sim::{EventId, Moment, Time, Trace, View};
 
 use super::chronicle::{Chronicle, Step, Suspicion, is_among, last_sent};
 use super::hop::Hop;
+use crate::condition::{departed, has_departed};
 use crate::gossip::{self, Spread};
 use crate::wait::Wait;
 
@@ -77,7 +78,13 @@ impl Rumour {
         let past = &chronicle.suspicions;
         let past = &past[..past.partition_point(|it| is_among(it.id, events))];
         let selected = selected.filter(|it| view.nodes.contains_key(it));
-        let change = gossip::latest(view).filter(|_| selected.is_none()).map(|spread| {
+        let former = departed(view);
+        let change = gossip::latest(view).filter(|_| selected.is_none()).map(|mut spread| {
+            // A node that left earlier may still gossip, but nothing depends on what it knows.
+            let counts =
+                |node: &NodeId| !former.contains(node) || spread.change.node() == Some(*node);
+            spread.informed.retain(counts);
+            spread.uninformed.retain(counts);
             let told = chronicle
                 .steps(spread.stamp, events)
                 .filter(|it| matches!(it.1, Step::Learned { .. }));
@@ -100,8 +107,9 @@ impl Rumour {
         };
         let failure = past
             .iter()
-            .rfind(|it| it.is_down && is_news(it.about))
+            .rfind(|it| it.is_down && is_news(it.about) && !former.contains(&it.about))
             .filter(|it| !is_side_effect(it));
+
         match (selected, change, failure) {
             (Some(node), ..) => health(trace, view, past, node),
             // A failure is part of the story of a change that it may be holding up.
@@ -128,6 +136,19 @@ impl Rumour {
         }
     }
 
+    /// Whether a node is its subject, or among those that it counts.
+    pub fn includes(&self, node: NodeId) -> bool {
+        match self {
+            Rumour::Nothing => false,
+            Rumour::Change(spread, ..) => {
+                spread.informed.contains(&node) || spread.uninformed.contains(&node)
+            }
+            Rumour::Health(about, beliefs) => {
+                *about == node || beliefs.iter().any(|it| it.by == node)
+            }
+        }
+    }
+
     /// Whether a timer decides what a node believes about the subject.
     pub fn depends_on(&self, wait: &Wait) -> bool {
         !wait.is_for_hint()
@@ -140,7 +161,8 @@ fn open_hops(chronicle: &Chronicle, view: &View, spread: &Spread) -> Vec<Hop> {
         let is_blocked =
             || hop.is_lost && hop.end <= view.moment && !are_connected(view, hop.from, hop.to);
         hop.stamp == spread.stamp
-            && (!hop.is_lost || spread.uninformed.contains(&hop.to))
+            && (spread.uninformed.contains(&hop.to)
+                || !hop.is_lost && spread.informed.contains(&hop.to))
             && (hop.is_in_flight(view.moment) || is_blocked())
     };
     chronicle.hops().iter().filter(is_open).copied().collect()
@@ -152,7 +174,10 @@ fn health(trace: &Trace, view: &View, past: &[Suspicion], about: NodeId) -> Rumo
     // A response from before a crash says nothing about the present.
     let crash = past.iter().rfind(|it| it.by == about && it.about == about).map(|it| it.id);
     let answered = request.filter(|it| Some(it.event) > crash).and_then(|it| it.coordinator);
-    let others = view.nodes.iter().filter(|(node, it)| **node != about && it.is_up());
+    let others = view
+        .nodes
+        .iter()
+        .filter(|(node, it)| **node != about && it.is_up() && !has_departed(view, **node));
     let beliefs = others.map(|(&by, state)| {
         // Its own crash makes a node forget what it believed.
         let last = past.iter().rfind(|it| it.by == by && (it.about == about || it.about == by));

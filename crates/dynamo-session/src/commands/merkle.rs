@@ -1,13 +1,14 @@
 //! The experiment of the Merkle mode: store many keys, let a replica fall behind, and compare trees.
 
-use dynamo_core::collections::Map;
+use dynamo_core::collections::{Map, sorted};
 use dynamo_core::merkle::FAN_OUT;
 use dynamo_core::{
     ClientId, Config, Key, Knob, MessageKind, NodeId, Partition, RequestId, Strategy, Strictness,
     Value,
 };
+use dynamo_scene::condition::Copies;
 use dynamo_scene::network::reaches;
-use dynamo_scene::overview::{Spoke, State};
+use dynamo_scene::overview::Spoke;
 use dynamo_sim::script::{
     ContextChoice, MessageFault, MessageRef, OperationCommand, OperationKind, Setting,
 };
@@ -53,9 +54,14 @@ pub struct Pair {
 impl Pair {
     /// Whether the replica that is behind has all versions that the other one has.
     pub(crate) fn is_in_sync(&self, view: &View) -> bool {
-        let stored = |node| view.nodes.get(node)?.replica(&self.key);
-        stored(&self.ahead)
-            .is_none_or(|theirs| stored(&self.behind).is_some_and(|own| own.includes(theirs)))
+        !Copies::of(view, &self.key).is_ahead(self.ahead, self.behind)
+    }
+
+    /// The two nodes whose trees a repair compares first. It takes its peers in the order of their IDs.
+    pub(crate) fn first_compared(&self, view: &View) -> [NodeId; 2] {
+        let mut peers = sorted(view.primaries(&self.key)).into_iter();
+        let first = peers.find(|it| *it != self.behind && are_connected(view, self.behind, *it));
+        [self.behind, first.unwrap_or(self.ahead)]
     }
 
     /// What has to happen before the two can compare their trees.
@@ -271,17 +277,12 @@ fn connected_pair(view: &View, key: &Key) -> Option<Pair> {
 
 /// Two primary replicas that differ in a key, connected ones if possible.
 fn difference(view: &View, spoke: &Spoke) -> Option<Pair> {
-    let key = &spoke.key;
-    let stored = |node: NodeId| view.nodes.get(&node)?.replica(key);
-    let mut found = None;
-    for dot in &spoke.dots {
-        if !matches!(dot.state, State::Stale | State::Missing | State::Sibling) {
-            continue;
-        }
-        let (behind, primaries) = (dot.node, view.primaries(key));
-        let lacks = |theirs| stored(behind).is_none_or(|own| !own.includes(theirs));
-        for &ahead in &primaries {
-            if primaries.contains(&behind) && stored(ahead).is_some_and(lacks) {
+    let (key, mut found) = (&spoke.key, None);
+    for behind in spoke.dots.iter().filter(|dot| dot.is_behind).map(|dot| dot.node) {
+        let copies = Copies::of(view, key);
+        // A repair takes its peers in this order, so it shows the same pair.
+        for ahead in sorted(view.primaries(key)) {
+            if copies.is_ahead(ahead, behind) {
                 found = Some(Pair { key: key.clone(), behind, ahead });
                 if are_connected(view, behind, ahead) {
                     return found;

@@ -39,6 +39,9 @@ impl Session {
             MerkleStep::Periodic => (experiment.periodic_switch(), experiment.difference),
         };
         self.submit_all(vec![commands])?;
+        if step == MerkleStep::MissWrite {
+            self.name_change("Miss a write");
+        }
         let Some(pair) = pair else { return Ok(()) };
         match step {
             MerkleStep::MissWrite => self.play_past_suspicion(),

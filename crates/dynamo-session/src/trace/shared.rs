@@ -7,9 +7,11 @@ use dynamo_check::audit::Audit;
 use dynamo_check::audit::health::Health;
 use dynamo_core::{ClientId, Duration, Key};
 use dynamo_scene::Pick;
+use dynamo_scene::condition::Copies;
 use dynamo_scene::exchange::Exchange;
 use dynamo_scene::overview::{Mode, Overview, Placement, Rumour};
-use dynamo_scene::steps::{self, Caption, Kind, Repair};
+use dynamo_scene::steps::obstacles::one_sided;
+use dynamo_scene::steps::{self, Caption, Ending, Kind, Repair};
 use dynamo_sim::history::admission::Admission;
 use dynamo_sim::trace::{EVENT_WORK, Refused};
 use dynamo_sim::world::{MAX_RECORDS, MAX_WORK};
@@ -187,6 +189,13 @@ impl SharedRun {
         self.placement.borrow()
     }
 
+    /// What the cluster stores of a key in a view of this run.
+    pub fn copies<'a>(&self, view: &'a View, key: &'a Key) -> Copies<'a> {
+        let mut copies = Copies::of(view, key);
+        copies.find_erased(&self.index.chronicle.tombstones);
+        copies
+    }
+
     /// Why the simulator would refuse one of these commands for the cluster at a moment.
     pub fn refusal(&self, at: Moment, commands: &[Command]) -> Option<Refused> {
         let (changes, now) = (&self.index.cluster_changes, self.events_at(at));
@@ -248,9 +257,19 @@ impl SharedRun {
         // The state does not show a command until it has had its effect.
         let step = self.index.steps.resting(view.moment).filter(|it| held == Some(it.record));
         let is_request = mode == Mode::Keys && step.is_some_and(|it| it.kind == Kind::Command);
-        if !is_request && !caption.as_ref().is_some_and(|it| it.is_narrated) {
-            self.with_overview(mode, view, pick, viewer, &mut |it| {
-                text = it.and_then(|it| steps::state(view, it));
+        // Nor does it show how a repair has ended.
+        let ending = caption.as_ref().and_then(|caption| self.index.steps.ending(caption.id));
+        let workload = self.index.loads.at(view.moment);
+        let is_result = mode == Mode::Keys
+            && workload.is_none()
+            && ending.is_some_and(Ending::is_of_manual_repair);
+        if !is_request && !is_result && !caption.as_ref().is_some_and(|it| it.is_narrated) {
+            self.with_overview(mode, view, pick, viewer, &mut |overview| {
+                let Some(overview) = overview else { return };
+                let routing = workload
+                    .as_ref()
+                    .and_then(|load| one_sided(&self.get().script().setup, view, load));
+                text = steps::state(view, overview, routing.as_deref());
             });
         }
         text.or(caption.map(|it| it.text))

@@ -63,6 +63,13 @@ pub fn first_clicks(session: &Session) -> Session {
     let compared = steps(&missed, &[Compare]);
     let (search, headline) = shown(&compared, Scope::Cluster);
     assert!(headline.starts_with("1 stale key in "), "{headline}");
+    let keys: usize = search.levels[0].cells.iter().map(|(keys, _)| keys.len()).sum();
+    assert!(headline.contains(&format!(" in {keys}, ")), "{headline} over {keys} keys");
+    assert_eq!(before.nodes, search.nodes);
+    // A replica that was behind already is shown until then.
+    let (first, _) = shown(&session, Scope::Cluster);
+    assert!(first.differs() || first.nodes == search.nodes);
+    assert_eq!(missed.reduce(Action::Undo).notice.unwrap().text, "Undone: Miss a write.");
     assert!(search.levels.len() >= 2 && search.key == before.key);
     assert!(2 * search.exchange.unwrap().bytes() < search.bytes);
     assert!(are_equal(&compared, before.nodes));
@@ -93,7 +100,7 @@ fn a_wipe_is_found_from_any_key_and_everything_is_copied() {
     assert_eq!(headline, format!("All {} keys had to be copied", search.stale.len()));
     assert!(search.exchange.unwrap().bytes() > search.bytes);
     let restored = view(&repaired).nodes[&NodeId(3)].disk.len();
-    assert!(caption(&repaired).ends_with(&format!("n3 repaired {restored} keys.")));
+    assert!(driver::caption(&repaired).ends_with(&format!(": {restored} keys repaired in all.")));
     let (_, again) = shown(&steps(&repaired, &[Compare]), Scope::Cluster);
     assert!(again.contains("keys equal, checked with"), "{again}");
 }
@@ -183,4 +190,26 @@ fn the_ring_has_the_repaired_key_until_another_mode_is_chosen() {
     let left = missed.reduce(Select::Topic(Topic::OneKey));
     assert_eq!(left.selection.focus, Some(key()));
     assert_eq!(left.reduce(Select::Topic(Topic::Merkle)).selection.focus, repaired);
+}
+
+#[test]
+fn only_what_reaches_a_disk_is_shown_as_repaired() {
+    let full = played(&["c1 put basket milk", "wipe n3", "restart n3", "fill n3"], Topic::Merkle);
+    let overlapping = opened(
+        "setup nodes=3 anti-entropy=500ms\nworkload rate=100 reads=0 keys=300 skew=0 length=2s\nwipe n2\nrestart n2",
+    );
+    let overlapping = crate::integration::status::walks::later(&overlapping, 9);
+    assert!(
+        driver::caption(&overlapping.reduce(Select::Mode(Mode::Key))).contains("135 keys on n2")
+    );
+    for (session, start, absent) in [
+        (steps(&full, &[Compare]), "Not repaired: n3’s disk is full", ". repaired"),
+        (overlapping, "All ", "equal"),
+    ] {
+        let (sight, (search, _)) =
+            (Sight::of(&session, session.playhead()), shown(&session, Scope::Cluster));
+        let (_, text) =
+            search.described(sight.run.get().trace(), &sight.view, sight.events, (800.0, 500.0));
+        assert!(text.starts_with(start) && !text.contains(absent), "{text}");
+    }
 }
