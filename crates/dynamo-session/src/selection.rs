@@ -16,14 +16,13 @@ use dynamo_scene::Pick;
 pub use dynamo_scene::overview::Mode;
 use dynamo_scene::steps::Step;
 use dynamo_sim::Moment;
-use dynamo_sim::explain::Question;
 
 use crate::merge::{Draft, Merging};
 use crate::selection::look::Look;
 use crate::selection::panel::{Inspection, Panel};
 use crate::selection::tab::Tab;
 use crate::selection::tool::Tool;
-use crate::trace::shared::{SharedRun, Viewer};
+use crate::trace::shared::Viewer;
 
 /// What is selected, highlighted and open.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -49,8 +48,8 @@ pub struct Selection {
     pub lit: Option<Pick>,
     /// The node whose local view the ring shows. Without one, it shows the actual state.
     pub eyes: Option<NodeId>,
-    /// The question that the open explanation answers.
-    pub why: Option<Question>,
+    /// What the open explanation answers.
+    pub why: Option<why::Asked>,
     /// The live view that the user, a lesson or a link has chosen.
     pub view: Option<Tab>,
     /// The open tool, even if it is covered; see [`Selection::panel`].
@@ -59,6 +58,8 @@ pub struct Selection {
     pub enlarged: Option<bool>,
     /// Whether the user prefers the true ring to a magnified one.
     pub is_to_scale: bool,
+    /// Whether the user has moved a wide tool from the stage to the side.
+    pub is_tool_shrunk: bool,
     /// Whether a click on the ring marks nodes and clients for a partition.
     pub cutting: bool,
     /// The open merge table.
@@ -74,8 +75,6 @@ pub struct Selection {
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(super) struct BeforeWhy {
     pub moment: Moment,
-    /// The moment of the explanation's step that was chosen last.
-    pub explained: Moment,
     pub mode: Mode,
     pub was_live: bool,
 }
@@ -126,10 +125,9 @@ impl Selection {
     }
 
     /// Opens an explanation in One key, the only mode that draws the messages of a request.
-    pub(super) fn ask_why(&mut self, run: &SharedRun, question: Question, before: BeforeWhy) {
+    pub(super) fn ask_why(&mut self, asked: why::Asked, before: BeforeWhy) {
         self.show_mode(Mode::Key);
-        self.focus = why::workload_key(run, &question).or(self.focus.take());
-        (self.why, self.before_why) = (Some(question), before);
+        (self.why, self.before_why) = (Some(asked), before);
     }
 
     /// What All keys and Gossip need to know of it.

@@ -178,21 +178,25 @@ impl Shown {
         if zones.len() > 1 { zones } else { Vec::new() }
     }
 
+    /// Whether the card has an explanation, which is also the inspector of a request.
+    pub fn is_explained(&self) -> bool {
+        self.why.is_some() || matches!(self.pick, Some(Pick::Request(_)))
+    }
+
     /// The events of the open explanation, with their step numbers.
     pub fn because(&self) -> &[(EventId, Option<usize>)] {
         self.why.as_ref().map_or(&[], |why| &why.events)
     }
 
     /// The step of the open explanation whose picture this is.
-    pub fn reason(&self) -> Option<&Reason> {
-        self.why.as_ref()?.reasons.iter().find(|it| it.moment == self.view.moment)
+    pub fn reason(&self) -> Option<Reason> {
+        self.why.as_ref()?.picture(self.view.moment)
     }
 
     /// The quorums that an explanation or a lesson's step outlines.
     pub fn quorums(&self) -> Option<Quorums> {
         if self.why.is_some() {
-            return Some(self.reason()?.quorums.clone())
-                .filter(|quorums| *quorums != Quorums::default());
+            return Some(self.reason()?.quorums).filter(|quorums| *quorums != Quorums::default());
         }
         let key = self.focus.as_ref().filter(|_| self.step_view.shows_quorums)?;
         let put = *self.view.minted.get(key)?.last()?;

@@ -63,7 +63,7 @@ pub fn Captions(
 }
 
 fn sentence(shown: &Shown, held: Option<EventId>) -> Option<String> {
-    let explained = shown.reason().and_then(|it| it.caption.clone());
+    let explained = shown.reason().and_then(|it| it.caption);
     explained.or_else(|| {
         shown.run.caption_in(
             shown.mode,

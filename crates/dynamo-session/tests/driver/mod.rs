@@ -6,6 +6,7 @@ pub mod first_clicks;
 pub mod recording;
 pub mod runs;
 pub mod shapes;
+pub mod why;
 
 use std::rc::Rc;
 
