@@ -77,7 +77,7 @@ impl Board {
             labels::paint_coordinator(scene, tile, &mut room, labels);
         }
         scale::paint_switch(scene, &mut room, labels);
-        scale::paint_tags(scene, tiles, &mut room, labels);
+        scale::paint_tags(scene, trail, tiles, &mut room, labels);
         held::paint(scene, &mut room, labels);
         overlap::paint_labels(scene, tiles, &mut room, labels);
         let mut line = plan.line.unwrap_or_default();

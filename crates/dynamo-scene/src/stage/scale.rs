@@ -10,6 +10,7 @@ use dynamo_words as say;
 use super::parts::room::{Room, edges, inward, touching};
 use super::parts::scene::Scene;
 use super::parts::text::{REGULAR, SMALLEST, centred, starting, text_width};
+use super::parts::trail::Trail;
 use super::tiles::content::{State, Style};
 use super::tiles::tile::Tile;
 use crate::layout::area::Area;
@@ -146,7 +147,7 @@ enum Part {
 }
 
 /// The part that a small node plays, and the words of its tag.
-fn tag(scene: &Scene<'_>, tile: &Tile) -> Option<(Part, String)> {
+fn tag(scene: &Scene<'_>, trail: &Trail, tile: &Tile) -> Option<(Part, String)> {
     let content = &tile.content;
     let role = content.roles.iter().find(|role| role.name != "subtitle");
     let fault = content
@@ -155,14 +156,16 @@ fn tag(scene: &Scene<'_>, tile: &Tile) -> Option<(Part, String)> {
         .find(|note| matches!(note.style, Style::Fault | Style::Sign(SignKind::Machine)));
     // A name has the word for its fault beside it anyway.
     let fault = fault.filter(|_| tile.detail == Detail::Dot);
+    // A caption names the sender of a forward or a handoff, although it stores nothing.
+    let has_sent = matches!(content.pick, Pick::Node(node)
+        if !scene.is_fast && trail.hops.iter().any(|hop| hop.name.from == node.into()));
+    let is_involved = has_sent || role.is_some() || scene.is_picked(&content.pick);
     let (part, note) = match content.groups[..] {
         _ if content.footer.is_some() => (Part::Coordinator, role),
         [_, ..] => (Part::Holder, role.filter(|_| content.state == State::Down)),
         _ if content.state == State::Down => (Part::Faulty, role),
         _ if fault.is_some() => (Part::Faulty, fault),
-        _ if tile.detail == Detail::Dot && (role.is_some() || scene.is_picked(&content.pick)) => {
-            (Part::Other, role)
-        }
+        _ if tile.detail == Detail::Dot && is_involved => (Part::Other, role),
         _ => return None,
     };
     let mut words: Vec<&str> = Vec::new();
@@ -178,6 +181,7 @@ fn tag(scene: &Scene<'_>, tile: &Tile) -> Option<(Part, String)> {
 /// Draws a tag beside the small nodes that matter most. The nodes themselves stay where they are.
 pub(super) fn paint_tags(
     scene: &Scene<'_>,
+    trail: &Trail,
     tiles: &[Tile],
     room: &mut Room<'_>,
     items: &mut Vec<Item>,
@@ -186,7 +190,7 @@ pub(super) fn paint_tags(
     let small = tiles.iter().filter(
         |tile| matches!(tile.content.pick, Pick::Node(node) if plan.emphasis.small.contains(&node)),
     );
-    let tags: Vec<_> = small.filter_map(|tile| Some((tile, tag(scene, tile)?))).collect();
+    let tags: Vec<_> = small.filter_map(|tile| Some((tile, tag(scene, trail, tile)?))).collect();
     let parts = [Part::Coordinator, Part::Holder, Part::Faulty, Part::Other].into_iter();
     let ordered =
         parts.flat_map(|wanted| tags.iter().filter(move |(_, (part, _))| *part == wanted));

@@ -36,14 +36,16 @@ impl Scope {
             Scope::Cluster => {
                 // Whoever reads the repaired key still wants to see how it was found.
                 let command = past.iter().rfind(|id| !is_get(sight, **id));
-                // Of one node's searches in a row, playback gives its time to the first.
+                // Of one node's searches in a row, playback gives its time to one.
                 let recent = past_repairs(sight).iter().rev().take_while(|repair| {
                     command < Some(&repair.id)
                         && last.is_some_and(|last| {
                             last.nodes[0] == repair.nodes[0] || overlaps(sight, repair, &last)
                         })
                 });
-                command.and_then(|id| manual(sight, *id, later.first())).or(recent.last().copied())
+                let recent = &past_repairs(sight)[past_repairs(sight).len() - recent.count()..];
+                let manual = command.and_then(|id| manual(sight, *id, later.first()));
+                manual.or_else(|| sight.run.drawn_search(recent, sight.focus.as_ref()))
             }
             Scope::Key if focused_pair(sight).is_some_and(|(_, differs)| differs) => {
                 last.filter(|repair| past.last() < Some(&repair.id))
@@ -136,7 +138,8 @@ fn focused_pair(sight: &Sight) -> Option<([NodeId; 2], bool)> {
     Some(([first, *other.unwrap_or(&second)], other.is_some()))
 }
 
-/// If a command is `repair`, its first exchange that finds a difference, or else its first one.
+/// If a command is `repair`, an exchange that finds a difference, or else any. It prefers one
+/// about the focused key.
 fn manual(sight: &Sight, command: EventId, next: Option<&EventId>) -> Option<Repair> {
     let (run, index) = (sight.run.get(), sight.run.index());
     let TraceEvent::CommandApplied { command: Command::Repair(by), .. } =
@@ -158,5 +161,12 @@ fn manual(sight: &Sight, command: EventId, next: Option<&EventId>) -> Option<Rep
         })
     });
     let found = index.steps.repairs().iter().copied().filter(|repair| follows(&repair.id));
-    found.chain(begun).find(|exchange| exchange.nodes[0] == by)
+    let is_own = |exchange: &Repair| exchange.nodes[0] == by;
+    let (found, key) = (found.filter(is_own).collect::<Vec<_>>(), sight.focus.as_ref());
+    sight.run.drawn_search(&found, key).or_else(|| {
+        // With virtual nodes, most peers share only other ranges.
+        let primaries = key.map(|key| sight.view.primaries(key)).unwrap_or_default();
+        let mut own = begun.filter(is_own);
+        own.clone().find(|exchange| primaries.contains(&exchange.nodes[1])).or_else(|| own.next())
+    })
 }

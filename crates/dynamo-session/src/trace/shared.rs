@@ -294,6 +294,17 @@ impl SharedRun {
             .find(|exchange| exchange.by == repair.nodes[0])
     }
 
+    /// The search that repairs a key, or else the first. Playback and the Merkle view both show it.
+    pub fn drawn_search(&self, searches: &[Repair], key: Option<&Key>) -> Option<Repair> {
+        let run = self.get();
+        let repairs_key = |search: &&Repair| {
+            let sent = self.exchange(search).into_iter().flat_map(|exchange| exchange.sent);
+            let mut keys = sent.filter_map(|sent| run.trace().message(sent.event)?.1.key());
+            keys.any(|repaired| Some(repaired) == key)
+        };
+        searches.iter().find(repairs_key).or(searches.first()).copied()
+    }
+
     /// The log row of a record.
     pub fn row_of(&self, id: EventId) -> Option<LogRow> {
         self.index.row(self.get().trace(), id)

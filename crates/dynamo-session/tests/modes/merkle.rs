@@ -213,3 +213,15 @@ fn only_what_reaches_a_disk_is_shown_as_repaired() {
         assert!(text.starts_with(start) && !text.contains(absent), "{text}");
     }
 }
+
+#[test]
+fn on_a_large_cluster_the_compared_pair_is_the_one_that_was_shown() {
+    let start = driver::with_setup("nodes=10 strategy=1 tokens=8 exchange-every=never");
+    let puts = ["c1 put pet dog", "c1 put city Oslo", "c1 put user ada", "c1 put cart tea"];
+    let stored = driver::after_all(&start, &puts).reduce(Select::Topic(Topic::Merkle));
+    for before in [steps(&stored, &[Wipe]), stored] {
+        let (asked, _) = shown(&before, Scope::Cluster);
+        let (answered, _) = shown(&steps(&before, &[Compare]), Scope::Cluster);
+        assert_eq!((asked.nodes, asked.key), (answered.nodes, answered.key));
+    }
+}

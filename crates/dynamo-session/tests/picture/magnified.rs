@@ -274,3 +274,10 @@ fn an_outage_beside_a_chart_has_only_its_headline() {
     assert!(texts(false).len() > 5 && !texts(true).is_empty());
     assert!(texts(true).iter().all(|id| id.starts_with("legend.risk")), "{:?}", texts(true));
 }
+
+#[test]
+fn a_dot_at_the_start_of_an_arrow_is_named() {
+    let start = with_setup("nodes=30 positions=even");
+    let forwarded = after_all(&start, &["c1 put basket ab via n20"]);
+    assert!(text(&draw(&sight(&forwarded), LAPTOP), "tag.node.n20.word").starts_with("n20"));
+}

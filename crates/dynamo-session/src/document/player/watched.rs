@@ -27,13 +27,12 @@ pub(crate) struct Watched {
 }
 
 impl Watched {
-    /// In a prepared run, the Merkle view follows the focused key.
-    pub fn of(selection: &Selection, is_prepared: bool) -> Watched {
+    pub fn of(selection: &Selection) -> Watched {
         let (mode, has_trees) = (selection.mode, selection.view == Some(Tab::Merkle));
         Watched {
             mode,
             has_trees,
-            key: selection.focus.clone().filter(|_| has_trees && is_prepared),
+            key: selection.focus.clone().filter(|_| has_trees),
             pick: selection.pick.clone().filter(|_| mode == Mode::Gossip),
             client: selection.client.filter(|_| mode == Mode::Keys),
             entered: if mode == Mode::Gossip { selection.entered } else { Moment::default() },
