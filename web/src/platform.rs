@@ -9,6 +9,5 @@ pub mod progress;
 pub mod random;
 pub mod shortcuts;
 pub mod skip;
-pub mod stage_room;
 pub mod storage;
 pub mod theme;

@@ -18,7 +18,6 @@ mod lecture;
 mod lesson;
 mod loading;
 mod merge;
-mod modes;
 mod open;
 mod plans;
 mod playback;

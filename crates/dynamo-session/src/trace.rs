@@ -13,4 +13,3 @@ pub mod search;
 pub mod shared;
 pub mod stops;
 pub mod timeouts;
-pub mod walkthrough;

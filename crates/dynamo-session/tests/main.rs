@@ -38,5 +38,4 @@ mod story;
 mod textbook;
 mod tour;
 mod turns;
-mod why;
 mod work;

@@ -5,7 +5,8 @@ mod key;
 mod layout;
 pub(super) mod message;
 mod node;
-pub(super) mod operations;
+mod operations;
+pub(crate) mod request;
 
 use dynamo_scene::Pick;
 
@@ -24,8 +25,7 @@ pub fn Inspector(props: &PanelProps) -> Html {
         Pick::Node(id) => node::inspect(shown, dispatch, id, &open),
         Pick::Key(of) => key::inspect(shown, dispatch, &of),
         Pick::Client(id) => client::inspect(shown, dispatch, id),
-        // It has the same panel as "Why?".
-        Pick::Request(_) => Html::default(),
+        Pick::Request(id) => request::inspect(shown, dispatch, id),
         Pick::Message(id) => message::inspect(shown, dispatch, id),
     };
     html! {

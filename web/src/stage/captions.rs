@@ -63,13 +63,13 @@ pub fn Captions(
 }
 
 fn sentence(shown: &Shown, held: Option<EventId>) -> Option<String> {
-    let explained = shown.reason().and_then(|it| it.caption);
+    let explained = shown.reason().and_then(|it| it.caption.clone());
     explained.or_else(|| {
         shown.run.caption_in(
             shown.mode,
             &shown.view,
             shown.pick.as_ref(),
-            shown.viewer(),
+            shown.client,
             held,
             shown.focus.as_ref(),
         )

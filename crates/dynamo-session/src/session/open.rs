@@ -86,11 +86,7 @@ impl Session {
             Navigate::PlayExample(example) => self.play_example(example)?,
             Navigate::Study(study, step) => self.open_lesson(*study, step),
             Navigate::NewRun(setup) => self.begin(*setup),
-            Navigate::Reset => {
-                let topic = self.selection.topic();
-                self.reset();
-                self.show_topic(topic);
-            }
+            Navigate::Reset => self.reset(),
             Navigate::FreePlay => self.return_to_own(),
             Navigate::Revisit(handle) => self.revisit(handle),
             Navigate::EndTrial => self.end_trial(),
