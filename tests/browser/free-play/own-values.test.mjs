@@ -44,3 +44,12 @@ journey("a weak quorum says so, and a fresh get leads to a stale one", LAPTOP, a
   await expect(answer(page)).toContainText("Stale read");
   await expect(offer).toHaveCount(0);
 });
+
+journey("after Merkle has chosen a key of its own, the form and the ring have the same key", LAPTOP, async ({ page }) => {
+  await put(page, { value: "dog" });
+  await put(page, { client: "c2", value: "cat" });
+  await mode(page, "Merkle");
+  for (const name of ["Add keys", "Miss a write", "Compare trees"]) await perform(page, name);
+  await mode(page, "One key");
+  await expect(page.locator(".stage-field")).toContainText(`MD5(${await page.locator("#put-key").inputValue()})`);
+});

@@ -23,7 +23,7 @@ use target::Known;
 use value::use_value;
 
 use crate::kit::fields::on_submit;
-use crate::kit::hooks::focus_first;
+use crate::kit::hooks::{find, focus_first};
 use crate::kit::pane::pane;
 use crate::kit::prelude::*;
 use crate::kit::tag;
@@ -119,8 +119,8 @@ pub fn Write(props: &WriteProps) -> Html {
         let (form, shown) = (form.clone(), shown.clone());
         let is_playing = dispatch.session().player.is_playing();
         move |_| {
-            // A later stage of an action moves the focus, too, perhaps while the user types the next key.
-            if !is_playing {
+            // Playback moves the focus, too, perhaps while the user types the next key.
+            if !is_playing || find("#put-key:focus").is_none() {
                 form.set(OperationForm { key: first_form(&shown).key, ..(*form).clone() });
             }
         }
