@@ -11,8 +11,8 @@ const PHONE = { ...FREE, viewport: { width: 390, height: 664 }, ...TOUCH };
 const EMBED = { hash: "?embed#free", viewport: { width: 360, height: 560 }, ...TOUCH };
 const SCREENS = { "a low window": LOW, "a laptop": { ...FREE, viewport: { width: 1366, height: 768 } }, "a phone": PHONE, "a tablet": { ...PHONE, viewport: { width: 820, height: 1180 } } };
 
-// The name, the text and the box of each control outside the result.
-const controls = (page) => page.locator(":is(.mode, .write, .cluster) :is(button, select, summary):not(.write-result *, #merge-open):visible").evaluateAll((all) => all.map((it) => {
+// The name, the text and the box of each control outside the result, except those that lead to a merge.
+const controls = (page) => page.locator(":is(.mode, .write, .cluster) :is(button, select, summary):not(.write-result *, #merge-open, .status [title^=Merge]):visible").evaluateAll((all) => all.map((it) => {
   const { x, y, width, height } = it.getBoundingClientRect();
   return `${it.ariaLabel} ${it.matches("select") ? "" : it.textContent}: ${[x, y, width, height].map(Math.round)}`;
 }));

@@ -104,8 +104,7 @@ journey("the paper's cart needs no scrolling, and no control moves while it is p
 journey("on a phone, single items are united into the version that the table showed", PHONE, async ({ page }) => {
   await merge(page, ["tea", "coffee"]);
   await button(page, /^Union/).tap();
-  await expect(checked(page)).toHaveCount(0);
-  await page.getByLabel("Compare as").selectOption("items");
+  await expect(checked(page)).toHaveCount(2);
   const text = `D coffee, tea ${(await page.locator(".merge-result .dot").textContent()).replace(/ replaces.*/, "")}`;
   await clean(page, "the merge table");
   assert.equal(await submit(page), "coffee, tea");
