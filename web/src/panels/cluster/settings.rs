@@ -1,6 +1,7 @@
 //! The group with N, R and W.
 
 use dynamo_core::{Key, Quorum, Strictness, Versioning};
+use dynamo_lab::risks::Answers;
 use dynamo_session::commands::offers::{self, obstacle};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::tool::Tool;
@@ -23,6 +24,8 @@ pub struct Settings {
     /// The highest R or W.
     most: u8,
     is_sloppy: bool,
+    /// Whether R + W ≤ N, in a cluster for which that decides whether quorums overlap.
+    is_weak: bool,
     /// Whether last write wins is on, if it can be switched.
     is_lww: Option<bool>,
 }
@@ -32,8 +35,10 @@ impl Settings {
         let (shown, view) = (&props.shown, &props.shown.view);
         let (settings, quorum) = (&view.settings, view.quorum());
         let [_, most] = offers::quorum_limits(view);
+        let is_covered = || Answers::of(&shown.run.get().script().setup, view).is_some();
         Settings {
             quorum,
+            is_weak: quorum.r() + quorum.w() <= quorum.n() && is_covered(),
             replicas: Replicas::of(shown, key),
             most,
             is_sloppy: matches!(settings.strictness, Strictness::Sloppy | Strictness::Primaries(_)),
@@ -46,12 +51,12 @@ impl Settings {
             let dispatch = dispatch.clone();
             Callback::from(move |action| dispatch.dispatch(action))
         };
-        let ((n, r, w), most) = (self.quorum.into(), self.most);
+        let ((_, r, w), most) = (self.quorum.into(), self.most);
         let set = send.reform(|setting| Action::in_turn(Command::Set(setting)));
         let mode =
             |is_on| Setting::Mode(if is_on { Strictness::Sloppy } else { Strictness::Strict });
         let risks = dispatch.callback::<MouseEvent>(Select::Tool(Some(Tool::Risks)));
-        let risks = if r + w <= n && dispatch.session().has_shortcuts() {
+        let risks = if self.is_weak && dispatch.session().has_shortcuts() {
             tag::button("link is-warning", "Reads can be stale", risks)
         } else {
             tag::button("link", Tool::Risks.name(), risks)
