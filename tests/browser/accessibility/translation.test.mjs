@@ -31,6 +31,11 @@ for (const [index, [name, hash, presses, wanted]] of WALKS.entries()) {
     const plain = await openTab(browser, origin);
     await fixFrames(plain.context, FAST);
     await opened(plain.page, url);
+    // A press during the opening would only skip it, and the two tabs would be a step apart.
+    for (const tab of [page, plain.page]) {
+      await settled(tab);
+      await tab.locator(".is-play", { hasText: "Pause" }).waitFor({ state: "detached" });
+    }
     await translate(page, { reorders });
     const read = async (it) => {
       const text = (await translated(it.locator(".page").first())).toUpperCase();
