@@ -177,7 +177,7 @@ fn a_setup_that_cannot_be_is_refused() {
         line 2, column 7: expected zones to be every node from n1 to n5, found zones=east: n1-n3, west: n4. Example: `setup zones="East: n1-n3, West: n4 n5"`
         line 2, column 7: expected zones to be n3 only once, found zones=east: n1-n3, west: n3-n5. Example: `setup zones="East: n1-n3, West: n4 n5"`
         line 2, column 7: expected zones to be east only once, found zones=east: n1-n3, east: n4 n5. Example: `setup zones="East: n1-n3, West: n4 n5"`
-        line 2, column 7: expected zones to be zones and their nodes, such as "east: n1-n3, west: n4 n5", found zones=9: n1-n5. Example: `setup zones="East: n1-n3, West: n4 n5"`
+        line 2, column 7: expected zones to be named with a letter, then letters, digits, `_` or `-`, in at most 16 characters (`9` is not), found zones=9: n1-n5. Example: `setup zones="East: n1-n3, West: n4 n5"`
         line 2, column 7: expected zones to be zones and their nodes, such as "east: n1-n3, west: n4 n5", found zones=east: n3-n1. Example: `setup zones="East: n1-n3, West: n4 n5"`
         line 2, column 15: expected zones to be every node from n1 to n3, found zones=east: n1-n3, west: n4. Example: `setup zones="East: n1-n3, West: n4 n5"`
         line 2, column 7: expected zone-latency to be same or constant-5ms, uniform-1ms-9ms (minimum, maximum), lognormal-4ms-15ms (median, 99th percentile), exponential-6ms (mean) or pareto-1ms-2.5 (minimum, shape from 0.5 to 100), with durations from 1us to 60s; optionally a tail and its probability, as in pareto-235us-10+0.0878-exponential-602us, found zone-latency=far. Example: `setup zone-latency=constant-9ms`

@@ -9,5 +9,6 @@ pub mod progress;
 pub mod random;
 pub mod shortcuts;
 pub mod skip;
+pub mod stage_room;
 pub mod storage;
 pub mod theme;

@@ -7,6 +7,7 @@
 pub mod captions;
 mod hand;
 mod layers;
+mod magnifier;
 pub mod notes;
 pub mod pair;
 mod pointer;
@@ -18,13 +19,15 @@ use std::rc::Rc;
 use dynamo_scene::compare::{self, Aspect};
 use dynamo_scene::layout::Size;
 use dynamo_scene::{Pick, Touch};
+use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
-use dynamo_session::session::Select;
+use dynamo_session::session::{Action, Select};
 use dynamo_session::shown::sight::Frame;
 use dynamo_session::trace::hold;
 use dynamo_sim::{Command, View};
 use dynamo_words as say;
-use web_sys::Element;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlDialogElement};
 
 use crate::kit::hooks::{find, use_size};
 use crate::kit::prelude::*;
@@ -34,6 +37,7 @@ use crate::state::store::use_dispatch;
 pub use dynamo_session::shown::sight::Sight;
 use hand::{hand_bar, use_hand};
 use layers::Layers;
+use magnifier::{node_list, use_magnifier};
 use pointer::{Button, Press, item_at, place_in};
 
 /// A larger stage is magnified, so that it can be read from a distance.
@@ -96,7 +100,10 @@ pub fn Stage(props: &StageProps) -> Html {
         props;
     let (field, press) = (use_node_ref(), use_mut_ref(|| None::<Press>));
     let measured = use_size(&field);
-    let size = Size { mode: sight.mode, ..*use_memo(measured, |it| size(*it)) };
+    let magnifier = use_magnifier(sight, &field, measured);
+    let sight = &Sight { magnifier, has_links: true, ..sight.clone() };
+    let size = sight.layout(*use_memo(measured, |it| size(*it)));
+    let is_listing = use_state_eq(|| false);
     let frame = Frame { size, has_power: props.has_power };
     let hand = use_hand(*cutting, size, on_cutting.clone(), on_command.clone());
     let dispatch = use_dispatch();
@@ -104,12 +111,20 @@ pub fn Stage(props: &StageProps) -> Html {
     let act = {
         let (on_pick, on_command) = (on_pick.clone(), on_command.clone());
         let (hand, view) = (hand.clone(), sight.view.clone());
+        let is_listing = is_listing.setter();
         let followed = sight.focus.clone().filter(|_| sight.mode == Mode::Key);
         move |touched: Option<Touch>, button: Option<Button>| {
             if hand.is_out && hand.mark(&view, touched.as_ref()) {
                 return;
             }
             match touched {
+                _ if button == Some(Button::Scale) => {
+                    dispatch.dispatch(Select::ToScale(!dispatch.session().selection.is_to_scale))
+                }
+                _ if button == Some(Button::MoreNodes) => is_listing.set(true),
+                _ if button == Some(Button::OneToken) => {
+                    dispatch.dispatch(Action::in_turn(Preset::Tokens(1)))
+                }
                 Some(Touch::Pick(Pick::Node(node))) if button == Some(Button::Power) => {
                     let is_up = view.nodes.get(&node).is_some_and(|it| it.is_up());
                     on_command.emit(if is_up {
@@ -137,6 +152,18 @@ pub fn Stage(props: &StageProps) -> Html {
             }
         }
     };
+    let list = is_listing.then(|| {
+        let (act, is_listing) = (act.clone(), is_listing.setter());
+        let on_press = Callback::from(move |(node, button)| {
+            // Closed by the browser, it returns the keyboard focus to its link.
+            if let Some(dialog) = find("#other-nodes") {
+                dialog.unchecked_into::<HtmlDialogElement>().close();
+            }
+            act(Some(Touch::Pick(Pick::Node(node))), button);
+        });
+        let on_close = Callback::from(move |()| is_listing.set(false));
+        node_list(sight, size, props.has_power && !hand.is_out, on_press, on_close)
+    });
     let touched = {
         let sight = sight.clone();
         move |id: &str| sight.touch(frame, id)
@@ -249,6 +276,7 @@ pub fn Stage(props: &StageProps) -> Html {
                 { hand.preview(&drawn) }
             </svg>
         </div>
+        { list.unwrap_or_default() }
         </div>
     }
 }

@@ -5,8 +5,7 @@ mod forms;
 pub mod hand;
 pub mod inspect;
 
-use dynamo_core::{Key, NotFound, Role, Strictness};
-use dynamo_scene::words::Names;
+use dynamo_core::{Key, NotFound};
 pub use dynamo_session::words::*;
 use dynamo_sim::Moment;
 use dynamo_sim::trace::Loss;
@@ -22,24 +21,6 @@ pub fn loss(why: Loss) -> &'static str {
         Loss::ReceiverDown => say::fate::RECEIVER_DOWN,
         Loss::Corrupt => say::fate::CORRUPT,
         Loss::Overflow => say::fate::OVERFLOW,
-    }
-}
-
-/// The role of a node in a request.
-pub fn role(role: Role, names: Names<'_>) -> String {
-    match role {
-        Role::Primary => say::key_card::PRIMARY.to_string(),
-        Role::Fallback { missing } => say::operation_card::stands_in(names.node(missing)),
-    }
-}
-
-/// Which nodes count for the quorum of a request.
-pub fn strictness(strictness: Strictness) -> String {
-    match strictness {
-        Strictness::Sloppy => "sloppy".into(),
-        Strictness::Strict => "strict".into(),
-        Strictness::Local => "local quorum".into(),
-        Strictness::Primaries(count) => say::operation_card::sloppy_with_primaries(count),
     }
 }
 

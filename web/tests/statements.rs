@@ -108,6 +108,7 @@ fn shown(run: &SharedRun, tree: &Rc<Tree>, moment: Moment) -> Shown {
         focus: Some(facts::key()),
         pick: None,
         client: None,
+        entered: Moment::default(),
         eyes: None,
         merging: None,
         why: None,

@@ -31,7 +31,7 @@ use symptom::Symptom;
 const MOST_FALLBACKS: usize = 3;
 
 /// Why something happened.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Diagnosis {
     /// The partitions, crashes and other faults that caused it, in order.
@@ -42,6 +42,9 @@ pub struct Diagnosis {
     pub notes: Vec<String>,
     /// The chain of events, including those faults and fallbacks.
     pub steps: Vec<Step>,
+    /// The notes on a wrong result, as values.
+    #[doc(hidden)]
+    pub grounds: Vec<Ground>,
 }
 
 /// Answers a question about a run that the audit has followed. `version` names the version that a

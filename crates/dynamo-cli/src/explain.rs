@@ -1,6 +1,7 @@
 //! `dynamo explain`: a run as the page tells it, in one line for each step.
 
 mod effects;
+mod ends;
 mod flags;
 mod reading;
 mod sentences;
@@ -10,6 +11,7 @@ use std::collections::BTreeSet;
 
 use dynamo_check::Review;
 use dynamo_core::{Endpoint, Key, Strictness, Versioning};
+use dynamo_scene::overview::shares::automatic_scale;
 use dynamo_scene::words::Names;
 use dynamo_sim::trace::idle::idle;
 use dynamo_sim::trace::loads::has_workload;
@@ -28,7 +30,9 @@ pub fn explain(source: &Source) -> Outcome<Verdict> {
     let (mut run, review) = Review::play(script.clone());
     let keys = keys(&script);
     let mut lines: Vec<String> = script.title().map(String::from).into_iter().collect();
-    lines.extend([cluster(&script, &keys), String::new()]);
+    lines.push(cluster(&script, &keys));
+    lines.extend(automatic_scale(&script.setup));
+    lines.push(String::new());
     let story = story::tell(&mut run, &keys);
     lines.extend(table(&story.rows));
     lines.push(String::new());

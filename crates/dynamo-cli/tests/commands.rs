@@ -3,6 +3,7 @@
 
 #[path = "commands/effects.rs"]
 mod effects;
+mod ends;
 #[path = "commands/explain.rs"]
 mod explain;
 #[path = "commands/files.rs"]

@@ -5,13 +5,14 @@
 //! level of detail, ring and nodes -> clients -> regions of a partition -> (tiles) -> ways
 //! ```
 //!
-//! The ring and the nodes depend only on the size and the membership. A smaller picture shows less
-//! detail, and its text keeps its size.
+//! The ring and the nodes depend only on the size and the membership, and with a lens on its key.
+//! A smaller picture shows less detail, and its text keeps its size.
 
 pub(crate) mod area;
 mod arrange;
 mod clients;
 pub(crate) mod detail;
+mod lens;
 mod nodes;
 pub(crate) mod plan;
 pub(crate) mod regions;
@@ -57,12 +58,33 @@ pub struct Size {
     pub height: f64,
     /// Its mode.
     pub mode: Mode,
+    /// The key whose nodes get the room, if there is too little for all.
+    pub lens: Option<Lens>,
+}
+
+/// What decides the seats of a magnified ring.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Lens {
+    /// The position of the key.
+    pub key: Position,
+    /// The size of the stage while no panel takes a part of it. A picture of another size has the
+    /// same seats, in more or less detail.
+    pub room: (f64, f64),
+    /// Whether the user has asked for the true ring.
+    pub is_to_scale: bool,
+}
+
+/// The nodes that have given their room to those of a key, clockwise.
+#[doc(hidden)]
+pub fn small_nodes(view: &View, size: Size) -> Vec<NodeId> {
+    lens::place(view, size).1.small
 }
 
 impl Size {
     /// A picture of one key.
     pub const fn new(width: f64, height: f64) -> Self {
-        Size { width, height, mode: Mode::Key }
+        Size { width, height, mode: Mode::Key, lens: None }
     }
 
     /// The SVG attribute `viewBox`.

@@ -30,6 +30,7 @@
 //! | `replicas`, `gossip` | the replicas of a key with their clocks; the progress of a membership change |
 //! | `json` | the parts of a JSON value, and which of them correspond in two versions |
 //! | `phrases` | names and short descriptions |
+//! | `condition` | the members, what replicas lack, what blocks a change, and the active faults |
 //! | `layout`, `network`, `mark`, `letters`, `excerpt`, `pick`, `shape`, `svg` | positions, reachability, message styles, version labels, shortened values, selection, shapes and SVG output |
 #![no_std]
 
@@ -38,6 +39,8 @@ extern crate alloc;
 mod canvas;
 pub mod chart;
 pub mod compare;
+#[doc(hidden)]
+pub mod condition;
 mod deprecated;
 #[doc(hidden)]
 pub mod excerpt;

@@ -89,7 +89,7 @@ impl Placement {
         let events = trace.count_until(view.moment);
         if self.events != Some(events) {
             let records = self.events.map(|from| from..events);
-            self.inventory.follow(trace, &chronicle.puts, view, records);
+            self.inventory.follow(trace, chronicle, view, records);
             self.rebalance = Rebalance::of(view, chronicle, events, &self.inventory);
             self.requested = chronicle.requested(events).cloned();
             (self.events, self.outage) = (Some(events), None);
@@ -97,7 +97,7 @@ impl Placement {
         // A loss outlasts its fault, but gives way to a later membership change.
         let shows_loss = self.inventory.has_loss
             && self.shown_rebalance().is_none_or(|it| it.change.dead_node().is_some());
-        if !self.inventory.spokes.is_empty() && (shows_loss || outage::has_fault(view)) {
+        if !self.inventory.spokes.is_empty() && (shows_loss || crate::condition::has_outage(view)) {
             let client = client.or(view.clients.keys().next().copied()).unwrap_or(ClientId(1));
             if self.outage.as_ref().is_none_or(|it| it.client != client) {
                 self.outage = Some(Outage::of(view, &self.inventory, client));

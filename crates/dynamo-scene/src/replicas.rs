@@ -7,11 +7,13 @@ mod notation;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::{Key, NodeId, PreferenceList, RequestId, Store, Value, Versions};
+use dynamo_core::{Key, NodeId, PreferenceList, RequestId, Value, Versions};
 use dynamo_sim::View;
 use dynamo_sim::view::{NodeView, RequestView};
 use dynamo_words as say;
 
+use crate::condition::{Copies, has_departed, has_siblings};
+pub(crate) use crate::condition::{hints, stored};
 use crate::letters::{Letters, hue, letter};
 pub use crate::request::latest_request;
 pub(crate) use clocks::Clocks;
@@ -124,7 +126,8 @@ impl Version {
 }
 
 /// The primaries of a key, its fallbacks in use and every other node that stores it, in the order
-/// of the clockwise walk. Nodes that are not members come last.
+/// of the clockwise walk. Nodes that are not members come last, and a removed node's disk does not
+/// count.
 pub fn rows(view: &View, key: &Key) -> Vec<Row> {
     let (letters, latest) = (Letters::of(view, Some(key)), merged(view, key));
     let clocks = Clocks::of(view, key);
@@ -155,6 +158,7 @@ pub fn statuses(view: &View, key: &Key) -> Vec<Row> {
     let (request, latest) = (latest_request(view, key), merged(view, key));
     let members = view.ring.met_from(key).map(|(_, node)| node);
     let others = view.nodes.keys().copied().filter(|node| view.ring.member(*node).is_none());
+    let others = others.filter(|node| !has_departed(view, *node));
     let row = |node: NodeId| {
         let state = view.nodes.get(&node)?;
         Some(Row {
@@ -189,15 +193,13 @@ pub(crate) fn role(
 
 /// The status of a node, given the [`merged`] versions of the key.
 pub(crate) fn status(node: &NodeView, key: &Key, latest: &Versions) -> Status {
-    let mut puts = latest.siblings().map(|(_, it)| it.request);
-    let has_conflict = puts.next().is_some_and(|first| puts.any(|put| put != first));
     match stored(node, key).next() {
         None => Status::Empty,
         Some((Some(_), _)) => Status::Hint,
         Some((_, own)) if own.siblings().any(|(_, it)| latest.dot_of(it.request).is_none()) => {
             Status::Stale
         }
-        Some(_) if has_conflict => Status::Sibling,
+        Some(_) if has_siblings(latest) => Status::Sibling,
         Some(_) => Status::Current,
     }
 }
@@ -205,28 +207,5 @@ pub(crate) fn status(node: &NodeView, key: &Key, latest: &Versions) -> Status {
 /// What all replicas of a key converge to if no data is lost.
 #[doc(hidden)]
 pub fn merged(view: &View, key: &Key) -> Versions {
-    let mut all = Versions::default();
-    for node in view.nodes.values() {
-        stored(node, key).for_each(|(_, versions)| all.merge(versions));
-    }
-    all
-}
-
-/// A node's replica of a key, then its hints for the key with their owners.
-pub(crate) fn stored<'a>(
-    node: &'a NodeView,
-    key: &'a Key,
-) -> impl Iterator<Item = (Option<NodeId>, &'a Versions)> {
-    let hints = hints(node).filter(move |(_, of, _)| *of == key);
-    let own = node.replica(key).map(|versions| (None, versions));
-    let all = own.into_iter().chain(hints.map(|(owner, _, versions)| (Some(owner), versions)));
-    all.filter(|(_, versions)| versions.siblings().len() > 0)
-}
-
-/// [`NodeView::hints`] in reverse. Hints sort last on a disk, so this skips all replicas.
-pub(crate) fn hints(node: &NodeView) -> impl Iterator<Item = (NodeId, &Key, &Versions)> {
-    node.disk.iter().rev().map_while(|(slot, versions)| match slot.store {
-        Store::Main => None,
-        Store::Hints(owner) => Some((owner, &slot.key, versions)),
-    })
+    Copies::of(view, key).latest
 }

@@ -14,6 +14,7 @@ use dynamo_sim::{EventId, Moment, Run, TraceEvent, View};
 
 use crate::exchange::Exchange;
 use crate::phrases::key_words;
+use crate::steps::writes::Write;
 
 /// A comparison of two nodes' trees, along the path to one key.
 pub struct Search {
@@ -33,6 +34,16 @@ pub struct Search {
     pub levels: Vec<Level>,
     /// Whether writes are in flight, and nothing else makes the trees differ.
     pub is_being_written: bool,
+    /// Whether the headline counts only the keys of the tree that is drawn, and not all shared ones.
+    pub counts_one_tree: bool,
+    /// The number of trees with keys that both nodes replicate.
+    trees: usize,
+    /// The number of keys that differed at first, but that another exchange has repaired.
+    overtaken: usize,
+    /// The node whose disk has refused a repair, and the record that says so.
+    full: Option<(EventId, NodeId)>,
+    /// What the user has to do before the trees can be compared. It replaces the headline.
+    pub prerequisite: Option<String>,
     /// The nodes whose tokens bound the tree's range.
     bounds: [NodeId; 2],
     roots: [Hash; 2],
@@ -58,6 +69,18 @@ fn keys_below(tree: &Tree, path: Path, keys: &mut Vec<Key>) {
         Below::Keys(found) => keys.extend(found.into_iter().map(|it| it.0)),
         Below::Branches(_) => (0..FAN_OUT).for_each(|it| keys_below(tree, path.child(it), keys)),
     }
+}
+
+/// The keys in which two of their primaries differ, apart from those that a client is writing.
+fn differences(view: &View, nodes: [NodeId; 2]) -> Vec<Key> {
+    let differs = |key: &&Key| {
+        let [one, other] = nodes.map(|node| view.nodes.get(&node).and_then(|it| it.replica(key)));
+        let mut open = view.under_way.iter().filter_map(|id| view.requests.get(id));
+        one != other
+            && nodes.iter().all(|node| view.primaries(key).contains(node))
+            && open.all(|request| request.started.key != **key)
+    };
+    view.minted.keys().filter(differs).cloned().collect()
 }
 
 fn is_past(id: Option<EventId>, events: usize) -> bool {
@@ -126,6 +149,13 @@ impl Search {
 
         let end = exchange.as_ref().and_then(|it| it.ended);
         let is_complete = matches!(end, Some((_, ExchangeEnd::Agreed)));
+        let mut overtaken = match sent.first() {
+            Some(first) if is_complete && !stale.is_empty() => {
+                differences(&view_at(first.event), nodes)
+            }
+            _ => Vec::new(),
+        };
+        overtaken.retain(|key| stale.iter().all(|(_, found)| found != key));
         let (mut path, mut levels) = (Path::ROOT, Vec::new());
         loop {
             let answer = answers.iter().find(|(_, it)| (it.0, it.1) == (range, path));
@@ -140,12 +170,15 @@ impl Search {
                 keys_below(&both, child, &mut keys);
                 if is_leaf {
                     for key in keys {
-                        let differs =
-                            stale.iter().any(|it| it.1 == key) || open.keys.contains(&key);
+                        let differs = stale.iter().any(|it| it.1 == key)
+                            || open.keys.contains(&key)
+                            || overtaken.contains(&key);
                         cells.push((Vec::from([key]), differs));
                     }
                 } else {
-                    let differs = asked.contains(&&(range, child)) || open.paths.contains(&child);
+                    let differs = asked.contains(&&(range, child))
+                        || open.paths.contains(&child)
+                        || keys.iter().any(|key| overtaken.contains(key));
                     next = next.or((differs && keys.contains(&key)).then_some(child));
                     cells.push((keys, differs));
                 }
@@ -159,13 +192,21 @@ impl Search {
             let theirs = view_at(id).nodes.get(&nodes[1]).and_then(|it| it.replica(&key).cloned());
             (id, [write.versions.clone(), theirs.unwrap_or_default()])
         });
-        let (mut repaired, mut ended) = (None, None);
+        let (mut repaired, mut ended, mut full) = (None, None, None);
         let last = end.map_or(trace.len(), |it| trace.count_until(Moment::end_of(it.0)));
         let first = sent.first().map_or(last, |it| it.event.0 as usize);
         for (id, record) in trace.iter_from(first).take(last - first) {
             match &record.event {
+                TraceEvent::Noted { node, fact: Fact::NoRoom } => {
+                    if Write::behind(trace, id).and_then(|write| write.repairer()) == Some(nodes[0])
+                    {
+                        full = full.or(Some((id, *node)));
+                    }
+                }
                 TraceEvent::Noted { node, fact } if *node == nodes[0] => match fact {
-                    Fact::KeyRepaired { key: it, .. } if *it == key => repaired = Some(id),
+                    Fact::KeyRepaired { key: it, .. } if *it == key && full.is_none() => {
+                        repaired = Some(id)
+                    }
                     Fact::ExchangeEnded { .. } | Fact::ExchangeBegun { .. } => ended = Some(id),
                     _ => {}
                 },
@@ -178,7 +219,8 @@ impl Search {
         }
         let (mut shared, mut bytes) = (0, 0);
         // Only after the repair does one node have all keys.
-        for it in ended.map(view_at).as_ref().unwrap_or(view).compare_trees(nodes) {
+        let ranges = ended.map(view_at).as_ref().unwrap_or(view).compare_trees(nodes);
+        for it in &ranges {
             shared += it.keys[0].max(it.keys[1]);
             bytes += it.bytes[0].max(it.bytes[1]);
         }
@@ -190,6 +232,11 @@ impl Search {
         });
         Search {
             is_being_written: false,
+            counts_one_tree: false,
+            trees: ranges.len(),
+            overtaken: overtaken.len(),
+            full,
+            prerequisite: None,
             bounds,
             nodes,
             exchange,
@@ -238,25 +285,56 @@ impl Search {
         self.result(view, events, false)
     }
 
+    /// What the headline says was searched. A second number of keys would contradict the tree's.
+    fn scope(&self) -> (usize, &'static str) {
+        let is_drawn = |key| self.levels[0].cells.iter().any(|(keys, _)| keys.contains(key));
+        if !self.counts_one_tree || self.trees < 2 {
+            (self.shared, "key")
+        } else if self.levels.len() > 1
+            && self.overtaken == 0
+            && self.stale.iter().all(|(_, key)| is_drawn(key))
+        {
+            (self.keys(), "key")
+        } else {
+            (self.trees, "tree")
+        }
+    }
+
     fn result(&self, view: &View, events: usize, is_brief: bool) -> String {
         let [one, other] = self.nodes.map(|it| view.name(it));
-        let shared = count(self.shared, "key", "keys");
+        let found = self.stale.len() + self.overtaken;
+        let (all, noun) = self.scope();
+        let shared = count(all, noun, &format!("{noun}s"));
+        let among = if noun == "key" { format!("{all}") } else { shared.clone() };
         match &self.exchange {
+            None if let Some(text) = &self.prerequisite => text.clone(),
             None if self.is_being_written => "A write changes the hashes above its key".into(),
             None if self.shared == 0 => format!("{one} and {other} share no keys yet"),
             None if self.roots[0] == self.roots[1] => {
                 format!("{one} and {other} agree on the range of {}", key_words(&self.key))
             }
             None => format!("{one} and {other} differ, but where?"),
+            Some(_)
+                if let Some((id, node)) = self.full
+                    && is_past(Some(id), events) =>
+            {
+                format!("Not repaired: {}’s disk is full", view.name(node))
+            }
             Some(_) if !self.is_over(events) => format!("{one} and {other} search {shared}"),
             Some(exchange @ Exchange { ended: Some((_, ExchangeEnd::Agreed)), .. }) => {
                 let hashes = count(exchange.hashes(), "hash", "hashes");
-                let stale = count(self.stale.len(), "stale key", "stale keys");
-                match self.stale.len() {
+                let stale = count(found, "stale key", "stale keys");
+                let trees = if noun == "key" { String::new() } else { format!(" of {shared}") };
+                match found {
+                    0 if noun != "key" => {
+                        format!("{shared} with {} keys equal, checked with {hashes}", self.shared)
+                    }
                     0 => format!("{shared} equal, checked with {hashes}"),
-                    all @ 2.. if all >= self.shared => format!("All {shared} had to be copied"),
-                    _ if is_brief => format!("{stale} in {}, {hashes}", self.shared),
-                    _ => format!("{stale} in {}, found with {hashes}", self.shared),
+                    2.. if found >= self.shared => {
+                        format!("All {} keys{trees} had to be copied", self.shared)
+                    }
+                    _ if is_brief => format!("{stale} in {among}, {hashes}"),
+                    _ => format!("{stale} in {among}, found with {hashes}"),
                 }
             }
             Some(_) => format!("The exchange of {one} and {other} broke off"),

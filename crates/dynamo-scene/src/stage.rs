@@ -13,6 +13,7 @@
 //! | All keys and Gossip | `overview` |
 //! | a partition being drawn | `gestures` |
 //! | what is placed around the tiles | `board.rs`, `headline.rs`, `labels.rs`, `changes.rs` |
+//! | the notes of a magnified or striped ring | `scale.rs` |
 //! | the timer on which the next event depends | `waiting.rs` |
 //! | what can be selected, and what a selection shows | `stops.rs`, `selection.rs`, `overlap.rs` |
 
@@ -26,6 +27,7 @@ mod overlap;
 mod overview;
 mod parts;
 mod ring;
+mod scale;
 mod selection;
 mod stops;
 mod tiles;
@@ -63,6 +65,8 @@ pub use parts::quorum::{Counted, Quorums, counted};
 pub use parts::symbols::{SYMBOL, symbol};
 #[doc(hidden)]
 pub use parts::text::{fitted, text_width};
+#[doc(hidden)]
+pub use scale::{MORE_NODES, ONE_TOKEN, SCALE};
 #[doc(hidden)]
 pub use {
     gestures::knife::knife_at, messages::crowd::in_crowd_at, parts::trail::Trail, stops::POWER,
@@ -175,6 +179,12 @@ pub struct Drawing<'a> {
     pub has_shortcuts: bool,
     /// Whether clients and puts show their contexts.
     pub has_contexts: bool,
+    /// Whether its words can be pressed, as on the page.
+    pub has_links: bool,
+    /// Whether it offers one token for each node, if it has no room for values.
+    pub offers_one_token: bool,
+    /// Whether an outage has only its headline, because a chart and a view say the rest.
+    pub is_brief: bool,
 }
 
 /// Where the tiles, ways and labels of One key were last drawn.
@@ -211,6 +221,9 @@ impl<'a> Drawing<'a> {
             has_only_power: false,
             has_shortcuts: true,
             has_contexts: true,
+            has_links: false,
+            offers_one_token: false,
+            is_brief: false,
         }
     }
 
@@ -246,6 +259,7 @@ impl<'a> Drawing<'a> {
                 has_only_power,
                 is_fast,
                 overview: Some(overview),
+                is_brief: self.is_brief,
                 ..plain
             };
             let mut board = None;
@@ -278,6 +292,8 @@ impl<'a> Drawing<'a> {
             has_power,
             has_only_power,
             has_shortcuts: has_power && self.has_shortcuts,
+            has_links: self.has_links,
+            offers_one_token: self.offers_one_token,
             has_contexts,
             is_fast,
             is_animated,

@@ -4,6 +4,7 @@
 //! plays, it can have several captions, each of which appears at a *cue*. Every mechanism has a file
 //! that selects its records, words them in all modes, and decides where its steps end.
 
+mod endings;
 pub mod explanation;
 mod faults;
 mod forwarding;
@@ -34,13 +35,14 @@ use alloc::format;
 use alloc::string::String;
 
 use dynamo_check::audit::Audit;
-use dynamo_core::{Duration, Key};
+use dynamo_core::{Duration, Key, NodeId};
 use dynamo_sim::trace::Record;
 use dynamo_sim::{Command, EventId, Moment, Run, Trace, TraceEvent, View};
 
 use crate::letters::Letters;
 use crate::phrases::Names;
 pub use crate::wait::Wait;
+pub use endings::{End, Ending};
 #[doc(hidden)]
 pub use forwarding::is_takeover;
 pub(crate) use handoff::is_handoff;
@@ -68,6 +70,7 @@ pub struct Steps {
     repair: repair::Repairs,
     membership: membership::Changes,
     passages: passages::Passages,
+    endings: endings::Endings,
 }
 
 /// The sentence below the stage.
@@ -102,6 +105,7 @@ impl Steps {
         self.handoff.see(line, at, self.requests.is_reading);
         self.repair.see(line, at, is_loaded || self.requests.is_batch());
         self.membership.see(line, at);
+        self.endings.see(line, at);
         line.include_send(at);
         line.cues.len() > before
     }
@@ -156,6 +160,22 @@ impl Steps {
     /// The anti-entropy exchanges that found a difference, in order.
     pub fn repairs(&self) -> &[Repair] {
         &self.repair.found
+    }
+
+    /// How repairs have ended and why tombstones stay, in order.
+    pub fn endings(&self) -> &[Ending] {
+        &self.endings.all
+    }
+
+    /// The ending that a record shows.
+    pub fn ending(&self, record: EventId) -> Option<&Ending> {
+        let index = self.endings().binary_search_by_key(&record, |ending| ending.record).ok()?;
+        Some(&self.endings()[index])
+    }
+
+    /// The node of each manual repair that has not ended.
+    pub fn open_repairs(&self) -> impl Iterator<Item = NodeId> {
+        self.endings.repairs.iter().map(|repair| repair.node)
     }
 
     /// Whether a command was given while a workload ran, or a workload has no end.
@@ -286,7 +306,10 @@ impl Steps {
                 if let Some(text) = noted.filter(|it| !it.is_empty()) {
                     return Some(Caption { id, text, is_narrated: true });
                 }
-                let mut text = sentence(trace, audit, naming, step, id)?;
+                let mut text = match self.ending(id) {
+                    Some(ending) => ending.sentence(view),
+                    None => sentence(trace, audit, naming, step, id)?,
+                };
                 if let TraceEvent::CommandApplied { command: Command::Workload(workload), .. } =
                     &trace.get(id)?.event
                     && let Some(note) = obstacles::one_sided(&run.script().setup, view, workload)
@@ -329,7 +352,10 @@ pub fn sentence(
     Some(if style == Style::Values {
         text
     } else {
-        requests::captions::with_conflict(&narrator, text)
+        membership::with_earlier_change(
+            &narrator,
+            requests::captions::with_conflict(&narrator, text),
+        )
     })
 }
 

@@ -300,7 +300,10 @@ fn zones_are_named_enclosures_with_the_latency_between_them() {
             .collect::<Vec<_>>()
     };
     assert_eq!(texts("region-name"), ["Zone east", "Zone west"]);
-    assert_eq!(texts("note"), ["41 ms between zones", "% = share of the ring"]);
+    assert_eq!(
+        texts("note"),
+        ["stripe = partition", "41 ms between zones", "% = share of the ring"]
+    );
     let is_left = |id| point(find(&items, id).unwrap()).x < CENTRE.x;
     assert!(is_left("client.c2") && is_left("zone.1.name") && is_left("node.n3"));
     assert!(!items.iter().any(|it| has(it, "side") || has(it, "tear")), "zones are no partition");

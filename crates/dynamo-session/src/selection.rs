@@ -16,14 +16,13 @@ use dynamo_scene::Pick;
 pub use dynamo_scene::overview::Mode;
 use dynamo_scene::steps::Step;
 use dynamo_sim::Moment;
-use dynamo_sim::explain::Question;
 
 use crate::merge::{Draft, Merging};
 use crate::selection::look::Look;
 use crate::selection::panel::{Inspection, Panel};
 use crate::selection::tab::Tab;
 use crate::selection::tool::Tool;
-use crate::trace::shared::SharedRun;
+use crate::trace::shared::Viewer;
 
 /// What is selected, highlighted and open.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -32,7 +31,11 @@ pub struct Selection {
     pub mode: Mode,
     /// The focused key.
     pub focus: Option<Key>,
-    /// Whether that key has been typed since the last command.
+    /// The user's key, while Merkle has focused another one.
+    pub(super) own_key: Option<Key>,
+    /// When the user last chose Gossip.
+    pub entered: Moment,
+    /// Whether the focused key has been typed since the last command.
     pub is_typed: bool,
     /// The selected node, client, key, message or request.
     pub pick: Option<Pick>,
@@ -45,14 +48,18 @@ pub struct Selection {
     pub lit: Option<Pick>,
     /// The node whose local view the ring shows. Without one, it shows the actual state.
     pub eyes: Option<NodeId>,
-    /// The question that the open explanation answers.
-    pub why: Option<Question>,
+    /// What the open explanation answers.
+    pub why: Option<why::Asked>,
     /// The live view that the user, a lesson or a link has chosen.
     pub view: Option<Tab>,
     /// The open tool, even if it is covered; see [`Selection::panel`].
     pub tool: Option<Tool>,
     /// Whether the view or the diagram takes the stage, if the user has chosen.
     pub enlarged: Option<bool>,
+    /// Whether the user prefers the true ring to a magnified one.
+    pub is_to_scale: bool,
+    /// Whether the user has moved a wide tool from the stage to the side.
+    pub is_tool_shrunk: bool,
     /// Whether a click on the ring marks nodes and clients for a partition.
     pub cutting: bool,
     /// The open merge table.
@@ -68,8 +75,6 @@ pub struct Selection {
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(super) struct BeforeWhy {
     pub moment: Moment,
-    /// The moment of the explanation's step that was chosen last.
-    pub explained: Moment,
     pub mode: Mode,
     pub was_live: bool,
 }
@@ -83,13 +88,13 @@ impl Selection {
     /// Shows the versions of a key.
     pub(super) fn follow(&mut self, key: Key) {
         self.show_mode(Mode::Key);
-        self.focus = Some(key);
+        (self.focus, self.own_key) = (Some(key), None);
     }
 
     /// Focuses a key as it is typed, in any mode.
     pub(super) fn type_key(&mut self, key: Key) {
         self.pick.take_if(|it| matches!(it, Pick::Key(_)));
-        (self.focus, self.is_typed) = (Some(key), true);
+        (self.focus, self.own_key, self.is_typed) = (Some(key), None, true);
     }
 
     /// Focuses the key of a step. One key draws only that key, and All keys highlights it.
@@ -120,10 +125,14 @@ impl Selection {
     }
 
     /// Opens an explanation in One key, the only mode that draws the messages of a request.
-    pub(super) fn ask_why(&mut self, run: &SharedRun, question: Question, before: BeforeWhy) {
+    pub(super) fn ask_why(&mut self, asked: why::Asked, before: BeforeWhy) {
         self.show_mode(Mode::Key);
-        self.focus = why::workload_key(run, &question).or(self.focus.take());
-        (self.why, self.before_why) = (Some(question), before);
+        (self.why, self.before_why) = (Some(asked), before);
+    }
+
+    /// What All keys and Gossip need to know of it.
+    pub fn viewer(&self) -> Viewer {
+        Viewer { client: self.client, entered: self.entered }
     }
 
     /// How the run is shown.

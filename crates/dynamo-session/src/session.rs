@@ -18,6 +18,7 @@ mod lecture;
 mod lesson;
 mod loading;
 mod merge;
+mod modes;
 mod open;
 mod plans;
 mod playback;

@@ -23,7 +23,7 @@ use dynamo_scene::steps::explanation::Reason;
 use dynamo_scene::words::Names;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::view::RequestView;
-use dynamo_sim::{Command, EventId, Place, TraceEvent, Tree, View};
+use dynamo_sim::{Command, EventId, Moment, Place, TraceEvent, Tree, View};
 use dynamo_words as say;
 
 use crate::merge::Merging;
@@ -36,7 +36,7 @@ use crate::shown::health::Report;
 use crate::shown::pair::Beside;
 use crate::sort::InOrder;
 use crate::status::Status;
-use crate::trace::shared::SharedRun;
+use crate::trace::shared::{SharedRun, Viewer};
 use crate::words;
 
 /// The run at the current moment, with the selection and the key in focus.
@@ -60,6 +60,8 @@ pub struct Shown {
     pub pick: Option<Pick>,
     /// The client whose reach All keys shows.
     pub client: Option<dynamo_core::ClientId>,
+    /// When the user last chose Gossip.
+    pub entered: Moment,
     /// The node whose view is shown. Without one, the actual state is shown.
     pub eyes: Option<NodeId>,
     /// The open merge table, while its client holds the siblings.
@@ -89,7 +91,7 @@ impl PartialEq for Shown {
             && self.mode == other.mode
             && self.focus == other.focus
             && self.pick == other.pick
-            && self.client == other.client
+            && self.viewer() == other.viewer()
             && self.eyes == other.eyes
             && self.merging == other.merging
             && self.comparison == other.comparison
@@ -160,6 +162,11 @@ impl Shown {
         self.report.clone().filter(|it| !(it.is_added && self.step_view.hides_health))
     }
 
+    /// For whom All keys and Gossip are drawn.
+    pub fn viewer(&self) -> Viewer {
+        Viewer { client: self.client, entered: self.entered }
+    }
+
     /// The zones, if there are several.
     pub fn zones(&self) -> Vec<Zone> {
         let mut zones: Vec<Zone> = Vec::new();
@@ -171,21 +178,25 @@ impl Shown {
         if zones.len() > 1 { zones } else { Vec::new() }
     }
 
+    /// Whether the card has an explanation, which is also the inspector of a request.
+    pub fn is_explained(&self) -> bool {
+        self.why.is_some() || matches!(self.pick, Some(Pick::Request(_)))
+    }
+
     /// The events of the open explanation, with their step numbers.
     pub fn because(&self) -> &[(EventId, Option<usize>)] {
         self.why.as_ref().map_or(&[], |why| &why.events)
     }
 
     /// The step of the open explanation whose picture this is.
-    pub fn reason(&self) -> Option<&Reason> {
-        self.why.as_ref()?.reasons.iter().find(|it| it.moment == self.view.moment)
+    pub fn reason(&self) -> Option<Reason> {
+        self.why.as_ref()?.picture(self.view.moment)
     }
 
     /// The quorums that an explanation or a lesson's step outlines.
     pub fn quorums(&self) -> Option<Quorums> {
         if self.why.is_some() {
-            return Some(self.reason()?.quorums.clone())
-                .filter(|quorums| *quorums != Quorums::default());
+            return Some(self.reason()?.quorums).filter(|quorums| *quorums != Quorums::default());
         }
         let key = self.focus.as_ref().filter(|_| self.step_view.shows_quorums)?;
         let put = *self.view.minted.get(key)?.last()?;

@@ -17,7 +17,7 @@ use dynamo_sim::{Command, View};
 use crate::sort::InOrder;
 use crate::trace::cluster::is_running;
 use crate::trace::shared::SharedRun;
-pub use membership::has_departed;
+pub use dynamo_scene::condition::has_departed;
 use survey::Survey;
 
 /// More nodes than this are counted instead of named.
@@ -28,9 +28,9 @@ const MOST_NAMED: usize = 3;
 pub enum Concern {
     /// A fault that a command can end.
     Fault,
-    /// A membership change that waits for such a fault to end.
+    /// A membership change or a repair that waits for such a fault to end.
     Blocked,
-    /// A membership change that needs only time.
+    /// One that needs only time.
     Changing,
     /// Hints, or replicas that have yet to move to their new nodes.
     Handoff,
@@ -142,6 +142,7 @@ impl Status {
         let mut problems = faults::all(run, in_turn);
         let clicks = damage.repairs + problems.iter().map(|it| it.remedies.len()).sum::<usize>();
         problems.extend(membership::change(run, in_turn, on_screen));
+        problems.extend(stale::open_repairs(in_turn, is_playing));
         problems.extend(faults::settings(in_turn));
         for mut problem in damage.problems.iter().cloned() {
             problem.remedies.retain(|remedy| {

@@ -13,3 +13,4 @@ pub mod search;
 pub mod shared;
 pub mod stops;
 pub mod timeouts;
+pub mod walkthrough;

@@ -3,7 +3,7 @@
 use dynamo_core::{Fact, NodeId};
 use dynamo_session::commands::offers::quorum_limits;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::selection::{Mode, why};
+use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Playback, Select, Session};
 use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_session::trace::replay::Replay;
@@ -11,7 +11,7 @@ use dynamo_sim::explain::Question;
 use dynamo_sim::{EventId, Moment, Run, Time};
 
 use super::driver::{
-    after, after_all, caption, clicked, cluster, labels, opened, runs, script, submitted, view,
+    after, after_all, caption, clicked, cluster, labels, opened, runs, script, submitted, view, why,
 };
 
 /// A script of `driver/cases` at its last step.
@@ -20,7 +20,7 @@ fn case(name: &str) -> Session {
     session.reduce(Playback::GoTo(labels(&session).len() - 1))
 }
 
-fn question(session: &Session, request: &str) -> Question {
+pub fn question(session: &Session, request: &str) -> Question {
     let view = view(session);
     let state = view.requests.values().find(|state| state.started.request.to_string() == request);
     Question::Event(state.expect(request).ended.as_ref().expect("a result").2)
@@ -28,10 +28,8 @@ fn question(session: &Session, request: &str) -> Question {
 
 /// The heading, texts and captions of "Why?".
 pub fn explanation(session: &Session, request: &str) -> String {
-    let why = why::find(&session.document.run, &session.selection, &question(session, request));
-    let steps = why.reasons.iter().flat_map(|step| step.text.iter().chain(&step.caption));
-    let heading = why.told.last().map(|outcome| &outcome.text);
-    heading.into_iter().chain(steps).cloned().collect::<Vec<_>>().join(" ")
+    let Question::Event(result) = question(session, request) else { unreachable!() };
+    why::lines(&session.document.run, &view(session), result).join("\n")
 }
 
 #[track_caller]
@@ -40,16 +38,17 @@ pub fn assert_says(text: &str, part: &str) {
 }
 
 #[test]
-fn the_same_faults_get_the_same_lead_through_every_node() {
+fn the_same_faults_are_named_once_through_every_node() {
     let split = "partition n1 n2 c2 from n3 n4 n5 c1";
-    for (faults, entries, lead) in [
-        (&["crash n1"][..], 2..=5, "n1 was down."),
-        (&[split], 3..=5, "n1 and n2 were beyond the partition."),
-        (&[split, "crash n3"], 4..=5, "n3 was down; n1 and n2 were beyond the partition."),
+    for (faults, entries, names) in [
+        (&["crash n1"][..], 2..=5, &["n1 down"][..]),
+        (&[split], 3..=5, &["n1 cut off", "n2 cut off"]),
+        (&[split, "crash n3"], 4..=5, &["n3 down", "n1 cut off", "n2 cut off"]),
     ] {
         for entry in entries {
             let put = format!("c1 put basket milk via n{entry}");
-            assert_says(&explanation(&after_all(&clicked(faults), &[&put]), "c1.1"), lead);
+            let text = explanation(&after_all(&clicked(faults), &[&put]), "c1.1");
+            assert!(names.iter().all(|name| text.matches(name).count() == 1), "{text}");
         }
     }
 }
@@ -90,17 +89,14 @@ fn a_put_whose_fallbacks_are_down_ends_without_a_hint() {
     let session = clicked(&["crash n3", "crash n4", "crash n5", "c1 put basket milk"]);
     let text = "n3, n4 and n5 were down: no fallback stored a hint for n3.";
     assert_eq!(caption(&session), text);
-    assert_says(
-        &explanation(&session, "c1.1"),
-        "n3, n4 and n5 were down. No fallback stored a hint for n3.",
-    );
-    assert!(!explanation(&session, "c1.1").contains("was sent to"));
+    assert_says(&explanation(&session, "c1.1"), "n4 for n3, down n5 for n3, down");
+    assert!(!explanation(&session, "c1.1").contains("→ n3"));
 }
 
 #[test]
 fn a_rejected_forward_is_not_called_a_timeout_but_keeps_its_stored_label() {
     let session = case("a-rejected-forwarded-put-has-failed");
-    assert_says(&explanation(&session, "c1.3"), "c1: Not confirmed.");
+    assert_says(&explanation(&session, "c1.3"), "The put is unconfirmed");
     let run = &session.document.run;
     let step = run.index().steps.all().last().expect("a step");
     assert_eq!((step.name(run.get().trace()), &*step.label), ("put unconfirmed", "put timeout"));
@@ -109,13 +105,10 @@ fn a_rejected_forward_is_not_called_a_timeout_but_keeps_its_stored_label() {
 #[test]
 fn why_names_retries_rings_and_returned_tombstones() {
     let retry = explanation(&case("why-names-a-retry"), "c1.1");
-    assert_says(
-        &retry,
-        "The response from n1 to c1 was dropped. c1 had no response in time, and retried",
-    );
+    assert_says(&retry, "n1’s response was lost\nOne of them coordinates: c1 retried");
     let rings = explanation(&case("why-counts-both-rings"), "c1.2");
-    assert_says(&rings, "a write quorum acknowledged it");
-    assert_says(&rings, "n1, n3 and n6 acknowledged B (W = 2 on each ring).");
+    assert_says(&rings, "on each ring: Old ring: n1 ✓ n3 ✓");
+    assert_says(&rings, "New ring: n1 ✓ n6 ✓");
     let deleted = explanation(&case("why-does-not-deny-a-returned-tombstone"), "c2.1");
     assert_says(&deleted, "n3 returned A and B; only A had been deleted.");
 }
@@ -124,7 +117,7 @@ fn why_names_retries_rings_and_returned_tombstones() {
 fn a_quorum_with_required_primaries_is_always_called_sloppy() {
     let session = case("primaries-2-has-one-name");
     for put in ["c1.1", "c1.2"] {
-        assert_says(&explanation(&session, put), "The quorum is sloppy");
+        assert_says(&explanation(&session, put), "Sloppy quorum");
     }
     let replay = Replay::find(&session.document.run, &question(&session, "c1.1"));
     assert_eq!(replay.expect("a replay").setting, "no required primaries");
@@ -200,7 +193,7 @@ fn all_keys_says_where_a_key_lands_while_its_put_plays() {
             Mode::Keys,
             &view,
             None,
-            None,
+            Default::default(),
             run.playing_caption(view.moment),
             None,
         ));
@@ -244,7 +237,7 @@ fn why_knows_that_a_client_has_seen_its_own_write() {
 #[test]
 fn why_says_how_a_version_has_spread_beyond_its_write_quorum() {
     let repaired = explanation(&case("why-names-the-repair"), "c1.4");
-    assert_says(&repaired, "n2 had received B by read repair.");
+    assert_says(&repaired, "n2 had received B by read repair");
     let put = "put basket milk via n1 w=1";
     for (lines, means) in [
         (&[put][..], "from its put"),

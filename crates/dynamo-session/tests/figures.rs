@@ -76,6 +76,21 @@ fn a_short_run_is_one_page_with_its_quorums_and_without_its_future() {
 }
 
 #[test]
+fn in_a_column_no_label_of_a_request_or_a_quorum_reaches_the_next_lane() {
+    let run = SharedRun::play(HANDOFF.parse().unwrap());
+    let items = page(&run, END, usize::MAX, (340.0, 2_000.0)).picture.items;
+    let lanes = items.iter().filter(|item| item.class == "lifeline").count();
+    let labels = items.iter().filter(|it| it.class.contains("span") || it.class.contains("met"));
+    assert!(lanes == 6 && labels.clone().count() > 12);
+    for label in labels {
+        if let Shape::Rectangle { width, .. } = label.shape {
+            assert!(width < 1.25 * 340.0 / 6.0, "{label:?}");
+        }
+    }
+    assert!(items.iter().any(|item| item.title.as_deref() == Some("W = 2: n1, n2")));
+}
+
+#[test]
 fn the_pages_have_exactly_the_messages_of_the_key() {
     let run = SharedRun::play(HANDOFF.parse().unwrap());
     for size in [(300.0, 240.0), (360.0, 420.0), (560.0, 340.0)] {

@@ -38,4 +38,5 @@ mod story;
 mod textbook;
 mod tour;
 mod turns;
+mod why;
 mod work;

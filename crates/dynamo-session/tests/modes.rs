@@ -4,10 +4,11 @@ mod merkle;
 mod shares;
 
 use dynamo_scene::layout::Size;
+use dynamo_session::commands::merkle::MerkleStep;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
 use dynamo_session::selection::topic::Topic;
-use dynamo_session::session::{Action, Input, Playback, Select, Session};
+use dynamo_session::session::{Action, Input, Navigate, Playback, Select, Session};
 use itertools::Itertools;
 
 use super::driver::shapes::Picture;
@@ -52,7 +53,7 @@ fn choosing_a_mode_changes_nothing_in_the_run() {
         assert_eq!(after.selection.topic(), to);
         assert_eq!((script(&after), after.playhead()), (script(&before), before.playhead()));
         if to == Topic::Merkle {
-            assert_eq!(after.mode(), if from == Topic::AllKeys { Mode::Keys } else { Mode::Key });
+            assert_eq!(after.mode(), Mode::Key);
         }
     }
 }
@@ -122,6 +123,47 @@ fn each_mode_works_with_what_the_others_have_left() {
 fn a_blocked_change_does_not_rest_on_gossip_that_spreads() {
     for fault in ["crash n3", "partition n3 from n1 n2 n4 n5"] {
         let blocked = played(&[fault, "replicas 4"], Topic::OneKey);
-        assert_eq!(caption(&blocked), "Gossip cannot reach n3, so the change waits.");
+        let caption = caption(&blocked);
+        assert!(caption.starts_with("The change to N = 4 waits for n3, which is "), "{caption}");
+        assert!(caption.ends_with("This implementation needs every member."), "{caption}");
     }
+}
+
+#[test]
+fn a_new_cluster_keeps_the_mode() {
+    for topic in Topic::ALL {
+        let new = played(&["c1 put basket milk"], topic).reduce(Navigate::Reset);
+        assert_eq!((new.selection.topic(), view(&new).minted.len()), (topic, 0));
+    }
+}
+
+#[test]
+fn gossip_shows_the_end_of_a_suspicion_only_to_whoever_watched_it() {
+    let outage = ["crash n3", "c1 put basket milk", "restart n3"];
+    for before in [&[][..], &["join n6"]] {
+        let late = played(&[before, &outage].concat(), Topic::Gossip);
+        assert_eq!(caption(&late), caption(&played(before, Topic::Gossip)));
+    }
+    let watched = played(&outage[..2], Topic::Gossip).reduce(command(outage[2])).at_result();
+    assert_eq!(caption(&watched), "n3 has replied, so no node suspects it.");
+}
+
+#[test]
+fn a_join_that_moves_many_keys_rests_on_its_news() {
+    let mut session = played(&[], Topic::Merkle);
+    for step in [MerkleStep::AddKeys, MerkleStep::MissWrite, MerkleStep::Compare] {
+        session = press(&session, Input::Merkle(step));
+    }
+    for topic in [Topic::AllKeys, Topic::Gossip] {
+        session = press(&session.reduce(Select::Topic(topic)), Preset::AddNode);
+    }
+    assert!(on_stage(&session, "").contains(&"7 of 7 know".into()), "{}", caption(&session));
+}
+
+#[test]
+fn a_key_that_is_typed_during_a_conflict_keeps_the_focus() {
+    let playing =
+        played(&["c1 put basket milk"], Topic::OneKey).reduce(Action::in_turn(Preset::Conflict));
+    let typed = playing.reduce(Select::Type(dynamo_core::Key::new("pet").unwrap()));
+    assert_eq!(waited(&typed, 15_000).selection.focus, typed.selection.focus);
 }

@@ -10,7 +10,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use dynamo_core::{ClientId, NodeId};
 use dynamo_scene::layout::Size;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::session::{Action, Playback, Session};
+use dynamo_session::session::{Action, Playback, Select, Session};
 use dynamo_sim::View;
 
 use crate::integration::driver::checks::picture::{SIZES, check_at, check_node_reach, check_room};
@@ -21,6 +21,7 @@ mod conflicts;
 mod counting;
 mod geometry;
 mod labels;
+mod magnified;
 mod outage;
 mod overview;
 mod steps;
@@ -161,10 +162,12 @@ fn large_clusters_fit_a_phone() {
         for ring in ["positions=even", "strategy=1 tokens=1", "strategy=3"] {
             let session =
                 after(&with_setup(&format!("nodes={nodes} {ring}")), command("c1 put basket tea"));
+            let to_scale = session.reduce(Select::ToScale(true));
             for size in &SIZES[..5] {
                 let (_case, picture) =
-                    (Case(format!("{nodes} {ring} {size:?}")), Picture::of(&session, *size));
+                    (Case(format!("{nodes} {ring} {size:?}")), Picture::of(&to_scale, *size));
                 check_room(&picture);
+                check_room(&Picture::of(&session, *size));
                 // On the lowest phone, the most nodes inside a ring of ranges are only dots.
                 let is_dots = (nodes, ring, size.height) == (64, "strategy=3", 350.0);
                 assert!(

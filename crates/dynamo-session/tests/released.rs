@@ -261,7 +261,7 @@ fn a_script_keeps_the_captions_modes_and_views_of_its_steps() {
                 let tab = page.selection.view.unwrap_or(Tab::of(mode)[0]);
                 // The page wrote the other captions itself, and may reword them.
                 let has_caption = !text.contains(field("caption"))
-                    || run.caption_in(mode, &view, None, None, None, None).as_deref()
+                    || run.caption_in(mode, &view, None, Default::default(), None, None).as_deref()
                         == step["caption"].as_str();
                 has_caption && mode.name() == field("mode") && tab.name() == field("view")
             };

@@ -48,7 +48,7 @@ fn a_conflict_is_with_a_current_version_and_has_its_true_reason() {
     let split = " / put cart milk / partition n1 n2 from n3 n4 n5 / put cart eggs via n3";
     let blind = played(&format!("{split} / c2 put cart tea via n1 / heal"));
     assert_says(&captions(&blind), "C conflicts with B. Fallback n1 counted toward W.");
-    assert_says(&explanation(&blind, "c2.1"), "A is a stale copy that version B has replaced");
+    assert_says(&explanation(&blind, "c2.1"), "A is a stale copy that B has replaced");
     let reads = "c2 get cart via n3 / c2 get cart via n1";
     let stale = played(&format!("{split} / {reads} / c2 put cart tea via n1 / heal / get cart"));
     assert_says(&explanation(&stale, "c1.3"), "a stale get had replaced c2’s context");

@@ -1,6 +1,8 @@
 //! The status names what is wrong, and its remedies lead back.
 
+mod agreement;
 mod at_rest;
+mod contradictions;
 mod merge;
 pub mod walks;
 

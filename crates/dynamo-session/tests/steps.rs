@@ -207,7 +207,7 @@ fn explained(script: &str) -> (Session, Vec<Reason>, Option<Replay>) {
         .rfind(|it| matches!(it.1.event, TraceEvent::OperationEnded { .. }))
         .map(|it| it.0);
     let question = Question::Event(last.expect("a response"));
-    let reasons = why::find(run, &session.selection, &question).reasons;
+    let reasons = why::Story::of(run, None, &question).reasons;
     assert!(reasons.len() <= 4 && reasons.is_sorted_by(|one, other| one.moment < other.moment));
     (session.reduce(Explain::Why(question.clone())), reasons, Replay::find(run, &question))
 }
@@ -236,11 +236,12 @@ fn a_stale_read_is_explained_by_quorums_that_do_not_overlap() {
 
 #[test]
 fn a_correct_read_shows_the_overlap_and_offers_no_replay() {
-    let (_, reasons, replay) =
+    let (session, _, replay) =
         explained("\nat 10ms c1 put basket milk via n1\nat 1s c2 get basket via n3");
-    let [write, read] = outlined(reasons.last().unwrap());
+    let why = why::open(&session.document.run, &session.selection).expect("an explanation");
+    let [write, read] = outlined(&why.picture(session.playhead()).expect("a picture"));
     assert!(write.iter().any(|it| read.contains(it)) && (write.len(), read.len()) == (2, 2));
-    assert_eq!((reasons.last().unwrap().title.as_str(), replay), ("The quorums overlap", None));
+    assert_eq!(replay, None);
 }
 
 #[test]
@@ -255,9 +256,8 @@ fn a_replay_is_offered_only_if_it_changes_the_result() {
 
 #[test]
 fn the_explanation_of_a_put_includes_its_hint() {
-    let (session, reasons, _) = explained("\nat 5ms crash n3\nat 10ms c1 put basket milk via n1");
-    assert_eq!(reasons.last().unwrap().text[0], "n3 was down.");
-    assert_eq!(reasons.last().unwrap().text[2], "Sloppy quorum: n4 stores A as a hint for n3.");
+    let (session, ..) = explained("\nat 5ms crash n3\nat 10ms c1 put basket milk via n1");
+    assert!(super::answers::explanation(&session, "c1.1").contains("n4 for n3 after the success"));
     let view = Sight::of(&session, session.playhead()).view;
     assert_eq!(view.nodes.values().flat_map(|it| it.hints()).count(), 1);
 }
@@ -265,8 +265,8 @@ fn the_explanation_of_a_put_includes_its_hint() {
 #[test]
 fn a_cluster_that_is_down_is_explained_once_and_blames_no_single_node() {
     let crashes: String = (1..=5).map(|it| format!("\nat 5ms crash n{it}")).collect();
-    let (session, reasons, _) = explained(&format!("{crashes}\nat 1s c1 put basket milk"));
-    assert_eq!(reasons[0].text.concat().matches("only by missing responses").count(), 1);
+    let (session, ..) = explained(&format!("{crashes}\nat 1s c1 put basket milk"));
+    assert_eq!(super::answers::explanation(&session, "c1.1").matches("down").count(), 1);
     assert_eq!(caption(&session), "c1’s put times out: every node was down.");
 }
 

@@ -16,6 +16,7 @@ mod fold;
 mod gaps;
 mod hints;
 mod past;
+mod progress;
 mod reasons;
 mod route;
 mod tally;
@@ -46,9 +47,10 @@ pub struct Account {
     pub attempts: Vec<Attempt>,
     /// Its result for the client.
     pub ended: Option<(EventId, Ended)>,
-    began: EventId,
+    /// Its first record.
+    pub began: EventId,
     /// The first record that it does not include.
-    horizon: EventId,
+    pub horizon: EventId,
     messages: Vec<Transit>,
     jobs: Vec<Job>,
     /// The records in which a node forwarded it, or its client retried it.
@@ -64,7 +66,8 @@ pub struct Attempt {
     pub contacts: Vec<Contact>,
     /// Its verdict and the record of it.
     pub end: Option<(EventId, End)>,
-    began: EventId,
+    /// Its first record.
+    pub began: EventId,
     /// One for each ring. During a membership change, a put needs its quorum on all of them.
     tallies: Vec<Tally>,
     /// False if the tallies contradict the coordinator's own count, which a corrupted message can
@@ -99,7 +102,7 @@ pub struct Contact {
     /// The puts whose versions it returned to a get.
     pub returned: Vec<RequestId>,
     /// The decision to ask it.
-    asked: EventId,
+    pub asked: EventId,
     /// From this record on its response can count. An empty one may count later, or never.
     counts_from: Option<EventId>,
     is_empty: bool,

@@ -174,6 +174,7 @@ journey("with the keyboard alone: why, and a counterexample", async ({ page }) =
   assert.ok(await why.evaluate((it) => it.contains(document.activeElement)), "the keyboard is at the answer");
   await reach(page, why.locator("summary"));
   await page.keyboard.press("Enter");
+  await why.locator(".chain-row").first().waitFor();
   await reach(page, why.locator(".chain-row").first());
   await page.keyboard.press("Enter");
   assert.ok(await micros(page) < end, "a sentence leads to its moment");

@@ -1,11 +1,15 @@
 // Why? From any outcome back to what caused it, lit in every face.
 import assert from "node:assert/strict";
+import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { answer, back, card, chooseClient, conflict, facts, moment, onRing, seek, tool, trace } from "../helpers/page.mjs";
+import { answer, back, button, card, chooseClient, conflict, facts, moment, onRing, seek, tool, trace } from "../helpers/page.mjs";
+import { FREE, openAt } from "../helpers/views.mjs";
 
 const why = (page, of) => page.getByRole("button", { name: `Why? ${of}`, exact: true });
 const sentences = async (page) => {
   await card(page).getByRole("heading", { name: "Why?" }).waitFor();
+  await card(page).locator("details").evaluate((fold) => { fold.open = true; });
+  await card(page).locator(".log-what").first().waitFor();
   return card(page).locator(".log-what").allTextContents();
 };
 
@@ -25,7 +29,6 @@ journey("a stale read is explained back to the cut, in words, in the diagram and
     assert.ok(replies.some(({ request }) => request.client === 2));
 
     // Every sentence leads to its moment.
-    await card(page).getByText(`All ${told.length} events`).click();
     const times = await card(page).locator(".log-time").allTextContents();
     for (const place of [0, 5, told.length - 1]) {
       const row = card(page).locator(".chain-row").nth(place);
@@ -105,7 +108,7 @@ journey("an explanation shows the moment that it speaks of, and closing it leads
   }
   // Whoever has gone to one of its causes stays there.
   await why(page, "c1.1").click();
-  await card(page).getByText(/^All \d+ events/).click();
+  await card(page).getByText("Timing and events").click();
   await card(page).locator(".chain-row", { hasText: /c1 writes A/ }).click();
   await page.keyboard.press("Escape");
   assert.equal((await moment(page)).micros, 100_000);
@@ -126,4 +129,42 @@ journey("explanations, cards and tools say times without microseconds", async ({
   await onRing(page, "n1").press("Enter");
   await card(page).getByRole("heading", { name: /^Node n1/ }).waitFor();
   await isForPeople();
+});
+
+const TWO_HINTS = "setup textbook\nat 0s crash n2\nat 0s crash n3\nat 10ms c1 put basket milk via n5";
+
+journey("the steps of a put fit a laptop, and a phone shows the selected one with the ring", { ...FREE, viewport: { width: 1366, height: 641 } }, async ({ page }) => {
+  await openAt(page, TWO_HINTS, 500_000);
+  await why(page, "c1.1").click();
+  const steps = card(page).locator(".reason");
+  await expect(card(page)).toContainText(/forwarded to n1.*n4 for n2 n5 for n3/);
+  await expect(steps.nth(6)).toBeInViewport({ ratio: 1 });
+  const text = await card(page).textContent();
+  await page.setViewportSize({ width: 390, height: 664 });
+  for (const [index, key] of ["ArrowDown", "ArrowRight", ...Array(5).fill("PageDown")].entries()) {
+    await page.keyboard.press(key);
+    await expect(steps.nth(index)).toHaveAttribute("aria-current", "step");
+    await expect(steps.nth(index)).toBeFocused();
+    for (const part of [steps.nth(index), onRing(page, "n3")]) await expect(part).toBeInViewport({ ratio: 0.99 });
+  }
+  assert.ok(text.includes(await card(page).locator(".reasons").textContent()), "only the ring has changed");
+});
+
+journey("a selected request follows the playhead, in a column that has one width", { ...FREE, viewport: { width: 1366, height: 641 } }, async ({ page }) => {
+  const hasItsWidth = () => expect(page.locator("[data-region=side]")).toHaveCSS("width", "340px");
+  await openAt(page, TWO_HINTS, 30_000);
+  await hasItsWidth();
+  await onRing(page, "c1").click();
+  await button(card(page), "Put basket").click();
+  await card(page).getByText("The put is still in flight.").waitFor();
+  await seek(page, 500_000);
+  await card(page).getByText(/^The put succeeded because a fallback/).waitFor();
+  await page.keyboard.press("ArrowDown");
+  await expect(card(page).locator(".reason").first()).toBeFocused();
+  assert.equal((await moment(page)).micros, 10_000);
+  for (const name of ["Settings", "Log"]) {
+    await tool(page, name);
+    await hasItsWidth();
+  }
+  await page.locator("[data-region=stage] .log-rows").waitFor();
 });

@@ -189,6 +189,40 @@ export const risks = (build) => inTab(build, IDLE, async ({ page, throttle }) =>
   };
 });
 
+// The median time to open "Why?" for the last result before a simulation time.
+async function opensWhy(page, micros) {
+  const times = await page.evaluate(async (micros) => {
+    const { time } = window.bench;
+    const link = () => document.querySelector(".answer .why");
+    const isOpen = () => document.querySelector(".explanation .reason") !== null;
+    const close = () => document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "Escape", bubbles: true }));
+    await time(() => dynamo.seek(micros), link);
+    const times = [];
+    // A closed explanation is forgotten, so each round computes it again.
+    for (let round = 0; round < 7; round += 1) {
+      times.push(await time(() => link().click(), isOpen));
+      await time(close, () => !isOpen() && link());
+    }
+    return times;
+  }, micros);
+  return quantile(times, 0.5);
+}
+
+// "Why?" for unflagged results, as a multiple of the first feedback of a click in the same tab.
+export const why = (build) => inTab(build, IDLE, async ({ page, throttle }) => {
+  await throttle();
+  const { feedback } = await puts(page);
+  const figures = {};
+  for (const [name, start, traffic] of [["", 0, ""], [" after traffic", 60, "at 0s workload clients=3 rate=100 reads=0.5 keys=20 skew=0 length=unlimited\n"]]) {
+    const requests = `at ${start}s c1 put basket milk\nat ${start + 1}s c1 get basket\nuntil ${start + 2}s\n`;
+    await page.evaluate((script) => dynamo.open(script), IDLE + traffic + requests);
+    for (const [second, verb] of ["put", "get"].entries()) {
+      figures[`why, a ${verb}${name}, in clicks`] = await opensWhy(page, (start + second + 0.5) * 1e6) / feedback;
+    }
+  }
+  return figures;
+});
+
 const seekTimes = (page) => page.evaluate(async (targets) => {
   const slider = document.querySelector(".timebar input[type=range]");
   const times = [];

@@ -55,3 +55,36 @@ journey("a figure with a Merkle or Load view offers no command", { hash: "?embed
     await expect(page.locator(".mode, .shares, .is-remedy")).toHaveCount(0);
   }
 });
+
+journey("a magnified ring follows the key, lists its dots and can be shown to scale", { hash: "#free", ...WINDOWS.phone }, async ({ page }) => {
+  await page.evaluate(() => dynamo.open("setup textbook nodes=9"));
+  await perform(page, "Put");
+  const values = page.locator(".stage-field").getByText("milk", { exact: true });
+  await expect(values).toHaveCount(4);
+  expect(await page.evaluate(() => dynamo.picture())).toContain("Not to scale");
+  await page.getByRole("button", { name: /^5 more/ }).press("Enter");
+  await cleanInBothThemes(page, "the list of nodes");
+  await button(page, "Crash n7").press("Enter");
+  await page.locator(".stage-field").getByText("n7 down").waitFor();
+  await expect(page.getByRole("button", { name: /^5 more/ })).toBeFocused();
+  await cleanInBothThemes(page, "a magnified ring");
+  await page.getByRole("button", { name: /^Not to scale/ }).tap();
+  await expect(values).toHaveCount(0);
+  await page.getByRole("button", { name: /^Magnify/ }).tap();
+  await expect(values).toHaveCount(4);
+  await page.locator("#put-key").fill("pet");
+  await page.locator('[data-id="node.n1"].speck').waitFor();
+});
+
+journey("in Merkle, the request has the ring's key and leaves the status in view", { hash: "#free", viewport: { width: 1366, height: 641 } }, async ({ page }) => {
+  await click(page, ["Put", "Delete"]);
+  await mode(page, "Merkle");
+  await click(page, ["Add keys", "Miss a write", "Change"]);
+  const key = page.locator("#put-key");
+  await expect(key).toHaveValue(/^k\d+$/);
+  await expect(page.locator(".key-name:not(.other)")).toContainText(await key.inputValue());
+  await expect(page.locator(".status")).toBeInViewport(WHOLE);
+  await mode(page, "All keys");
+  await expect(key).toHaveValue("basket");
+  await expect(page.locator(".status")).toBeInViewport(WHOLE);
+});

@@ -41,7 +41,7 @@ journey("a stale read names the write that it missed, and Why starts with the pa
   await page.getByText("Result of c1's request at 3 s").waitFor();
 
   await answer(page).getByRole("button", { name: "Why?" }).click();
-  await card(page).getByText("Why did c1's get miss C?").waitFor();
+  await card(page).getByText("c1’s get missed C because a fallback counted in place of a replica.").waitFor();
   const causes = await card(page).locator(".reason").allTextContents();
   assert.match(causes[0], /partition separates/);
   assert.match(causes[1], /n4 stood in for n1, so C reached W = 2/);

@@ -58,3 +58,16 @@ journey("stopped traffic and a departed node give their room back", LAPTOP, asyn
   await seek(page, 1_000);
   await expect(onRing(page, "n5")).toBeVisible();
 });
+
+journey("both tables mark the replica that lacks a sibling, as the status does", LAPTOP, async ({ page }) => {
+  for (const name of ["Put", "Partition", "Put"]) await perform(page, name);
+  await page.getByRole("combobox", { name: "Client" }).selectOption({ label: "c2" });
+  await perform(page, "Put");
+  await button(status(page), "Heal the network").click();
+  await expect(status(page)).toContainText("n2 missed C");
+  await page.getByRole("tab", { name: "Replicas" }).click();
+  await expect(page.locator(".replicas tr", { hasText: "lacks C" })).toContainText("2nd replica");
+  await mode(page, "All keys");
+  await page.getByRole("tab", { name: "Replicas" }).click();
+  await expect(page.locator(".all-keys tbody .state")).toHaveText(["≠", "!", "≠"]);
+});

@@ -1,6 +1,7 @@
 // Live traffic, the health chart, and the same run with another setting.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
 import { button, card, clean, fits, moment, seek, settled, text } from "../helpers/page.mjs";
 
@@ -47,7 +48,8 @@ journey("traffic keeps playing through a crash, and shows all keys until one is 
   await chart(page).getByText(/^n\d down$/).last().waitFor();
   await button(page, "Pause").waitFor();
   assert.match(await cards(page), /\d+ keys/);
-  await page.locator(".stage .note").getByText(/^\d+ hints?$/).waitFor();
+  await page.locator(".stage .load").getByText(/\d+ hints?$|^■ \d+$/).first().waitFor();
+  await expect(page.locator(".stage .works")).toHaveCount(0);
   await page.locator('[data-id="stop.key.k2"]').dispatchEvent("click");
   await page.locator(".stage").getByText("1st replica").waitFor();
   await traffic.click();
@@ -72,8 +74,8 @@ journey("the same run with a strict quorum shows what each mode costs", { hash: 
   await open(page, OUTAGE);
   await totals(page).getByRole("combobox", { name: "Same run with…" }).selectOption("strict quorum");
   await totals(page).getByRole("columnheader", { name: "strict quorum" }).waitFor();
-  assert.match((await cells(page, "Stale reads")).join(), /^[78](\.\d)?\s?% \(\d+\),none$/);
-  assert.match((await cells(page, "Failed requests")).join(), /,12\s?% \(\d+\)$/);
+  assert.match((await cells(page, "Stale reads")).join(), /^[78](\.\d)?\s?% \(\d+ of \d+\),none$/);
+  assert.match((await cells(page, "Failed requests")).join(), /,12\s?% \(\d+ of \d+\)$/);
   await button(page, "More about the chart").click();
   await totals(page).getByText("partition from 10 s to 15 s").waitFor();
   await clean(page);
@@ -91,7 +93,7 @@ for (const [screen, options] of [["a wide screen", {}], ["a phone", PHONE]]) {
     await seek(page, 30e6);
     await fits(page);
     await select(page, 13.5e6);
-    await card(page).getByText(/^Why did c\d.* miss/).waitFor();
+    await card(page).getByText(/^c\d+’s get missed .* because/).waitFor();
     assert.equal(Math.floor((await moment(page)).micros / 1e6), 13);
   });
 }

@@ -99,7 +99,8 @@ journey("an answer with many values shows them all, and the list of what a clien
   await card(page).getByText("and 2 more", { exact: true }).waitFor();
   await card(page).getByRole("button", { name: "Get cart", exact: true }).first().click();
   await card(page).getByRole("heading", { name: "Get of cart by c1" }).waitFor();
-  for (const value of "0123456789") await card(page).getByText(value, { exact: true }).first().waitFor();
+  await card(page).getByText("Timing and events").click();
+  for (const value of "0123456789") await card(page).locator(".facts").getByText(value, { exact: true }).first().waitFor();
 });
 
 journey("Merge stays whole below the open options", { hash: "#free" }, async ({ page }) => {

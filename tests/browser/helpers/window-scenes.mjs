@@ -76,6 +76,10 @@ async function lesson(page, look) {
 
 async function views(page, look) {
   await look("an example");
+  await seek(page, 1_000_000);
+  await button(page, "Why? c1.1").click();
+  await look("the steps of a put");
+  await page.keyboard.press("Escape");
   await view(page, "Messages");
   await button(page, "Enlarge this view").click();
   await look("an enlarged view");

@@ -166,13 +166,14 @@ journey("a request says what it cost and for whom it waited", async ({ page }) =
   const records = await trace(page);
   const sent = records.map(({ event }) => event.MessageSent)
     .filter((sent) => sent?.name.subject.Request?.operation === 1 && sent.name.subject.Request.client === 1);
+  await card(page).getByText("Timing and events").click();
   const cost = card(page).locator(".cost-meter");
   assert.match(await cost.textContent(), new RegExp(`Messages${sent.length}\\b`));
   const lengths = await cost.locator(".wait-length").allTextContents();
   const whole = lengths.reduce((sum, length) => sum + parseFloat(length), 0);
   const at = (name) => records.find(({ event }) => event[name]).moment.time;
   assert.equal(Math.round(whole * 1000), at("OperationEnded") - at("OperationStarted"));
-  await card(page).getByText(`Succeeded in ${Math.round(whole)} ms.`).waitFor();
+  await card(page).getByText(/^The put succeeded because/).waitFor();
 });
 
 journey("a machine that is not well says so, and help says where things come from", async ({ page }) => {
@@ -241,8 +242,9 @@ journey("on a phone axe finds nothing in a closer look, and nothing hangs over t
   await page.getByRole("button", { name: /c1 put fig/ }).last().click();
   await button(page, "Details").click();
   await card(page).getByRole("heading", { name: "Put of fig by c1" }).waitFor();
+  await card(page).getByText("Timing and events").click();
   await isWell("a request");
-  await card(page).locator(".inspector-head").getByRole("button", { name: "fig" }).click();
+  await card(page).locator(".facts").getByRole("button", { name: "fig" }).click();
   await card(page).getByRole("heading", { name: "Key fig" }).waitFor();
   await isWell("a key");
 });

@@ -41,8 +41,10 @@ journey("a wiped node stays empty until anti-entropy is turned on, and Merkle sh
   const panel = await view(page, "Merkle");
   await panel.getByText("The roots differ").waitFor();
   await page.getByRole("switch", { name: "Periodic" }).click();
-  for (const words of [/lead to basket/, /synchronized basket/]) {
-    await button(page, "Next step").click();
+  await rested(await rendered(page));
+  assert.match(await caption(page), /synchronized basket/);
+  for (const [step, words] of [["Previous step", /lead to basket/], ["Next step", /synchronized basket/]]) {
+    await button(page, step).click();
     await rested(await rendered(page));
     assert.match(await caption(page), words);
   }

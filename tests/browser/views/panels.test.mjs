@@ -45,7 +45,7 @@ journey("Why? keeps the diagram, and a selection keeps the log and Gossip", LAPT
   await button(page.getByRole("group", { name: "Selection" }), "Drop").waitFor();
   await expect(page.locator(".log-row.is-picked")).toBeFocused();
   await button(page, "Details").press("Enter");
-  await button(page, "Back to Log").press("Enter");
+  await button(page, "Back to Ring").press("Enter");
   await expect(button(page, "Details")).toBeFocused();
   await button(page, "Close").click();
   await perform(page, "New cluster");

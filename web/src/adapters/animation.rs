@@ -7,10 +7,11 @@ use dynamo_scene::layout::Size;
 use dynamo_scene::svg::Picture;
 use dynamo_session::document::player::Speed;
 use dynamo_session::session::{Clock, Playback, Select, Session};
-use dynamo_session::shown::sight::{Frame, Sight};
+use dynamo_session::shown::sight::{Frame, Magnifier, Sight};
 use dynamo_sim::{Moment, Time};
 
 use crate::adapters::standalone::written_out;
+use crate::platform::stage_room;
 
 /// The milliseconds of one frame of playback, and the frames between two scenes.
 const FRAME: f64 = 20.0;
@@ -46,6 +47,7 @@ pub(super) fn with_view(
     for scene in 0..MOST_SCENES {
         let mut sight = Sight::of(&session, session.playhead());
         sight.is_animated = session.player.is_playing();
+        sight.magnifier = Magnifier::of(&session, stage_room::get().filter(|_| stage.is_none()));
         sight.marked = session.marked_nodes();
         let fixed = session.player.fixed_caption().map(String::from);
         let line = fixed.or_else(|| sight.caption(session.caption()));

@@ -11,7 +11,7 @@ use dynamo_session::selection::tab::Tab;
 use dynamo_session::session::{Action, Session};
 use dynamo_session::shown::cover;
 use dynamo_session::shown::health::counts;
-use dynamo_session::shown::sight::Sight;
+use dynamo_session::shown::sight::{Magnifier, Sight};
 use dynamo_sim::shiviz::shiviz;
 use dynamo_words as say;
 use wasm_bindgen::prelude::*;
@@ -22,6 +22,7 @@ use crate::adapters::standalone::written_out;
 use crate::adapters::{animation, files};
 use crate::platform::frame::text_option;
 use crate::platform::location::is_embedded;
+use crate::platform::stage_room;
 use crate::state::store::Dispatch;
 
 /// Dots of a PNG for a unit of the stage.
@@ -95,6 +96,7 @@ pub fn take_along(
 /// It has the colours that the page wears.
 pub fn picture(session: &Session, diagram: Option<&Picture>) -> String {
     let mut sight = Sight::of(session, session.playhead());
+    sight.magnifier = Magnifier::of(session, stage_room::get());
     sight.pick = sight.pick.take().or_else(|| sight.overlapped().map(Pick::Request));
     file(&sight, diagram)
 }

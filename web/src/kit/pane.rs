@@ -38,3 +38,14 @@ pub fn reveal_end(element: &web_sys::Element) {
         body.set_scroll_top(body.scroll_top() + hidden.ceil() as i32 + MARGIN);
     }
 }
+
+/// Scrolls an element into its pane from either side, clear of a sticky head.
+pub fn reveal(element: &web_sys::Element) {
+    /// In pixels.
+    const HEAD: f64 = 48.0;
+    reveal_end(element);
+    let Ok(Some(body)) = element.closest(".pane-body") else { return };
+    let hidden =
+        body.get_bounding_client_rect().top() + HEAD - element.get_bounding_client_rect().top();
+    body.set_scroll_top(body.scroll_top() - hidden.max(0.0) as i32);
+}

@@ -4,6 +4,7 @@ use dynamo_core::NodeId;
 use dynamo_scene::Pick;
 use dynamo_session::selection::panel::Panel;
 use dynamo_session::selection::tab::Tab;
+use dynamo_session::selection::why::Subject;
 use dynamo_session::session::{Action, Select, Session};
 use dynamo_session::shown::Shown;
 use dynamo_sim::Command;
@@ -33,7 +34,10 @@ pub fn card(
         return selection_bar(shown, false);
     }
     let is_beside = regions.side == Some(Part::Card);
+    let subject = session.selection.why.as_ref().map(|asked| &asked.subject);
+    let is_in_story = matches!(subject, Some(Subject::Request { story: Some(_), .. }));
     let beneath = match session.selection.panels().nth(1) {
+        _ if is_in_story => Some("Explanation"),
         Some(Panel::Inspector) => None,
         _ if is_beside && wanted.is_staged => Some("Ring"),
         Some(Panel::Tool(tool)) if regions.find(|part| matches!(part, Part::Tool(_))).is_none() => {
@@ -77,12 +81,14 @@ fn Card(props: &CardProps) -> Html {
         find(":focus:not(.ladder-field, .ladder-field *, .log-row)").is_some()
     });
     use_effect_with(inspected, move |inspected| {
-        find(".card-room").inspect(|room| room.set_scroll_top(0));
-        if inspected.is_some() && follows && !focus_first(".inspector-head h2[tabindex]") {
+        if inspected.is_some() {
+            find(".card-room").inspect(|room| room.set_scroll_top(0));
+        }
+        if inspected.is_some() && follows && !focus_first(".card-room h2[tabindex]") {
             focus_first(".card-head button");
         }
     });
-    let label = if shown.why.is_some() { say::why::WHY } else { say::room::SELECTED };
+    let label = if shown.is_explained() { say::why::WHY } else { say::room::SELECTED };
     let back = props.beneath.map_or("Back".into(), |name| format!("Back to {name}"));
     html! {
         <section class="pane" aria-label={label}><div class="pane-body card-room">
@@ -91,7 +97,7 @@ fn Card(props: &CardProps) -> Html {
                 { props.size.map(|size| size_button(&dispatch, size)) }
             </div>
             // Keyed, because Orca keeps saying the old name of a heading that is reused.
-            if shown.why.is_some() { <Explanation {shown} /> } else { <Inspector key={node.map_or(0, |it| usize::from(it.0))} {shown} /> }
+            if shown.is_explained() { <Explanation {shown} /> } else { <Inspector key={node.map_or(0, |it| usize::from(it.0))} {shown} /> }
         </div></section>
     }
 }

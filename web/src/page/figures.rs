@@ -6,9 +6,10 @@ use dynamo_scene::Pick;
 use dynamo_scene::layout::Size;
 use dynamo_session::session::{Playback, Session};
 use dynamo_session::shown::sides;
-use dynamo_session::shown::sight::Sight;
+use dynamo_session::shown::sight::{Magnifier, Sight};
 use yew::prelude::*;
 
+use crate::platform::stage_room;
 use crate::stage::still;
 use crate::state::shown::use_shown;
 use crate::timeline::health::HealthPanel;
@@ -45,6 +46,7 @@ pub fn Figure(FigureProps { session, caption }: &FigureProps) -> Html {
     }
     let mut sight = Sight::new(&shown.run, shown.view.clone(), shown.events, &session.selection);
     sight.pick = sight.overlapped().map(Pick::Request);
+    sight.magnifier = Magnifier::of(session, stage_room::get());
     sight.quorums = shown.quorums();
     let view = shown.tab(session.selection.view);
     let caption = caption.clone().or_else(|| sight.caption(session.caption()).map(Html::from));

@@ -176,7 +176,7 @@ fn wanted(session: &Session, shown: &Shown, room: Room) -> Wanted {
             false => {
                 room == Room::Wide
                     && tool.is_some_and(Tool::can_take_stage)
-                    && selection.enlarged == Some(true)
+                    && !selection.is_tool_shrunk
             }
         },
         tool,

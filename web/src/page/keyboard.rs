@@ -3,7 +3,7 @@
 
 use std::iter::successors;
 
-use dynamo_session::session::{Action, Branching, Playback, Select, Session};
+use dynamo_session::session::{Action, Branching, Explain, Playback, Select, Session};
 use dynamo_session::trace::order::Way;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
@@ -70,6 +70,14 @@ fn asked(event: &KeyboardEvent, session: &Session) -> Option<Asked> {
     // Some clickers send arrows or Space.
     let presents = !is_modified && presentation::is_on() && !keeps_all_keys(event);
     let resumes = session.is_slide_copy() && session.selection.why.is_none();
+    // An explanation scrolls to its step by itself, but not through the details below its steps.
+    let is_explaining = session.selection.why.is_some();
+    let is_reading = (is_explaining || is_within(event, ".explanation"))
+        && !is_within(event, ".explanation [open]");
+    let page_of_explanation = |way| match is_explaining {
+        true => Playback::Page(way).into(),
+        false => Explain::Turn(way).into(),
+    };
     match key.as_str() {
         " " if presents
             && clicker::has_slides(session)
@@ -87,6 +95,8 @@ fn asked(event: &KeyboardEvent, session: &Session) -> Option<Asked> {
         "ArrowLeft" | "ArrowUp" | "PageUp" if presents => {
             return act(Action::Playback(Playback::Page(Way::Back)));
         }
+        "PageDown" if turns && is_reading => return act(page_of_explanation(Way::Forward)),
+        "PageUp" if turns && is_reading => return act(page_of_explanation(Way::Back)),
         "PageDown" if turns => return Some(page(event, Way::Forward)),
         "PageUp" if turns => return Some(page(event, Way::Back)),
         "Escape" if presentation::is_on() => return Some(Asked::Present(false)),
@@ -108,6 +118,10 @@ fn asked(event: &KeyboardEvent, session: &Session) -> Option<Asked> {
     }
     match (key.as_str(), event.shift_key()) {
         (" ", false) if !is_within(event, KEEPS_SPACE) => act(Action::Playback(Playback::Toggle)),
+        ("ArrowRight" | "ArrowDown", false) if is_reading => {
+            act(Explain::Turn(Way::Forward).into())
+        }
+        ("ArrowLeft" | "ArrowUp", false) if is_reading => act(Explain::Turn(Way::Back).into()),
         ("ArrowRight", false) => act(Action::Playback(Playback::Step(Way::Forward))),
         ("ArrowLeft", false) => act(Action::Playback(Playback::Step(Way::Back))),
         ("ArrowRight", true) => act(Action::Playback(Playback::Advance(Way::Forward))),

@@ -174,7 +174,7 @@ impl Regions {
                 let has_diagram = staged.is_some()
                     || wanted.tool == Some(Tool::Log)
                     || wanted.view == Some(Tab::Messages);
-                match wanted.panel == Panel::Why && has_diagram {
+                match card.is_some() && shown.is_explained() && has_diagram {
                     true => Regions { stage, panel: card, side, ..ring },
                     false => Regions { stage, panel, side: card.or(side), ..ring },
                 }

@@ -7,15 +7,18 @@ use dynamo_lessons::Act;
 use dynamo_scene::Pick;
 use dynamo_session::document::activity::Activity;
 use dynamo_session::selection::Mode;
+use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Action, Select, Session};
 use dynamo_session::shown::{Shown, trees};
+use dynamo_session::trace::cluster::is_changing;
 use dynamo_sim::Command;
 use dynamo_words as say;
 
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::platform::skip;
+use crate::platform::location::is_embedded;
+use crate::platform::{presentation, skip};
 use crate::stage::captions::Captions;
 use crate::stage::notes::Notes;
 use crate::stage::pair::Rings;
@@ -126,7 +129,16 @@ fn Ring(props: &RingProps) -> Html {
     if let Some(beside) = shown.comparison.clone() {
         return html! { <Rings shown={shown.clone()} {beside} {cutting} {on_cutting} {on_pick} {on_command} /> };
     }
+    let is_free_play = props.is_editable
+        && session.has_status()
+        && session.has_shortcuts()
+        && !presentation::is_on();
     let mut sight = Sight {
+        // Merkle has this offer as its first step.
+        offers_one_token: is_free_play
+            && session.selection.topic() == Topic::OneKey
+            && !is_changing(&shown.view),
+        is_brief: is_free_play && shown.open_chart().is_some() && !is_embedded(),
         is_animated,
         is_fast: is_animated && session.is_fast(),
         has_shortcuts: session.has_shortcuts(),

@@ -83,7 +83,6 @@ fn name(part: Part) -> &'static str {
         Part::Views => "views",
         Part::Tool(Tool::Steps) => "tool steps",
         Part::Tool(Tool::Risks) => "tool risks",
-        Part::Tool(Tool::Log | Tool::Laboratory) => "tool wide",
         Part::Tool(_) => "tool",
         Part::Card => "card",
         Part::More => "more",

@@ -31,7 +31,7 @@ pub fn Checks(props: &PanelProps) -> Html {
     let dispatch = &use_dispatch();
     let findings = use_mut_ref(Findings::default);
     let again = use_force_update();
-    let rows = findings.borrow_mut().at(&shown.run, shown.view.moment);
+    let rows = findings.borrow_mut().at(&shown.run, &shown.view);
     let reads = rows.is_none();
     let timeouts =
         rows.as_ref().and_then(|_| findings.borrow().confirmed_timeouts(shown.view.moment));
@@ -86,17 +86,24 @@ pub fn Checks(props: &PanelProps) -> Html {
 }
 
 fn finding(shown: &Shown, dispatch: &Dispatch, row: &FindingRow) -> Html {
+    let (name, details) = match row.opening {
+        Some(_) => (
+            "Details and remedy",
+            Html::from_iter([tag::hint(row.about), tag::hint(tag::with_code(&row.sentence))]),
+        ),
+        None => ("What it checks", tag::hint(row.about)),
+    };
     html! {
         <li key={row.name} class="finding" data-check={row.name} data-status={row.status}>
             <p class="finding-head"><b>{ row.title }</b>if row.needs_attention() { <span class="pill">{ row.word }</span> }</p>
-            <p>{ tag::with_code(&row.sentence) }</p>
+            <p>{ tag::with_code(row.opening.as_ref().unwrap_or(&row.sentence)) }</p>
             if !row.guilty.is_empty() {
                 { tag::hint(woven(
                     [row.guilty.iter().map(|id| guilty(shown, dispatch, *id)).collect()],
                     |[events]| say::finding::broken_at(events),
                 )) }
             }
-            if row.status != "ok" { { tag::fold("What it checks", tag::hint(row.about)) } }
+            if row.status != "ok" { { tag::fold(name, details) } }
         </li>
     }
 }

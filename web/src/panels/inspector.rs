@@ -5,8 +5,7 @@ mod key;
 mod layout;
 pub(super) mod message;
 mod node;
-mod operations;
-pub(crate) mod request;
+pub(super) mod operations;
 
 use dynamo_scene::Pick;
 
@@ -25,7 +24,8 @@ pub fn Inspector(props: &PanelProps) -> Html {
         Pick::Node(id) => node::inspect(shown, dispatch, id, &open),
         Pick::Key(of) => key::inspect(shown, dispatch, &of),
         Pick::Client(id) => client::inspect(shown, dispatch, id),
-        Pick::Request(id) => request::inspect(shown, dispatch, id),
+        // It has the same panel as "Why?".
+        Pick::Request(_) => Html::default(),
         Pick::Message(id) => message::inspect(shown, dispatch, id),
     };
     html! {

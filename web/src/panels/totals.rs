@@ -88,6 +88,7 @@ pub fn Totals(TotalsProps { report, has_latency }: &TotalsProps) -> Html {
                 <button type="button" class="fold-button" aria-expanded={is_open.to_string()} onclick={toggle}>{ "More about the chart" }</button>
                 if *is_open {
                     if !report.is_added { { tag::hint(say::SELECT) } }
+                    { tag::hint("Stale reads are counted among the successful gets of keys that had been written.") }
                     <div class="actions">
                         { save(say::SVG, "svg", |report, title| chart::svg(&report.runs, title, &theme::colour)) }
                         { save(say::CSV, "csv", |report, _| as_csv(report)) }
@@ -166,9 +167,12 @@ fn totals(report: &Report, has_latency: bool) -> Html {
     let has_samples =
         |it: &(u64, &str)| report.runs.iter().all(|(_, run)| run.total.percentile(it.0).is_some());
     let (tail, tail_name) = TAILS.into_iter().find(has_samples).unwrap_or(TAILS[2]);
-    let share = |share: String, count: u64, class| match count {
+    let share = |share: String, count: u64, of: u64, class| match count {
         0 => (say::NONE.into(), None),
-        _ => (html! { <>{ share }<small>{ format!(" ({count})") }</small></> }, Some(class)),
+        _ => (
+            html! { <>{ share }{ " " }<small>{ format!("({count} of {of})") }</small></> },
+            Some(class),
+        ),
     };
     html! {
         <table class={classes!("totals-table", if report.runs.len() > 1 { "table" } else { "is-single" })}>
@@ -177,8 +181,8 @@ fn totals(report: &Report, has_latency: bool) -> Html {
                 <thead><tr><td />{ for report.runs.iter().map(|(name, _)| html! { <th scope="col">{ name }</th> }) }</tr></thead>
             }
             <tbody>
-                { row(say::FAILED_REQUESTS, &|run| share(run.total.failed_share(), run.total.counts[2], "is-failed")) }
-                { row(say::STALE_READS, &|run| share(run.total.stale_share(), run.total.counts[1], "is-stale")) }
+                { row(say::FAILED_REQUESTS, &|run| share(run.total.failed_share(), run.total.counts[2], run.total.requests(), "is-failed")) }
+                { row(say::STALE_READS, &|run| share(run.total.stale_share(), run.total.counts[1], run.total.reads, "is-stale")) }
                 { row(say::LOST_WRITES, &|run| match run.lost_writes {
                     0 => (say::NONE.into(), None),
                     count => (count.to_string().into(), Some("is-failed")),

@@ -63,13 +63,13 @@ pub fn Captions(
 }
 
 fn sentence(shown: &Shown, held: Option<EventId>) -> Option<String> {
-    let explained = shown.reason().and_then(|it| it.caption.clone());
+    let explained = shown.reason().and_then(|it| it.caption);
     explained.or_else(|| {
         shown.run.caption_in(
             shown.mode,
             &shown.view,
             shown.pick.as_ref(),
-            shown.client,
+            shown.viewer(),
             held,
             shown.focus.as_ref(),
         )

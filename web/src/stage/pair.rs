@@ -73,7 +73,7 @@ pub fn Rings(props: &RingsProps) -> Html {
         };
         let onclick = Callback::from(move |_: MouseEvent| here());
         let reason = shown.reason().filter(|_| is_shown);
-        let quorums = reason.map(|it| it.quorums.clone()).filter(|it| *it != Default::default());
+        let quorums = reason.map(|it| it.quorums).filter(|it| *it != Default::default());
         let differences = beside.differences.clone();
         let (run, events) = if is_shown { (&shown.run, shown.events) } else { beside.run() };
         let is_fast = is_animated && session.is_fast();

@@ -3,7 +3,7 @@
 use dynamo_scene::Touch;
 use dynamo_scene::layout::Size;
 use dynamo_scene::shape::Point;
-use dynamo_scene::stage::{GET_THROUGH, POWER, RELEASE, in_crowd_at};
+use dynamo_scene::stage::{GET_THROUGH, MORE_NODES, ONE_TOKEN, POWER, RELEASE, SCALE, in_crowd_at};
 use dynamo_session::selection::Mode;
 use dynamo_session::shown::sight::{Frame, Sight};
 use wasm_bindgen::JsCast;
@@ -27,13 +27,25 @@ pub enum Button {
     Release,
     /// Reads through the receiver of a held write.
     GetThrough,
+    /// Switches between the magnified ring and the true one.
+    Scale,
+    /// Lists the nodes that are dots.
+    MoreNodes,
+    /// Gives each node one token.
+    OneToken,
 }
 
 impl Button {
     /// The button that an item is.
     pub fn of(id: &str) -> Option<Button> {
-        let all =
-            [(POWER, Button::Power), (RELEASE, Button::Release), (GET_THROUGH, Button::GetThrough)];
+        let all = [
+            (POWER, Button::Power),
+            (RELEASE, Button::Release),
+            (GET_THROUGH, Button::GetThrough),
+            (SCALE, Button::Scale),
+            (MORE_NODES, Button::MoreNodes),
+            (ONE_TOKEN, Button::OneToken),
+        ];
         all.into_iter().find(|(prefix, _)| id.starts_with(prefix)).map(|(_, button)| button)
     }
 }

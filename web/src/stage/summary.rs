@@ -1,6 +1,7 @@
 //! The ring in a few sentences, for screen readers.
 
 use dynamo_core::NodeId;
+use dynamo_scene::condition::NodeFault;
 use dynamo_scene::replicas::rows;
 use dynamo_session::selection::Mode;
 use dynamo_session::shown::Shown;
@@ -12,15 +13,21 @@ use crate::kit::text::text;
 pub fn summary(shown: &Shown) -> String {
     let view = &shown.view;
     let names = |nodes: Vec<NodeId>| nodes.into_iter().map(|it| view.name(it)).join(", ");
-    let down = names(view.nodes.iter().filter(|it| !it.1.is_up()).map(|it| *it.0).collect());
+    let down = names(NodeFault::Down.nodes(view));
     let mut said = format!("A ring of {}", view.ring.members().len());
     said += &if down.is_empty() { ", all up.".into() } else { format!(", with {down} down.") };
     if !view.links.cuts.is_empty() {
         said += " The network is partitioned.";
     }
     let Some(key) = shown.focus.as_ref().filter(|_| shown.mode == Mode::Key) else {
-        let state =
-            shown.run.caption_in(shown.mode, view, None, shown.client, None, shown.focus.as_ref());
+        let state = shown.run.caption_in(
+            shown.mode,
+            view,
+            None,
+            shown.viewer(),
+            None,
+            shown.focus.as_ref(),
+        );
         return format!("{said} {}", state.unwrap_or_default());
     };
     said += &format!(" {} belongs on {}.", text(key.as_str()), names(view.primaries(key)));

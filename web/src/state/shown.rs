@@ -53,6 +53,7 @@ pub fn use_shown(session: &Session) -> Shown {
         focus: session.selection.focus.clone(),
         pick: session.selection.pick.clone(),
         client: session.selection.client,
+        entered: session.selection.entered,
         eyes: session.selection.eyes,
         merging,
         why,

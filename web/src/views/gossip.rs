@@ -2,8 +2,10 @@
 
 mod curve;
 
+use dynamo_scene::condition::{Stall, has_departed};
 use dynamo_scene::gossip::Phase;
 use dynamo_scene::overview::{Belief, Reason, Rumour, Telling};
+use dynamo_scene::steps::obstacles::{EVERY_MEMBER, waits};
 use dynamo_scene::words::length;
 use dynamo_scene::words::overview::news;
 use dynamo_session::shown::Shown;
@@ -18,7 +20,7 @@ use crate::state::store::Dispatch;
 pub fn gossip(shown: &Shown, dispatch: &Dispatch) -> Html {
     let view = &*shown.view;
     let line = |id, text: String| html! { <li>{ marked_node(dispatch, id) }{ " " }{ text }</li> };
-    let rumour = shown.run.rumour(view, shown.pick.as_ref());
+    let rumour = shown.run.rumour(view, shown.pick.as_ref(), shown.entered);
     let count = match &rumour {
         Rumour::Change(it, ..) => format!(
             "Nodes that know: {} of {}.",
@@ -40,6 +42,13 @@ pub fn gossip(shown: &Shown, dispatch: &Dispatch) -> Html {
         Rumour::Change(spread, tellings, _) => {
             let told = |telling: &Telling| {
                 let source = match telling.from {
+                    Some(from) if !spread.informed.contains(&from) && has_departed(view, from) => {
+                        format!(
+                            "{}, which has left but still gossips, after {}",
+                            view.name(from),
+                            length(telling.after)
+                        )
+                    }
                     Some(from) => format!("{} after {}", view.name(from), length(telling.after)),
                     None => "an administrator".into(),
                 };
@@ -47,13 +56,15 @@ pub fn gossip(shown: &Shown, dispatch: &Dispatch) -> Html {
             };
             let waiting = spread.uninformed.iter().map(|it| line(*it, "does not know yet".into()));
             let phase = match spread.phase {
-                Phase::Spreading if explains && !spread.uninformed.is_empty() => {
-                    "The change waits until all know."
-                }
+                Phase::Spreading if explains && !spread.uninformed.is_empty() => EVERY_MEMBER,
                 Phase::Spreading => say::views::SPREADING,
                 Phase::Transferring => say::views::TRANSFERRING,
                 Phase::Switching => say::views::SWITCHING,
                 Phase::Complete => say::views::COMPLETE,
+            };
+            let phase = match Stall::of(view).filter(|_| explains && spread.uninformed.is_empty()) {
+                Some(stall) if !spread.is_in_effect() => waits(view, &spread.change, &stall),
+                _ => phase.into(),
             };
             let title = format!("Nodes that know “{}”", news(view, &spread.change));
             let head = curve::curve(view, &tellings, spread.uninformed.len());
@@ -72,7 +83,7 @@ pub fn gossip(shown: &Shown, dispatch: &Dispatch) -> Html {
             let head = html! {
                 if explains { { tag::hint("Gossip carries membership changes, but no suspicions.") } }
             };
-            (title, head, beliefs.iter().map(belief).collect(), say::views::SUSPICION)
+            (title, head, beliefs.iter().map(belief).collect(), say::views::SUSPICION.into())
         }
     };
     html! {

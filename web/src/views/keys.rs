@@ -1,8 +1,9 @@
 //! The status of every key on every node.
 
-use dynamo_core::Key;
+use dynamo_core::{Key, RequestId};
+use dynamo_scene::condition::Copies;
 use dynamo_scene::overview::Damage;
-use dynamo_scene::replicas::{Status, statuses};
+use dynamo_scene::replicas::{Role, Row, Status, statuses};
 use dynamo_session::session::Select;
 use dynamo_words as say;
 
@@ -21,6 +22,14 @@ const STATUSES: [Status; 5] =
 
 pub fn status_class(status: Status) -> &'static str {
     look(status).0
+}
+
+/// The puts on which a primary is behind, although none of its own versions is superseded.
+pub fn hidden_lack(copies: &Copies<'_>, row: &Row) -> Option<Vec<RequestId>> {
+    let (Role::Primary { .. }, Status::Current | Status::Sibling) = (row.role, row.status) else {
+        return None;
+    };
+    copies.lack(row.node).filter(|lack| !lack.is_on_its_way).map(|lack| lack.puts)
 }
 
 /// The CSS class and the symbol of a status.
@@ -53,11 +62,12 @@ pub fn AllKeys(PanelProps { shown }: &PanelProps) -> Html {
     let placement = shown.run.placement(view, shown.client);
     let is_available = |node| placement.outage.as_ref().is_none_or(|it| it.reaches(node));
     let row = |key: &Key| {
-        let rows = statuses(view, key);
+        let (rows, copies) = (statuses(view, key), shown.run.copies(view, key));
         let status = |node| {
-            rows.iter()
-                .find(|row| row.node == node)
-                .map(|row| symbol(is_available(node).then_some(row.status)))
+            let row = rows.iter().find(|row| row.node == node)?;
+            let status =
+                if hidden_lack(&copies, row).is_some() { Status::Stale } else { row.status };
+            Some(symbol(is_available(node).then_some(status)))
         };
         html! {
             <tr key={key.as_str()} class={(shown.focus.as_ref() == Some(key)).then_some("is-selected")}>

@@ -3,6 +3,7 @@
 
 use dynamo_core::NodeId;
 use dynamo_scene::node_class;
+use dynamo_scene::overview::shares::automatic_scale;
 use dynamo_scene::overview::{Forecast, Placement, share};
 use dynamo_scene::words::overview::{counted, unit};
 use dynamo_session::shown::Shown;
@@ -72,6 +73,7 @@ pub fn Load(LoadProps { shown, is_free }: &LoadProps) -> Html {
             { outage(view, &placement, &dispatch) }
             if has_shares { <Shares ring={view.ring.clone()} can_rehash={dispatch.session().document.can_rehash(&view.ring)} /> }
             if !has_shares { { loads(view, &placement, &dispatch) } } else if keys > 0 { { sample(view, &placement, &dispatch) } }
+            if *is_free { { automatic_scale(&shown.run.get().script().setup).map(tag::hint) } }
             { moves }
             <p class="hint no-print">{ "Select a key to follow its versions, or a node to see its keys." }</p>
         </>

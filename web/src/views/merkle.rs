@@ -8,8 +8,6 @@ use dynamo_scene::steps::Repair;
 use dynamo_scene::svg::Picture;
 use dynamo_scene::words::instant;
 use dynamo_session::commands::merkle::too_many_tokens;
-use dynamo_session::commands::presets::Preset;
-use dynamo_session::session::Action;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::sight::Sight;
 use dynamo_session::shown::trees::{Scope, past_repairs};
@@ -19,8 +17,6 @@ use super::bar::bar;
 use super::figure::{button, figure, sight, use_figure};
 use super::summary::nothing;
 use crate::kit::prelude::*;
-use crate::kit::tag;
-use crate::state::store::{Dispatch, use_dispatch};
 use crate::words::inspect::against_copy;
 
 /// The latest search, for an animated export or a poster.
@@ -54,7 +50,7 @@ struct TreesProps {
 
 #[component]
 fn Trees(TreesProps { shown, scope }: &TreesProps) -> Html {
-    let (node, dispatch, scope, events) = (use_node_ref(), use_dispatch(), *scope, shown.events);
+    let (node, scope, events) = (use_node_ref(), *scope, shown.events);
     let (size, _) = use_figure(&node);
     // The exchange that the user has turned to holds until the time changes.
     let turned = use_state_eq(|| None::<(usize, Option<Repair>)>);
@@ -97,7 +93,7 @@ fn Trees(TreesProps { shown, scope }: &TreesProps) -> Html {
         <>
             <div ref={node} class="figure trees" tabindex="0" role="group" aria-label="Merkle trees">{ figure(picture, label, draw, false) }</div>
             if scope == Scope::Cluster {
-                <div class="figure-bar tree-notes">{ cost(search, events) }{ legend(search, shown, &dispatch) }{ for buttons }</div>
+                <div class="figure-bar tree-notes">{ cost(search, events) }{ legend(search, shown) }{ for buttons }</div>
             } else {
                 <div class="figure-bar">{ for buttons }<span class="hint">{ note(search, shown) }</span></div>
             }
@@ -118,14 +114,13 @@ fn cost(search: &Search, events: usize) -> Option<Html> {
 }
 
 /// How to read the tree, or else why it has not paid off.
-fn legend(search: &Search, shown: &Shown, dispatch: &Dispatch) -> Html {
+fn legend(search: &Search, shown: &Shown) -> Html {
     if let Some(tokens) = too_many_tokens(&shown.view) {
         let trees = shown.view.ring.partitions().len();
-        let onclick = dispatch.callback::<MouseEvent>(Action::in_turn(Preset::Tokens(1)));
         let text = format!(
-            "{tokens} tokens each make {trees} tiny trees, one per range, with many roots to compare (§6.2). "
+            "{tokens} tokens each make {trees} tiny trees, one per range, with many roots to compare (§6.2)."
         );
-        return html! { <p>{ text }{ tag::button("link is-remedy", "Use 1 token", onclick) }</p> };
+        return html! { <p class="tiny-trees">{ text }</p> };
     }
     let exchange = search.exchange.as_ref().filter(|_| search.is_over(shown.events));
     match exchange.is_some_and(|exchange| exchange.bytes() >= search.bytes) {

@@ -115,8 +115,10 @@ pub fn Messages(PanelProps { shown }: &PanelProps) -> Html {
             arrow.scroll_into_view_with_scroll_into_view_options(&options);
         }
     });
-    let results =
-        items.iter().filter(|it| it.id.starts_with("span.")).filter_map(|it| it.shape.text());
+    let results = items
+        .iter()
+        .filter(|it| it.id.starts_with("span."))
+        .filter_map(|it| it.title.as_deref().or(it.shape.text()));
     let label = format!("{} messages. {}", arrows.len(), results.collect::<Vec<_>>().join("; "));
     let hint =
         if arrows.is_empty() { "No messages yet." } else { "Select an arrow to hold or drop it." };

@@ -77,6 +77,7 @@ fn risks(view: &View, inventory: &Inventory, outage: &Outage, dispatch: &Dispatc
             Risk::One if n > 1 => "1".into(),
             Risk::Reduced if n == 3 => "2".into(),
             Risk::Reduced if n > 3 => format!("2 to {}", n - 1),
+            Risk::Full if outage.counts_hints => n.to_string(),
             Risk::Full => format!("all {n}"),
             _ => continue,
         };
@@ -87,6 +88,7 @@ fn risks(view: &View, inventory: &Inventory, outage: &Outage, dispatch: &Dispatc
         true => format!("Keys by copies that {} can reach", outage.client),
         false => "Keys by copies that are up".into(),
     };
+    let title = if outage.counts_hints { title + ", hints included" } else { title };
     html! { <table class="load risks"><caption>{ title }</caption><tbody>{ for rows }</tbody></table> }
 }
 

@@ -4,6 +4,7 @@
 use dynamo_core::{Key, NodeId, Slot, Store};
 use dynamo_scene::Pick;
 use dynamo_scene::replicas::{Notation, Role, Row, Status, Version, rows};
+use dynamo_scene::steps::versions;
 use dynamo_scene::words::Names;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::Explain;
@@ -14,7 +15,7 @@ use dynamo_words as say;
 use itertools::Itertools;
 
 use super::hints::Hints;
-use super::keys::{AllKeys, status_class};
+use super::keys::{AllKeys, hidden_lack, status_class};
 use super::summary::remark;
 use super::walk::skipped_tokens;
 use crate::kit::prelude::*;
@@ -32,6 +33,14 @@ pub fn replicas(shown: &Shown) -> Html {
     }
     let Some(key) = &shown.focus else { return html! {} };
     let rows = rows(&shown.view, key);
+    let copies = shown.run.copies(&shown.view, key);
+    let lack = |row: &Row| {
+        let puts = hidden_lack(&copies, row)?;
+        if puts.is_empty() {
+            return Some(Status::Stale.word().to_string());
+        }
+        Some(format!("lacks {}", versions(&shown.view, key, &mut puts.into_iter())))
+    };
     let notation = Notation::of(shown.run.get().trace(), &shown.view, key);
     let summary = match shown.view.minted.contains_key(key) {
         true => summary(&rows),
@@ -49,9 +58,10 @@ pub fn replicas(shown: &Shown) -> Html {
                 </tr></thead>
                 <tbody>{ for rows.into_iter().map(|row| {
                     let (node, role) = (row.node, row.role.words(&shown.view));
+                    let lack = lack(&row);
                     let is_selected = shown.pick == Some(Pick::Node(node));
                     let details = row.versions.iter().map(|it| details(&shown.view, &notation, node, key, it)).collect::<Vec<_>>();
-                    html! { <Replica key={node.0} of={key.clone()} name={shown.view.name(node)} {role} {row} {details} {is_selected} /> }
+                    html! { <Replica key={node.0} of={key.clone()} name={shown.view.name(node)} {role} {lack} {row} {details} {is_selected} /> }
                 }) }</tbody>
             </table>
             { remark(summary) }
@@ -127,6 +137,8 @@ struct ReplicaProps {
     of: Key,
     name: String,
     role: String,
+    /// What it lacks, unless its status says so.
+    lack: Option<String>,
     row: Row,
     details: Vec<Details>,
     is_selected: bool,
@@ -135,7 +147,7 @@ struct ReplicaProps {
 /// A component of its own, so that a row is rendered only when it changes.
 #[component]
 fn Replica(props: &ReplicaProps) -> Html {
-    let ReplicaProps { of, name, role, row, details, is_selected } = props;
+    let ReplicaProps { of, name, role, lack, row, details, is_selected } = props;
     let dispatch = use_dispatch();
     let shows_all = use_state_eq(|| false);
     let hidden = if *shows_all { 0 } else { row.versions.len().saturating_sub(FIRST) };
@@ -163,6 +175,7 @@ fn Replica(props: &ReplicaProps) -> Html {
             <td><div class="statuses">
                 { down(row.is_up) }
                 <span class={classes!("state", if row.is_up { status_class(row.status) } else { "is-open" })}>{ row.status.word() }</span>
+                if let Some(lack) = lack { <span class="state is-stale">{ lack }</span> }
                 <button type="button" class="link why" aria-label={say::why::about(format!("{name}, {of}"))} onclick={ask}>{ say::why::WHY }</button>
             </div></td>
         </tr>

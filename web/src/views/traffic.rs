@@ -7,6 +7,7 @@ use dynamo_core::Duration;
 use dynamo_lab::health::Interval;
 use dynamo_lab::histogram::TOO_FEW_SAMPLES;
 use dynamo_scene::cost::TARGET;
+use dynamo_session::selection::Mode;
 use dynamo_session::shown::Shown;
 use dynamo_words as say;
 
@@ -16,6 +17,9 @@ use super::summary::remark;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::length;
+
+/// Under traffic, the ring has no room for its legend.
+const OUTAGE_LEGEND: &str = "On the ring, a spoke is a key, ● a replica in reach and × one out of reach. Load counts the keys that still work.";
 
 #[derive(PartialEq, Properties)]
 pub struct TrafficProps {
@@ -33,6 +37,8 @@ pub fn Traffic(TrafficProps { shown, totals }: &TrafficProps) -> Html {
     };
     let (turn, has_requests) = (shown.in_turn(), !shown.view.requests.is_empty());
     let (loads, now) = (&turn.run.index().loads, turn.view.moment);
+    let has_outage =
+        shown.mode == Mode::Keys && shown.run.placement(&shown.view, shown.client).outage.is_some();
     let latency = match shown.report.clone() {
         // The totals have the latency of both runs.
         Some(report) if report.runs.len() > 1 => Html::default(),
@@ -44,6 +50,7 @@ pub fn Traffic(TrafficProps { shown, totals }: &TrafficProps) -> Html {
         <div class="traffic">
             { latency }
             { totals.clone().unwrap_or_default() }
+            if has_outage { { tag::hint(OUTAGE_LEGEND) } }
             if has_requests {
                 <div class="percentiles">
                     <button type="button" class="fold-button" aria-expanded={is_open.to_string()} onclick={toggle}>{ "Gets and puts separately" }</button>

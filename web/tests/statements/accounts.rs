@@ -73,6 +73,12 @@ impl Audited {
                 self.check(raw, account, view, &Statement { claim, proof: at, at });
             }
         }
+        let absences = account.decisive().into_iter().flat_map(|attempt| {
+            view.nodes.keys().filter_map(move |node| account.absence(trace, view, attempt, *node))
+        });
+        for statement in absences.chain(account.approach(trace, view)) {
+            self.check(raw, account, view, &statement);
+        }
         let journey = account
             .success()
             .map(|_| [account.faults(trace, view), account.journey(trace, view)].concat());

@@ -1,7 +1,6 @@
-//! The result card, the card of a request, and the events behind "Why?".
+//! The result card, and the events behind "Why?".
 
 use dynamo_core::{ClientId, RequestId};
-use dynamo_session::selection::Selection;
 use dynamo_session::selection::why;
 use dynamo_session::shown::Shown;
 use dynamo_sim::TraceEvent;
@@ -10,7 +9,6 @@ use dynamo_sim::explain::Question;
 use dynamo_sim::links::Links;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_web::panels::answer::{Control, card};
-use dynamo_web::panels::inspector::request::responses;
 use yew::Html;
 
 use super::facts::{Facts, key, nodes, number};
@@ -39,8 +37,6 @@ pub const KINDS: &[&str] = &[
     "card: outdated context",
     "card: partition",
     "card: same time",
-    "request: responded",
-    "request: no response",
     "why: without having read",
 ];
 
@@ -71,19 +67,6 @@ pub fn judge(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) {
             .collect();
         for line in text.lines().filter(|line| reasons.iter().all(|reason| reason != line)) {
             judge_line(line, result, id, facts, verdicts);
-        }
-        let by = request.coordinator.map_or(id.client.into(), Into::into);
-        let responders = facts.of_last_attempt(id, by).responders(id, Some(by));
-        for (replica, word) in responses(shown, request) {
-            let node = replica.node;
-            let has_responded = responders.contains(&node);
-            let text = format!("{id}, {node}: {word}");
-            match word {
-                "responded" => verdicts.judge("request: responded", &text, has_responded),
-                // A coordinator's own write may still need a flush, or a second write as a hint.
-                _ if by == node.into() && request.dot.is_some() => {}
-                _ => verdicts.judge("request: no response", &text, !has_responded),
-            }
         }
     }
 }
@@ -244,8 +227,7 @@ pub fn judge_explanations(shown: &Shown, verdicts: &mut Verdicts) {
         _ => None,
     });
     let Some(end) = conflict else { return };
-    let selection = Selection::of(shown.mode, Some(key()));
-    for told in why::find(&shown.run, &selection, &Question::Event(end)).told {
+    for told in why::Story::of(&shown.run, Some(&key()), &Question::Event(end)).told {
         if let Some([own, others]) = parts(&told.text, " writes * without having read *,") {
             let own = facts.version(own);
             let is_true = facts.versions(others).into_iter().all(|other| {

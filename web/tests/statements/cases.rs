@@ -6,17 +6,15 @@ use std::rc::Rc;
 
 use dynamo_core::ClientId;
 use dynamo_scene::overview::Mode;
-use dynamo_session::selection::Selection;
-use dynamo_session::selection::why;
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::insight::Insight;
 use dynamo_session::trace::shared::SharedRun;
-use dynamo_sim::explain::Question;
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Moment, Script, Tree};
 use dynamo_web::panels::answer::{Control, card};
 
 use super::{read, runs, shown, stage};
+use crate::integration::driver::why;
 
 /// The texts about one request, each with its place on the page.
 fn texts(run: &SharedRun, tree: &Rc<Tree>, request: &RequestView) -> Vec<(&'static str, String)> {
@@ -48,11 +46,7 @@ fn texts(run: &SharedRun, tree: &Rc<Tree>, request: &RequestView) -> Vec<(&'stat
     );
     let insight = Insight::of(run, &shown.view, &request.started.key, Chapter::Handoff);
     all.push(("tour", format!("{}. {}", insight.heading, insight.text)));
-    let selection = Selection::of(Mode::Key, shown.focus.clone());
-    let reasons = why::find(run, &selection, &Question::Event(end)).reasons;
-    all.extend(
-        reasons.into_iter().map(|it| ("why", format!("{}: {}", it.title, it.text.join(" ")))),
-    );
+    all.push(("why", why::lines(run, &shown.view, end).join("\n")));
     all
 }
 
@@ -80,8 +74,8 @@ const CASES: &[Case] = &[
         "caption": "n5 is not a replica, so it forwards to n1.",
         "caption": "n1 is down, so n5 forwards to n2.",
         "card": "Acknowledged by n2 and n3, later by n4 (hint for n1).",
-        "why": "c1 wrote A: n1 was down.",
-        "why": "The load balancer sent the put to n5. n5 is not a replica",
+        "why": "it forwarded to n1 down, then n2",
+        "why": "n5 is no replica",
     ),
     case!("a-fallback-has-to-coordinate",
         "caption": "n1 is down: n2 coordinates, and stores A as a hint for n1.",
@@ -106,7 +100,7 @@ const CASES: &[Case] = &[
     case!("a-lost-n-does-not-limit-r", "bar": "R = 3", "card": "Get succeeded"),
     case!("a-rejected-forwarded-put-has-failed",
         "caption": "c1’s put is not confirmed: n3 was down.",
-        "why": "No node stored the put, but n4 had forwarded it and cannot be sure of that.",
+        "why": "No node stored the put, but n4 had forwarded it and cannot be sure of that",
         "!": "timeout",
         "!": "imed out",
     ),
@@ -114,14 +108,14 @@ const CASES: &[Case] = &[
         "caption": "c2 gets A and tombstone B, although A had been deleted.",
     ),
     case!("why-names-the-hint-after-two-fallbacks",
-        "why": "n5 stores B as a hint for n3",
-        "why": "to n3 was blocked by a partition",
-        "why": "to n4 was blocked by a partition",
+        "why": "n5 for n3 after the success",
+        "why": "n2 n3 cut off",
+        "why": "n4 for n3, cut off",
     ),
     case!("why-names-the-hint-window",
         "caption": "n3 was down; max-hint-window ruled out n4 and n5",
         "card": "n3 was down; max-hint-window ruled out n4 and n5",
-        "why": "max-hint-window gets no fallback, which ruled out n4 and n5",
+        "why": "max-hint-window ruled out n4 and n5",
     ),
     case!("a-full-disk",
         "caption": "n1’s disk was full: n4 stores A as a hint for n1.",
@@ -136,19 +130,21 @@ const CASES: &[Case] = &[
         "card": "W = 3 was also needed on the ring without n3, where n4 did not count",
         "tour": "W = 3 was also needed on the ring without n3",
         "bar": "W = 3: new ring: 2 ✗",
-        "why": "on the old ring (n1, n2, n3), and only n1 and n2 on the ring without n3 (n1, n2, n4)",
+        "why": "Old ring: n1 ✓ n2 ✓ n3 ✓",
+        "why": "New ring: n1 ✓ n2 ✓ without n4",
         "why": "n1, n2 and n3 stored the put",
     ),
     case!("empty-replies",
         "caption": "n2 and n3 were empty, which did not count",
         "card": "n2 and n3 were empty, which did not count",
-        "why": "n2 responded, but an empty reply does not count under not-found=waits.",
+        "why": "n2 responded, but an empty reply does not count under not-found=waits",
         "!": "too few did",
     ),
     case!("the-second-ring",
         "caption": "W = 2 was also needed on the new ring, where n6 and n2 did not count",
         "card": "W = 2 was also needed on the new ring, where n6 and n2 did not count; n2 and n6 were down",
-        "why": "n1 counted n1 and n3 on the old ring (n1, n2, n3), and only n1 on the new ring (n6, n1, n2).",
+        "why": "Old ring: n1 ✓ n3 ✓",
+        "why": "New ring: n1 ✓ without n6 n2",
     ),
     case!("what-a-wiped-node-waits-for",
         "caption": "n2 was wiped and waited for n5, because a join was in progress",
@@ -159,21 +155,21 @@ const CASES: &[Case] = &[
     case!("a-late-reply",
         "caption": "n3 was slow, so n4 is its fallback.",
         "card": "n3 was slow, so n4 became n3’s fallback.",
-        "why": "The read from n1 to n3 was still in flight: n3 was slow.",
+        "why": "It asked itself and n2 n3 slow",
     ),
     case!("a-crash-before-the-response",
         "caption": "c1’s put times out: n1 crashed, but n1, n2 and n3 stored it.",
         "card": "n1 crashed, but n1, n2 and n3 stored it.",
-        "why": "n1, n2 and n3 stored the put, but c1 cannot know that.",
+        "why": "n1, n2 and n3 stored the put, but c1 cannot know that",
     ),
     case!("a-suspicion-after-a-restart",
         "caption": "n2 and n3 were still suspected after restarting",
         "card": "n2 and n3 were still suspected after restarting",
-        "why": "n1 did not ask n2, which had restarted: a suspicion lasts until the node replies.",
+        "why": "n2 was still suspected after restarting",
     ),
     case!("a-hint-for-a-replica-that-counted",
         "card": "acknowledged by n1 and n2",
-        "why": "n4 stores A as a hint for n1",
+        "why": "Its own copy is a hint for n1",
         "!": "without n1",
     ),
     case!("a-hint-in-a-local-quorum",
@@ -182,6 +178,7 @@ const CASES: &[Case] = &[
         "!": "Sloppy quorum",
     ),
     case!("a-paused-coordinator",
+        "why": "n1 was paused",
         "why": "This request takes longer than client-timeout=250ms",
         "!": "Most requests",
     ),
@@ -190,8 +187,9 @@ const CASES: &[Case] = &[
         "!": "disk fault",
     ),
     case!("a-crash-and-a-pause",
-        "why": "A node crashed: n2 crashes. Other nodes notice a crash only by missing responses. n3 is paused.",
-        "!": "Nodes crashed",
+        "why": "n2 down",
+        "why": "n3 was paused",
+        "!": "n3 down",
     ),
 ];
 
@@ -226,7 +224,9 @@ fn five_strict_puts_name_the_same_dead_nodes_and_never_the_healthy_one() {
     for texts in explained(&runs::case_files()["a-strict-failure-names-the-dead-nodes"]) {
         for place in ["caption", "card", "why"] {
             let (_, last) = texts.iter().rfind(|(of, _)| *of == place).expect(place);
-            assert!(last.contains("n2 and n3 were down"), "{last}");
+            let parts: &[_] =
+                if place == "why" { &["n2 down", "n3 down"] } else { &["n2 and n3 were down"] };
+            assert!(parts.iter().all(|part| last.contains(part)), "{last}");
         }
         let blames_n1 = |text: &str| text.contains("n1 could not") || text.contains("n1 was");
         assert!(!texts.iter().any(|(_, text)| blames_n1(text)), "{texts:#?}");

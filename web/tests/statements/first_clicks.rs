@@ -10,10 +10,8 @@ use std::ops::RangeInclusive;
 use std::path::Path;
 use std::sync::LazyLock;
 
-use dynamo_session::selection::why;
 use dynamo_session::tour::chapter::{free_play, tour_cluster};
 use dynamo_sim::Moment;
-use dynamo_sim::explain::Question;
 use dynamo_sim::transcript::transcript;
 use dynamo_web::panels::answer::{Control, card};
 use itertools::Itertools;
@@ -22,6 +20,7 @@ use regex_lite::Regex;
 use super::{Verdicts, accounts, judge_run, read};
 use crate::integration::driver::checks::{geometry, times};
 use crate::integration::driver::first_clicks::{Click, Visit, depth, is_within, visit};
+use crate::integration::driver::why;
 use crate::integration::driver::{caption, shown};
 
 /// The depth of the committed list.
@@ -58,9 +57,7 @@ fn texts(visit: &Visit<'_>) -> Vec<String> {
     {
         let result = read(&card(&shown, request, request.started.request.client, &control));
         all.extend(result.lines().map(|line| format!("result: {line}")));
-        for reason in why::find(&shown.run, &session.selection, &Question::Event(end)).reasons {
-            all.extend(reason.text.iter().map(|text| format!("why, {}: {text}", reason.title)));
-        }
+        all.extend(why::lines(run, &shown.view, end).iter().map(|line| format!("why: {line}")));
     }
     all.into_iter().filter(|text| !text.ends_with(": ")).unique().collect()
 }

@@ -18,7 +18,8 @@ use crate::oracle::puts_in;
 const MOST_PUTS: usize = 3;
 impl<'a> Inquiry<'a> {
     pub(super) fn event(&mut self, id: EventId) {
-        for flag in self.audit.flags().iter().filter(|it| it.event == id).take(MOST_PUTS) {
+        // One fault can lose several writes. The last flag is the one whose causes are tested.
+        for flag in self.audit.flags().iter().rev().filter(|it| it.event == id).take(MOST_PUTS) {
             self.flagged(flag);
         }
         let Some(record) = self.run.trace().get(id) else { return };
@@ -83,11 +84,11 @@ impl<'a> Inquiry<'a> {
                 let cut =
                     self.known.faults.partition(round.by, there.into(), (round.began, round.began));
                 if self.is_harmless(cut) {
-                    reason = format!(
-                        "{} had not read that version. The network was split at the time, but they \
-                         conflict even without the partition",
-                        put.client
-                    );
+                    reason = format!("{} had not read that version", put.client);
+                    // Replays that looked for another symptom say nothing about the conflict.
+                    if matches!(self.symptom, Some(Symptom::Siblings(..))) {
+                        reason += ". They conflict even without the partition";
+                    }
                 } else {
                     self.blame(cut);
                     self.fallbacks(put, None);

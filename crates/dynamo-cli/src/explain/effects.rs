@@ -25,8 +25,10 @@ pub enum Action {
     HintRerouted,
     /// Without a fate, no record shows how the write ended.
     ReadRepair(Option<Fate>),
-    AntiEntropy,
+    AntiEntropy(Fate),
     Transfer(Fate),
+    /// It keeps a key that has moved, because an owner has no room to confirm it.
+    CopyKept,
 }
 
 /// An action on one key.
@@ -39,6 +41,8 @@ pub struct Effect {
     pub key: Key,
     /// The puts whose versions were written.
     pub puts: Vec<RequestId>,
+    /// The puts whose versions the node has afterwards, if a task has written them.
+    pub result: Vec<RequestId>,
     /// The request that led to it.
     pub request: Option<RequestId>,
     /// The replica or the hint that a read repair has written.
@@ -88,7 +92,7 @@ impl Effects {
             }
             | TraceEvent::MessageLost { .. } => {
                 if let Some(write) = Write::ended_by(trace, id) {
-                    self.see_write(&write, moment);
+                    self.see_write(&write, record);
                 }
             }
             _ => self.see_decision(trace, record),
@@ -115,18 +119,18 @@ impl Effects {
                 self.add(Action::ReadRepair(None), moment, route(node, key)).request =
                     Some(*request);
             }
-            Fact::KeyRepaired { key, with } => {
-                _ = self.add(Action::AntiEntropy, moment, route(with, key))
-            }
             _ => {}
         }
     }
 
-    fn see_write(&mut self, write: &Write<'_>, moment: Moment) {
+    fn see_write(&mut self, write: &Write<'_>, record: &Record) {
+        let moment = record.moment;
         let action = match &write.subject {
             Subject::Request(get) => return self.end_repair(*get, write, moment),
             Subject::Task(task) => match task.kind {
                 TaskKind::Handoff { .. } => Action::Handoff(write.fate),
+                TaskKind::Repair { .. } => Action::AntiEntropy(write.fate),
+                TaskKind::Return { .. } if write.fate == Fate::DiskFull => Action::CopyKept,
                 TaskKind::Transfer { .. } | TaskKind::Return { .. } => Action::Transfer(write.fate),
                 _ => return,
             },
@@ -138,7 +142,13 @@ impl Effects {
             Fate::DiskFull if self.refused.insert(route.clone()) => {}
             _ => return,
         }
-        self.add(action, moment, route).puts = puts(write.versions);
+        let effect = self.add(action, moment, route);
+        effect.puts = puts(write.versions);
+        if let TraceEvent::DiskCompleted { outcome: Outcome::Merged { versions, .. }, .. } =
+            &record.event
+        {
+            effect.result = puts(versions);
+        }
     }
 
     fn end_repair(&mut self, get: RequestId, write: &Write<'_>, moment: Moment) {
@@ -165,6 +175,7 @@ impl Effects {
             node,
             key,
             puts: Vec::new(),
+            result: Vec::new(),
             request: None,
             store: Store::Main,
         });

@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use dynamo_core::RequestId;
+use dynamo_core::{Change, Duration, Fact, RequestId};
 use dynamo_scene::steps::{Kind, Step, Steps};
 use dynamo_scene::words::Names;
 use dynamo_sim::trace::loads::Loads;
-use dynamo_sim::{EventId, Run, TraceEvent};
+use dynamo_sim::{Command, EventId, Record, Run, Trace, TraceEvent};
 
 use super::effects::{Action, Effect, Effects};
 
@@ -14,12 +14,16 @@ use super::effects::{Action, Effect, Effects};
 const TIDY_EVERY: u32 = 4_096;
 /// Steps overlap, so this many others can end before the one that tells an effect.
 const MOST_SEARCHED: usize = 64;
+/// An acknowledgement follows its write within this time.
+const ROUND_TRIP: Duration = Duration::millis(200);
 
 /// The steps and the effects of a run. Each effect is in exactly one of the three places.
 #[derive(Default)]
 pub struct Reading {
     pub steps: Steps,
     pub loads: Loads,
+    /// The membership changes that were ordered, and not rejected at once.
+    pub changes: Vec<Change>,
     /// The records with a caption, by the ID of their step.
     pub cues: BTreeMap<EventId, Vec<EventId>>,
     /// The effects of each step, by its index.
@@ -41,6 +45,7 @@ impl Reading {
             let is_loaded = reading.loads.at(record.moment).is_some();
             reading.steps.see(&lookup, names, (id, record), is_loaded);
             effects.see(&lookup, id, record);
+            reading.see_change(&lookup, record);
             if let TraceEvent::OperationStarted(started) = &record.event
                 && !own.contains(&started.request)
             {
@@ -66,6 +71,24 @@ impl Reading {
         }
         reading
     }
+
+    fn see_change(&mut self, trace: &Trace, record: &Record) {
+        match &record.event {
+            TraceEvent::CommandApplied { command: Command::Membership { change, .. }, .. } => {
+                self.changes.push(change.clone())
+            }
+            TraceEvent::Noted { fact: Fact::ChangeRefused { change, .. }, .. } => {
+                // A change that fails later is rejected by every node, as each stores its history.
+                let cause = record.cause.and_then(|cause| trace.get(cause));
+                let is_late =
+                    cause.is_some_and(|it| matches!(it.event, TraceEvent::DiskAnswered { .. }));
+                if !is_late && let Some(index) = self.changes.iter().rposition(|it| it == change) {
+                    self.changes.remove(index);
+                }
+            }
+            _ => {}
+        }
+    }
 }
 
 fn step_of(steps: &[Step], effect: &Effect) -> Option<usize> {
@@ -77,10 +100,13 @@ fn step_of(steps: &[Step], effect: &Effect) -> Option<usize> {
             (Action::Hint, Kind::Request)
             | (Action::Hint | Action::ReadRepair(_), Kind::ReadRepair) => has_request(),
             (Action::Hint, Kind::Hint)
-            | (Action::Handoff(_) | Action::HintDeleted, Kind::Handoff)
-            | (Action::AntiEntropy, Kind::Repair) => has_begun,
+            | (Action::Handoff(_) | Action::HintDeleted, Kind::Handoff) => has_begun,
+            // Its step begins only when the first write is acknowledged.
+            (Action::AntiEntropy(_), Kind::Repair) => {
+                step.start.time <= effect.moment.time + ROUND_TRIP
+            }
             // Its step begins only when a node has transferred all its keys.
-            (Action::Transfer(_), Kind::Rebalance) => true,
+            (Action::Transfer(_) | Action::CopyKept, Kind::Rebalance) => true,
             _ => false,
         };
         if is_told {

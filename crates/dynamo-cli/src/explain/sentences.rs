@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use dynamo_core::{Key, Store};
+use dynamo_core::{Key, RequestId, Store};
 use dynamo_scene::steps::naming::{Naming, Style};
+use dynamo_scene::steps::obstacles::kept_copy;
 use dynamo_scene::steps::writes::Fate;
 use dynamo_scene::words::Names;
 use dynamo_scene::words::overview::counted;
@@ -23,15 +24,7 @@ pub fn of(view: &View, focus: Option<&Key>, effects: &[Effect]) -> Vec<String> {
     let (mut all, mut rest) = (Vec::new(), effects.to_vec());
     while !rest.is_empty() {
         let effect = rest.remove(0);
-        let Effect { action, by, node, key, puts, .. } = &effect;
-        let mut what = Naming::new(view, Style::Tombstones).name(key, puts);
-        if puts.is_empty() || matches!(action, Action::Transfer(_)) {
-            what = key.to_string();
-        } else if *action == Action::LatePut {
-            what = Naming { view, style: Style::Values, focus }.name(key, puts);
-        } else if focus != Some(key) {
-            what = format!("{what} of {key}");
-        }
+        let Effect { action, by, node, key, .. } = &effect;
         let is_deletion = |later: &Effect| {
             (later.action, later.by, later.node, &later.key)
                 == (Action::HintDeleted, *by, *node, key)
@@ -40,33 +33,55 @@ pub fn of(view: &View, focus: Option<&Key>, effects: &[Effect]) -> Vec<String> {
             && let Some(deletion) = rest.iter().position(is_deletion)
         {
             rest.remove(deletion);
+            let what = named(view, focus, &effect, &effect.result);
             let (by, node) = (Names::of(view).endpoint(*by), view.name(*node));
             all.push(format!("Handoff complete: {node} has {what}, and {by} deletes its hint."));
         } else {
-            all.push(sentence(view, &effect, &what));
+            if is_anti_entropy(&effect) {
+                rest.retain(|later| {
+                    (later.action, later.node, &later.key) != (*action, *node, key)
+                });
+            }
+            all.push(sentence(view, &effect, &named(view, focus, &effect, &effect.puts)));
         }
     }
     all
 }
 
+/// Some versions of an effect's key, or else the key.
+fn named(view: &View, focus: Option<&Key>, effect: &Effect, puts: &[RequestId]) -> String {
+    let key = &effect.key;
+    let letters = Naming::new(view, Style::Tombstones).name(key, puts);
+    match effect.action {
+        _ if puts.is_empty() => key.to_string(),
+        Action::Transfer(_) | Action::AntiEntropy(_) | Action::CopyKept => key.to_string(),
+        Action::LatePut => Naming { view, style: Style::Values, focus }.name(key, puts),
+        _ if focus == Some(key) => letters,
+        _ => format!("{letters} of {key}"),
+    }
+}
+
 fn counts(view: &View, effects: &[Effect]) -> Vec<String> {
     let mut groups = BTreeMap::<_, Vec<&Effect>>::new();
     for effect in effects {
-        groups
-            .entry((effect.action, effect.by, effect.node, effect.store))
-            .or_default()
-            .push(effect);
+        // Several peers can bring a node the same key.
+        let by = (!is_anti_entropy(effect)).then_some(effect.by);
+        groups.entry((effect.action, by, effect.node, effect.store)).or_default().push(effect);
     }
     let sentences = groups.values().map(|group| {
         let keys: BTreeSet<&Key> = group.iter().map(|effect| &effect.key).collect();
-        let what = match group[..] {
-            [only] => only.key.to_string(),
-            _ if keys.len() == group.len() => number::keys(group.len()),
+        let what = match keys.len() {
+            1 if group.len() == 1 || is_anti_entropy(group[0]) => group[0].key.to_string(),
+            count if count == group.len() || is_anti_entropy(group[0]) => number::keys(count),
             _ => format!("{} writes", group.len()),
         };
         sentence(view, group[0], &what)
     });
     sentences.collect()
+}
+
+fn is_anti_entropy(effect: &Effect) -> bool {
+    matches!(effect.action, Action::AntiEntropy(_))
 }
 
 /// `what` names the versions or the keys.
@@ -101,7 +116,11 @@ fn sentence(view: &View, effect: &Effect, what: &str) -> String {
             };
             format!("Read repair: {by} tries to write {what} to {replica}{setback}.")
         }
-        Action::AntiEntropy => format!("Anti-entropy synchronized {what} between {by} and {node}."),
+        Action::AntiEntropy(Fate::DiskFull) => {
+            format!("Anti-entropy cannot repair {what}: {full}.")
+        }
+        Action::AntiEntropy(_) => format!("Anti-entropy repairs {what} on {node}."),
+        Action::CopyKept => kept_copy(&by, what, &node),
         Action::Transfer(Fate::DiskFull) => format!("{by} cannot transfer {what}: {full}."),
         Action::Transfer(_) => format!("{by} transfers {what} to {node}."),
     }
@@ -116,8 +135,12 @@ pub fn totals(effects: &[Effect]) -> Option<String> {
             Action::HintDeleted | Action::HintRerouted => "handoff",
             Action::ReadRepair(Some(Fate::Stored)) => "read repair",
             Action::ReadRepair(_) => "ineffective read repair",
-            Action::AntiEntropy => "anti-entropy repair",
-            Action::LatePut | Action::Handoff(_) | Action::Transfer(_) => continue,
+            Action::AntiEntropy(Fate::Stored) => "anti-entropy repair",
+            Action::LatePut
+            | Action::Handoff(_)
+            | Action::Transfer(_)
+            | Action::AntiEntropy(_)
+            | Action::CopyKept => continue,
         };
         *counts.entry(noun).or_default() += 1;
     }

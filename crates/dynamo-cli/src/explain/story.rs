@@ -7,7 +7,7 @@ use dynamo_check::audit::Audit;
 use dynamo_core::{Duration, Endpoint, Fact, Key, NodeId, RequestId};
 use dynamo_scene::steps::naming::{Naming, Style};
 use dynamo_scene::steps::notes::Note;
-use dynamo_scene::steps::obstacles::{Stall, one_sided};
+use dynamo_scene::steps::obstacles::one_sided;
 use dynamo_scene::steps::outcome::Report;
 use dynamo_scene::steps::writes::Fate;
 use dynamo_scene::steps::{Kind, Step, Subject, noted, sentence};
@@ -17,6 +17,7 @@ use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::{EventId, Moment, Run, TraceEvent, View};
 
 use super::effects::{Action, Effect};
+use super::ends::{self, Changes};
 use super::flags::{self, Causes};
 use super::reading::Reading;
 use super::sentences;
@@ -71,7 +72,10 @@ impl Row {
     fn add_effects(&mut self, view: &View, focus: Option<&Key>, effects: &[Effect]) {
         self.sentences.extend(sentences::of(view, focus, effects));
         self.is_flagged |= effects.iter().any(|effect| match effect.action {
-            Action::Handoff(fate) | Action::Transfer(fate) | Action::ReadRepair(Some(fate)) => {
+            Action::Handoff(fate)
+            | Action::AntiEntropy(fate)
+            | Action::Transfer(fate)
+            | Action::ReadRepair(Some(fate)) => {
                 matches!(fate, Fate::DiskFull | Fate::Lost)
             }
             _ => false,
@@ -105,6 +109,7 @@ pub fn tell(run: &mut Run, keys: &[&Key]) -> Story {
 
     let (steps, mut rows, mut cursor) = (reading.steps.all(), Vec::new(), run.cursor());
     let mut ring = ToldRing::new(cursor.view(), keys);
+    let mut changes = Changes::new(reading.changes.clone());
     for (index, step) in steps.iter().enumerate() {
         cursor.seek(run, step.end);
         let view = cursor.view();
@@ -122,10 +127,12 @@ pub fn tell(run: &mut Run, keys: &[&Key]) -> Story {
             let needs_search = step.commands.is_empty() && noted_kinds.contains(&step.kind);
             row.note =
                 Note::of(run, if needs_search { steps } else { slice::from_ref(step) }, step).text;
-            ring.follow(view, step, steps.get(index + 1), row);
+            ring.follow(view, step, row);
+            let completed = changes.follow(view, step, steps.get(index + 1), row);
             if row.sentences.is_empty() && !row.note.is_empty() {
                 row.add(teller.caption(step, step.record));
             }
+            told.extend(completed);
         }
         rows.extend(told.into_iter().filter(|row| !row.sentences.is_empty()));
         run.tidy();
@@ -144,6 +151,8 @@ pub fn tell(run: &mut Run, keys: &[&Key]) -> Story {
         rows.push(row);
     }
     rows.extend(flags::losses(run, &audit, cursor.view(), &own, &causes));
+    rows.extend(ends::of_repairs(run, &reading.steps, cursor.view()));
+    rows.extend(changes.finish(cursor.view()));
     rows.sort_by_key(|row| row.moment);
     Story { rows, background: reading.background }
 }
@@ -154,8 +163,8 @@ fn row_name(action: Action) -> &'static str {
         Action::Hint => "hint",
         Action::Handoff(_) | Action::HintDeleted | Action::HintRerouted => "handoff",
         Action::ReadRepair(_) => "read repair",
-        Action::AntiEntropy => "anti-entropy",
-        Action::Transfer(_) => "keys move",
+        Action::AntiEntropy(_) => "anti-entropy",
+        Action::Transfer(_) | Action::CopyKept => "keys move",
     }
 }
 
@@ -166,20 +175,16 @@ fn list(view: &View, nodes: &[NodeId]) -> String {
 /// What the reader has been told of the ring.
 struct ToldRing<'a> {
     primaries: BTreeMap<&'a Key, Vec<NodeId>>,
-    stall: Option<Stall>,
 }
 
 impl<'a> ToldRing<'a> {
     fn new(view: &View, keys: &[&'a Key]) -> Self {
         let keys = if keys.len() <= MOST_LISTED { keys } else { &[] };
-        ToldRing {
-            primaries: keys.iter().map(|key| (*key, view.primaries(key))).collect(),
-            stall: None,
-        }
+        ToldRing { primaries: keys.iter().map(|key| (*key, view.primaries(key))).collect() }
     }
 
     /// Adds what has changed to the row of a step.
-    fn follow(&mut self, view: &View, step: &Step, next: Option<&Step>, row: &mut Row) {
+    fn follow(&mut self, view: &View, step: &Step, row: &mut Row) {
         if step.kind == Kind::Rebalance {
             for (key, told) in &mut self.primaries {
                 let now = view.primaries(key);
@@ -187,15 +192,6 @@ impl<'a> ToldRing<'a> {
                     row.add([format!("Key {key} now belongs on {}.", list(view, &now))]);
                     *told = now;
                 }
-            }
-        }
-        let is_spreading =
-            next.is_some_and(|next| matches!(next.kind, Kind::Gossip | Kind::Rebalance));
-        if step.kind == Kind::Rebalance || !is_spreading {
-            let stall = Stall::of(view);
-            if stall != self.stall {
-                row.add(stall.as_ref().map(|stall| stall.sentence(view)));
-                self.stall = stall;
             }
         }
     }
@@ -237,6 +233,9 @@ impl Teller<'_> {
             // Their captions are about the last of their effects.
             (Kind::Handoff | Kind::ReadRepair, _)
             | (_, Some((_, Fact::HintKept { .. } | Fact::KeyRepaired { .. }))) => {}
+            // The count of the last exchange would contradict that of the whole step.
+            (_, Some((_, Fact::ExchangeEnded { keys, .. })))
+                if !self.is_only_exchange(step, *keys, effects) => {}
             _ if step.subject == Subject::Wipe && count > 1 && count == step.commands.len() => {
                 let nodes = list(view, &dynamo_core::collections::sorted(step.nodes.clone()));
                 row.add([format!("{nodes} are down, and their disks are wiped.")]);
@@ -258,6 +257,12 @@ impl Teller<'_> {
             rows.extend(wrong.filter_map(|id| self.request(*id, &[])).filter(|row| row.is_flagged));
         }
         rows
+    }
+
+    /// Whether the exchange that ends a step, and found so many keys, has had all its effects.
+    fn is_only_exchange(&self, step: &Step, found: u32, effects: &[Effect]) -> bool {
+        let keys: BTreeSet<&Key> = effects.iter().map(|effect| &effect.key).collect();
+        keys.len() == found as usize && self.reading.steps.ending(step.record).is_none()
     }
 
     fn request(&self, id: RequestId, effects: &[Effect]) -> Option<Row> {

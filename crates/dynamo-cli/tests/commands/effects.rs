@@ -17,7 +17,7 @@ use super::dynamo;
 type Counts = BTreeMap<(&'static str, String, String), usize>;
 
 /// The sentences for each kind of event. A sentence can tell two.
-const SENTENCES: [(&str, &str); 9] = [
+const SENTENCES: [(&str, &str); 8] = [
     ("stored hint", "BY stores WHAT as a hint for TO"),
     ("delivery", "BY delivers WHAT to TO"),
     ("delivery", "Handoff complete: TO has WHAT, and BY deletes"),
@@ -26,11 +26,10 @@ const SENTENCES: [(&str, &str); 9] = [
     ("read repair", "Read repair: BY tries to write WHAT to TO"),
     ("read repair", r"Read repair: BY updates TO with WHAT[.,]"),
     ("update", r"Read repair: BY updates TO with WHAT[.,]"),
-    ("anti-entropy repair", "Anti-entropy synchronized WHAT between BY and TO"),
 ];
 
 fn told(story: &str) -> Counts {
-    static PATTERNS: LazyLock<[(&str, Regex); 9]> = LazyLock::new(|| {
+    static PATTERNS: LazyLock<[(&str, Regex); 8]> = LazyLock::new(|| {
         SENTENCES.map(|(kind, sentence)| {
             let pattern = sentence
                 .replace("BY", r"(?<by>\w+)")
@@ -62,9 +61,7 @@ fn happened(run: &Run) -> Counts {
         match (&record.event, noted(record)) {
             (_, Some((by, Fact::HintKept { owner, .. }))) => count("stored hint", by, *owner),
             (_, Some((by, Fact::HintForgotten { owner, .. }))) => count("handoff", by, *owner),
-            (_, Some((by, Fact::KeyRepaired { with, .. }))) => {
-                count("anti-entropy repair", by, *with)
-            }
+
             (_, Some((by, Fact::ReadRepair { request, node, .. }))) => {
                 count("read repair", by, *node);
                 repairs.push(*request);
@@ -108,7 +105,9 @@ fn total(counts: &Counts, kind: &str) -> usize {
 
 fn compare(script: Script) -> Counts {
     let (_, story, _) = dynamo(&["explain", "-"], &script.to_string());
-    let (told, happened) = (told(&story), happened(&Run::new(script.clone())));
+    let run = Run::new(script.clone());
+    let (told, happened) = (told(&story), happened(&run));
+    super::ends::compare(&run, &story);
     if !has_workload(&script) {
         assert_eq!(told, happened, "{script}\n{story}");
     }
@@ -116,7 +115,7 @@ fn compare(script: Script) -> Counts {
         assert!(happened.get(event) >= Some(count), "{event:?} is invented in\n{script}\n{story}");
     }
     let summary = story.lines().find(|line| line.starts_with("The traffic")).unwrap_or_default();
-    for kind in ["stored hint", "handoff", "read repair", "anti-entropy repair"] {
+    for kind in ["stored hint", "handoff", "read repair"] {
         let pattern = Regex::new(&format!(r"(\d+) (ineffective )?{kind}")).unwrap();
         let counted: usize =
             pattern.captures_iter(summary).map(|found| found[1].parse::<usize>().unwrap()).sum();

@@ -44,7 +44,7 @@ fn a_stale_read_is_flagged_unless_anti_entropy_comes_first() {
         &format!("setup textbook {STALE}"),
         &[stale, "Read repair", "2 counted (sessions, register)"],
     );
-    assert_tells(&format!("setup {STALE}"), &["Anti-entropy synchronized x", "c1 gets B “new”."]);
+    assert_tells(&format!("setup {STALE}"), &["Anti-entropy repairs x on n3", "c1 gets B “new”."]);
 }
 
 #[test]
@@ -153,6 +153,73 @@ fn an_attempt_is_no_result() {
     for part in ["now uses", "n7 waits for n3, which is down"] {
         assert_eq!(stalled.matches(part).count(), 1, "{stalled}");
     }
+}
+
+#[test]
+fn whatever_starts_is_told_to_end() {
+    for (script, parts) in [
+        (
+            "wipe n3 / repair n2 / wait 10s / restart n3",
+            &["!  8.0", "on n2 failed at n3, which is down."][..],
+        ),
+        ("wipe n3 / restart n3 / repair n2", &["repairs cart on n3", "complete: 1 key repaired"]),
+        (
+            "wipe n3 / restart n3 / fill n3 / repair n3",
+            &["cannot repair cart", "its disk was full"],
+        ),
+        (
+            "partition n3 from n5 / decommission n3",
+            &["of n3 waits, because n3 cannot send its keys to n5."],
+        ),
+        ("crash n5 / decommission n3 / join n6 / restart n5", &["n3 has left.", "n6 has joined."]),
+    ] {
+        assert_textbook(&format!("/ put cart milk / {script}"), parts);
+    }
+}
+
+#[test]
+fn a_wait_is_told_once() {
+    for (script, word, reason) in [
+        ("crash n5 / join n6", "waits", "The addition of n6 waits for n5, which is down"),
+        (
+            "put cart milk / delete cart / crash n1 / wait 60s",
+            "stays",
+            "n1 is down and has not agreed",
+        ),
+        (
+            "put basket tea / fill n1 / join n6",
+            "cannot",
+            "n3 keeps its old copy of basket, because n1 is full",
+        ),
+    ] {
+        let story = story(&format!("setup textbook / {script}"));
+        assert!(story.matches(word).count() == 1 && story.contains(reason), "{story}");
+    }
+}
+
+#[test]
+fn results_are_those_on_the_disks() {
+    let split = story(
+        "setup textbook / put cart milk / partition n1 n2 from n3 n4 n5 / put cart eggs via n3 / c2 put cart tea via n1 / heal",
+    );
+    assert!(split.contains("n2 has B and C") && split.contains("n4 has B and C"), "{split}");
+    let wiped = story(
+        "setup nodes=3 anti-entropy=500ms / workload rate=100 reads=0 keys=300 skew=0 length=2s / wipe n2 / restart n2",
+    );
+    assert!(wiped.contains("  Anti-entropy repairs 135 keys on n2.\n"), "{wiped}");
+}
+
+#[test]
+fn an_automatic_scale_and_the_rule_for_zones_are_named() {
+    let ring = r#"setup nodes=3 positions="A: -3000000000000000000, B: 0, C: 3000000000000000000""#;
+    let signed = format!("scale={}..{}", i64::MIN, i64::MAX);
+    assert_tells(
+        ring,
+        &["automatic scale is -4611686018427387904..", &signed, "A starts with 67%"],
+    );
+    assert!(!story(&format!("{ring} {signed}")).contains("automatic"));
+    let (_, _, error) = dynamo(&["explain", "-"], r#"setup nodes=3 zones="2a: n1, 2b: n2 n3""#);
+    assert!(error.contains("named with a letter, then"), "{error}");
 }
 
 #[test]

@@ -3,10 +3,10 @@
 use alloc::vec::Vec;
 
 use dynamo_core::{Duration, NodeId, Versioning};
+use dynamo_scene::condition::{NodeFault, link_resets};
 use dynamo_sim::hold::{held, reference};
-use dynamo_sim::machine::{Drift, MachineFault};
-use dynamo_sim::script::{LinkCommand, MessageFault, Rate, Setting, Trigger, Workload};
-use dynamo_sim::{Command, Script, Time, View};
+use dynamo_sim::script::{MessageFault, Rate, Setting, Trigger, Workload};
+use dynamo_sim::{Command, Script, Time, View, reach};
 
 use super::rehearsal::Rehearsal;
 
@@ -39,41 +39,27 @@ fn repairs(script: &Script, view: &View, now: Time) -> Vec<Command> {
     };
     let mut has_traffic = false;
     for line in &script.lines {
-        match (&line.trigger, &line.command) {
-            (Trigger::At(at), Command::Workload(load)) if at.time <= now => {
-                has_traffic = load.is_unlimited() || at.time + load.length > now;
-            }
-            (_, Command::Link(LinkCommand { from, to, .. })) => {
-                let usual = LinkCommand::usual(*from, *to);
-                add(view.links.rule(*from, *to).is_some(), Command::Link(usual));
-            }
-            _ => {}
+        if let (Trigger::At(at), Command::Workload(load)) = (&line.trigger, &line.command)
+            && at.time <= now
+        {
+            has_traffic = load.is_unlimited() || at.time + load.length > now;
         }
+    }
+    for reset in link_resets(script, view) {
+        add(true, Command::Link(reset));
     }
     // Other requests would repair the key, or hide the demonstration among their messages.
     add(has_traffic, Command::Workload(Workload::off()));
-    add(!view.links.cuts.is_empty() || !view.links.clogs.is_empty(), Command::Heal);
+    add(!reach::are_all_open(&view.links), Command::Heal);
     let settings = &view.settings;
     add(settings.loss != Rate::NEVER, Command::Set(Setting::Loss(Rate::NEVER)));
     add(settings.corruption != Rate::NEVER, Command::Set(Setting::Corruption(Rate::NEVER)));
     add(settings.capacity != 0, Command::Set(Setting::Capacity(0)));
-    let (newest, uses_clocks) = (view.newest(), settings.config.versions == Versioning::Newest);
-    for (id, node) in &view.nodes {
-        // A node may be the only one to know that it has left.
-        let mut members = newest.ring.members().iter();
-        let is_awaited = members.any(|it| view.membership(it.node).participants().contains(id));
-        if newest.is_removed(*id) || newest.has_left(*id) && !is_awaited {
-            continue;
-        }
-        let machine = &node.machine;
-        add(!node.is_up(), Command::Restart(*id));
-        for (is_needed, fault) in [
-            (machine.paused, MachineFault::Resume),
-            (machine.full, MachineFault::Free),
-            (machine.slow != 1, MachineFault::Slow(1)),
-            (uses_clocks && !machine.clock.is_right(), MachineFault::Clock(Drift::default())),
-        ] {
-            add(is_needed, Command::Machine(*id, fault));
+    let uses_clocks = settings.config.versions == Versioning::Newest;
+    for &node in view.nodes.keys() {
+        for fault in NodeFault::ALL {
+            let matters = uses_clocks || fault != NodeFault::Skewed;
+            add(matters && fault.affects(view, node), fault.end(node));
         }
     }
     for message in held(view).filter_map(|(_, flight)| reference(&flight.name)) {

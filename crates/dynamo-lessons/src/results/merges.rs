@@ -1,13 +1,13 @@
 //! `result complete-merge`: a merge that keeps what the solution's last put kept.
 
 use dynamo_core::{Key, RequestId};
-use dynamo_scene::replicas::merged;
 use dynamo_sim::script::{OperationCommand, OperationKind};
 use dynamo_sim::trace::{Access, Ended, TraceEvent};
 use dynamo_sim::{Command, EventId};
 
 use super::Span;
 use super::kinds::{Found, of_request};
+use super::replicas::merged;
 use crate::kept::Conflict;
 use crate::request::Request;
 

@@ -1,8 +1,7 @@
 //! `result up-to-date`: every replica has caught up with the latest versions.
 
 use dynamo_check::audit::Anomaly;
-use dynamo_core::{Fact, Key, NodeId, Operation};
-use dynamo_scene::replicas::merged;
+use dynamo_core::{Fact, Key, NodeId, Operation, Store, Versions};
 use dynamo_sim::View;
 use dynamo_sim::trace::TraceEvent;
 
@@ -19,6 +18,23 @@ const OF_OUTDATED: [&str; 7] = [
     "key-repaired",
     "hint-delivered",
 ];
+
+/// The merge of a key's replicas and hints on every disk, even that of a removed node. Stored
+/// grades depend on this, so it does not follow what the page shows.
+pub(super) fn merged(view: &View, key: &Key) -> Versions {
+    let mut all = Versions::default();
+    for node in view.nodes.values() {
+        // Hints sort last on a disk.
+        let hints = node.disk.iter().rev().take_while(|(slot, _)| slot.store != Store::Main);
+        let hints = hints.filter(|(slot, _)| slot.key == *key).map(|(_, versions)| versions);
+        for versions in node.replica(key).into_iter().chain(hints) {
+            if versions.siblings().len() > 0 {
+                all.merge(versions);
+            }
+        }
+    }
+    all
+}
 
 /// The first replica of a key that lacks one of its latest versions.
 pub fn lagging(view: &View, key: &Key) -> Option<NodeId> {
@@ -115,5 +131,18 @@ impl Span<'_> {
         let node = lagging(&view, &key)?;
         let down = if view.nodes.get(&node)?.is_up() { "" } else { " is down and" };
         Some(format!("{}{down} lacks the latest version of “{}”.", view.name(node), key.as_str()))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use dynamo_sim::{Moment, Run};
+
+    #[test]
+    fn grades_count_the_disk_of_a_removed_node() {
+        let script =
+            "setup textbook\nput basket milk\nwipe n1 n2\nrestart all\ncrash n3\nremove n3";
+        let run = Run::new(script.parse().unwrap());
+        assert_eq!(super::outdated(&run.view_at(Moment::at(run.known_until())), None).len(), 1);
     }
 }

@@ -10,7 +10,7 @@ use dynamo_sim::view::RequestView;
 use dynamo_sim::{Command, TraceEvent};
 
 use super::Thing;
-use super::paint::Painter;
+use super::paint::{Frame, Painter};
 use super::read::Kind;
 use crate::canvas::{cut, label_width};
 use crate::excerpt;
@@ -39,12 +39,20 @@ impl<'a> Painter<'a> {
         Some(trace.message(*sent)?.0.kind)
     }
 
-    /// A label around a point, moved into the picture.
-    fn pill(&mut self, class: &str, at: Point, text: &str) {
-        let text = cut(text, self.frame.size.0 - 8.0);
+    /// A label around a point, moved into the picture. Where time runs downward, it has the first
+    /// wording that fits its lane, because a wider one would cover the arrows that end there.
+    fn pill(&mut self, class: &str, at: Point, wordings: &[&str]) {
+        let Frame { is_across, step, size, .. } = *self.frame;
+        let fitting = wordings.iter().find(|text| is_across || label_width(text) <= step * 1.15);
+        let Some(text) = fitting.or(wordings.last()) else { return };
+        let text = cut(text.trim_start(), size.0 - 8.0);
         let half = label_width(&text) / 2.0 + 2.0;
         let x = at.x.min(self.frame.size.0 - half - 2.0).max(half + 2.0);
         self.plate(class, Area::new(Point::new(x, at.y), (2.0 * half, 20.0)), 10.0, &text);
+        let whole = wordings[0].trim_start();
+        if let Some(label) = self.canvas.items.last_mut().filter(|_| text != whole) {
+            label.title = Some(whole.into());
+        }
     }
 
     pub(super) fn mark(&mut self, index: usize) -> Option<()> {
@@ -102,7 +110,8 @@ impl<'a> Painter<'a> {
                     nodes if (1..=12).contains(&nodes.len()) => ("met", format!(": {nodes}")),
                     _ => ("met", " met".into()),
                 };
-                self.pill(class, at, &format!("{letter} = {}{end}", started.needed));
+                let brief = format!("{letter} {}", if *is_met { '✓' } else { '✗' });
+                self.pill(class, at, &[&format!("{letter} = {}{end}", started.needed), &brief]);
             }
             Kind::Begin(_) => self.request(index)?,
             Kind::End(_) => self.request(it.pair.filter(|it| *it < frame.first)?)?,
@@ -156,13 +165,14 @@ impl<'a> Painter<'a> {
         } else {
             100.0
         };
+        let name = what.clone();
         if let Some(value) = value.filter(|_| room > 36.0 && (frame.is_across || !is_get)) {
             let others =
                 context.view.map(|it| excerpt::values(it, &started.key)).unwrap_or_default();
             let value = excerpt::of(value, &others, &|it| label_width(it) < room);
             *(if is_get { &mut found } else { &mut what }) += &format!(": {}", isolated(&value));
         }
-        let pick = Pick::Request(started.request);
+        let (pick, is_right) = (Pick::Request(started.request), class.is_empty());
         let class = format!("span{class}{}", self.picked(&pick));
         let ends = [from, to].map(|it| frame.point(it, lane));
         let first = self.canvas.items.len();
@@ -171,9 +181,13 @@ impl<'a> Painter<'a> {
             self.plate(&class, span.at_least((label_width(&text), 0.0)), 12.0, &text);
         } else {
             self.canvas.add(&format!("plate {class}"), frame.band(from, to, lane, 8.0).shape(2.0));
-            self.pill(&class, ends[0], &what);
+            self.pill(&class, ends[0], &[&what, &name]);
             if !result.is_empty() {
-                self.pill(&class, ends[1], (found + &result).trim_start());
+                // What went wrong matters most, then what was found, and then the time.
+                let brief = if is_right && !found.is_empty() { &found } else { &result };
+                let least =
+                    if is_right && !is_get { "✓" } else { brief.trim_start_matches(" →") };
+                self.pill(&class, ends[1], &[&format!("{found}{result}"), brief, least]);
             }
         }
         for item in &mut self.canvas.items[first..] {

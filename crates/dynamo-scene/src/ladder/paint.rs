@@ -121,6 +121,7 @@ pub(crate) fn paint(
     it.rungs();
     it.canvas.items.extend(marks);
     let bounds = Area::from_corner(0.0, 0.0, frame.size);
+    let mut hints = Vec::new();
     for (class, text, line) in take(&mut it.labels) {
         let area = |share| Area::new(between(line, share), (label_width(&text), 16.0));
         // Only the name of a period may cover a line.
@@ -130,10 +131,24 @@ pub(crate) fn paint(
         let is_free = |area: &Area| {
             bounds.holds(area) && is_clear(area) && !it.taken.iter().any(|it| it.overlaps(area))
         };
-        if let Some(area) =
-            [0.5, 0.35, 0.65, 0.2, 0.8, 0.0, 1.0].map(area).into_iter().find(is_free)
+        let covers_no_arrow = |area: &Area| {
+            let mut arrows =
+                it.things.iter().filter(|it| matches!(it.pick, Some(Pick::Message(_))));
+            !arrows.any(|arrow| {
+                !line.contains(&arrow.from) && area.is_crossed_by(&[arrow.from, arrow.to])
+            })
+        };
+        let mut free = [0.5, 0.35, 0.65, 0.2, 0.8, 0.0, 1.0].map(area).into_iter().filter(is_free);
+        // A fault and the number of an event are worth covering an arrow.
+        let is_essential = frame.is_across || !matches!(class, "tag" | "hinted");
+        let best = free.clone().find(|area| frame.is_across || covers_no_arrow(area));
+        let place = best.or_else(|| free.next().filter(|_| is_essential));
+        // A hint is named once on its lane, however often it is written.
+        let hint = (class == "hinted" && !frame.is_across).then(|| (line[0].x, text.clone()));
+        if let Some(area) = place.filter(|_| hint.as_ref().is_none_or(|hint| !hints.contains(hint)))
         {
             it.plate(class, area, 8.0, &text);
+            hints.extend(hint);
         }
     }
     (it.canvas.items, head, it.things)

@@ -6,7 +6,7 @@ use dynamo_core::collections::{Map, map};
 use dynamo_sim::View;
 
 use super::plan::Plan;
-use super::{Detail, Size, Spot, around, clients, nodes, regions};
+use super::{Detail, Size, Spot, around, clients, lens, nodes, regions};
 use crate::network::Sides;
 use crate::overview::Mode;
 
@@ -16,14 +16,16 @@ const MOST_NODES: usize = 24;
 
 impl Plan {
     pub fn of(view: &View, size: Size) -> Self {
-        let nodes::Nodes { form, detail, centre, band, half, rim, orbit, seats, line } =
-            nodes::place(view, size);
+        let (nodes, emphasis) = lens::place(view, size);
+        let nodes::Nodes { form, detail, centre, band, half, rim, orbit, seats, line } = nodes;
+        let obstacles = seats.iter().filter(|seat| !emphasis.is_dot(seat.node)).count();
         let spot =
             |it: &nodes::Seat| Spot { at: around(centre, it.angle, it.orbit), angle: it.token };
         let mut plan = Plan {
             size,
             form,
             detail,
+            emphasis,
             centre,
             band,
             half,
@@ -37,7 +39,7 @@ impl Plan {
             line,
             // The arrows of the other modes must not bend with the number of messages.
             is_routed: match size.mode {
-                Mode::Key => seats.len() <= MOST_NODES && view.flights.len() <= MOST_ROUTED,
+                Mode::Key => obstacles <= MOST_NODES && view.flights.len() <= MOST_ROUTED,
                 Mode::Keys | Mode::Gossip => detail.has_body(),
             },
             drawn: Default::default(),

@@ -37,13 +37,25 @@ pub(super) fn place(view: &View, plan: &mut Plan, limit: Detail) {
         _ => Name,
     };
     let has_lanes = clients.len() <= FEW && plan.detail.has_body();
-    let least_near = if plan.sides.is_split() { Mini } else { Letters };
     let mut levels = LEVELS.into_iter().filter(|it| *it >= most.max(limit));
     let mut free: Vec<Place> = Vec::new();
     for client in clients {
         let wanted = neighbours(view, plan, client);
-        let is_far = |place: &Place| !is_near(plan, &wanted, &place.area);
-        let is_shut = |place: &Place| has_lanes && lane(plan, place).is_none();
+        // The first client keeps the upper right corner, if it can show a value there.
+        let keeps_corner = wanted.is_empty() && plan.clients.is_empty() && has_lanes;
+        let least_near = match plan.sides.is_split() {
+            true => Mini,
+            false if keeps_corner => Compact,
+            false => Letters,
+        };
+        let is_far = |place: &Place| match keeps_corner {
+            true => place.area.at.x < plan.centre.x || place.area.top() > place.area.height / 2.0,
+            false => !is_near(plan, &wanted, &place.area),
+        };
+        // Going around the node in front of that corner is shorter than a way from another one.
+        let is_shut = |place: &Place| {
+            has_lanes && (!keeps_corner || is_far(place)) && lane(plan, place).is_none()
+        };
         // Smaller places are looked for if none is free, or if none is near and letters still fit.
         while free.last().is_none_or(|last| {
             free.iter().all(|it| last.detail < least_near && is_far(it) || is_shut(it))
@@ -131,7 +143,7 @@ fn lane(plan: &Plan, place: &Place) -> Option<Lane> {
     let from = place.usual().at;
     let gates = plan.gates_near(from).into_iter().take(2);
     gates.map(|(one, other)| Lane { from, nodes: [one.at, other.at] }).find(|lane| {
-        let nodes = plan.nodes.values().map(|it| Area::new(it.at, plan.detail.size()));
+        let nodes = plan.obstacles().filter_map(|node| plan.area_of(node, plan.detail.size()));
         let mut tiles = nodes.chain(plan.clients.values().map(|it| it.area)).chain(plan.line);
         tiles.all(|tile| !lane.touches(&tile))
     })

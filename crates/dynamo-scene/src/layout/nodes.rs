@@ -79,10 +79,15 @@ pub(super) struct Seat {
     pub orbit: f64,
 }
 
+/// The nodes clockwise, each at the angle where it belongs.
+pub(super) fn wanted(view: &View) -> Vec<(f64, NodeId)> {
+    if has_single_tokens(&view.ring) { by_token(view) } else { evenly(view) }
+}
+
 pub(super) fn place(view: &View, size: Size) -> Nodes {
     use Detail::{Compact, Large, Letters, Mini, Name, Narrow, Number, Small, Tiny};
     let has_tokens = has_single_tokens(&view.ring);
-    let mut wanted = if has_tokens { by_token(view) } else { evenly(view) };
+    let mut wanted = wanted(view);
     let inside = if has_tokens { Form::Pointing } else { Form::Virtual };
     let forms = match size.mode {
         Mode::Key if has_tokens => &[Form::OnRing, inside][..],
@@ -123,7 +128,12 @@ pub(super) fn place(view: &View, size: Size) -> Nodes {
 }
 
 /// The layout in one level of detail, and whether it fits.
-fn attempt(wanted: &[(f64, NodeId)], size: Size, detail: Detail, form: Form) -> (Nodes, bool) {
+pub(super) fn attempt(
+    wanted: &[(f64, NodeId)],
+    size: Size,
+    detail: Detail,
+    form: Form,
+) -> (Nodes, bool) {
     let is_small = size.width.min(size.height) < 460.0;
     let (half, rim) = match (form, is_small) {
         _ if size.mode == Mode::Keys => {
@@ -286,7 +296,7 @@ fn ring(size: Size, detail: Detail, angles: &[f64], rim: f64) -> (Point, f64, Op
 }
 
 /// Whether every member has one token and the ranges end at the tokens.
-fn has_single_tokens(ring: &Ring) -> bool {
+pub(super) fn has_single_tokens(ring: &Ring) -> bool {
     ring.strategy() == Strategy::RandomRanges { tokens: 1 }
         && ring.members().iter().all(|member| member.weight == 1)
 }

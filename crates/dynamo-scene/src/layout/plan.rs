@@ -9,6 +9,7 @@ use dynamo_core::{ClientId, Endpoint, NodeId};
 
 use super::area::{Area, contains};
 use super::detail::Detail;
+use super::lens::Emphasis;
 pub(crate) use super::nodes::Form;
 use super::way::mix;
 use super::{Size, Spot, Way, arc, around, bearing};
@@ -19,7 +20,9 @@ use crate::shape::Point;
 pub(crate) struct Plan {
     pub size: Size,
     pub form: Form,
+    /// The detail of the nodes, except for those that the emphasis makes small.
     pub detail: Detail,
+    pub emphasis: Emphasis,
     pub centre: Point,
     /// The radius of the ring, half its width, and the room that is kept free outside it.
     pub band: f64,
@@ -122,8 +125,9 @@ impl Plan {
         bearing(self.centre, at)
     }
 
+    /// An arc between two true angles of the ring.
     pub fn arc(&self, radius: f64, from: f64, to: f64) -> String {
-        arc(self.centre, radius, from, to)
+        arc(self.centre, radius, self.emphasis.drawn(from), self.emphasis.drawn(to))
     }
 
     /// The radius of the focused key's walk. Coloured ranges leave no room for it on the ring.
@@ -136,7 +140,22 @@ impl Plan {
     pub fn seats(&self) -> impl Iterator<Item = Area> {
         let is_key = self.size.mode == Mode::Key;
         let size = if is_key { self.detail.with_footer() } else { self.detail.size() };
-        self.nodes.values().map(move |spot| Area::new(spot.at, size))
+        self.nodes.keys().filter_map(move |node| self.area_of(*node, size))
+    }
+
+    /// The area of a node, given the size of a tile.
+    pub fn area_of(&self, node: NodeId, tile: (f64, f64)) -> Option<Area> {
+        let size = self.emphasis.small_look(node).map_or(tile, |(_, size)| size);
+        Some(Area::new(self.nodes.get(&node)?.at, size))
+    }
+
+    pub fn detail_of(&self, node: NodeId) -> Detail {
+        self.emphasis.small_look(node).map_or(self.detail, |(detail, _)| detail)
+    }
+
+    /// The nodes that ways go around, clockwise. A row of dots has no gaps, so ways cross it.
+    pub(super) fn obstacles(&self) -> impl Iterator<Item = NodeId> {
+        self.order.iter().map(|(_, node)| *node).filter(|node| !self.emphasis.is_dot(*node))
     }
 
     /// The side of the partition at a point.
@@ -153,7 +172,7 @@ impl Plan {
     pub fn port(&self, endpoint: Endpoint) -> Option<Area> {
         let drawn = self.drawn.get().and_then(|it| it.tiles.iter().find(|it| it.0 == endpoint));
         drawn.map(|it| it.1).or_else(|| match endpoint {
-            Endpoint::Node(node) => Some(Area::new(self.nodes.get(&node)?.at, self.detail.usual())),
+            Endpoint::Node(node) => self.area_of(node, self.detail.usual()),
             Endpoint::Client(client) => Some(self.clients.get(&client)?.usual()),
         })
     }

@@ -43,11 +43,18 @@ fn bends(angle: f64) -> impl Iterator<Item = Bend> {
 pub(super) fn place(view: &View, plan: &Plan, widest: Option<usize>) -> Vec<Region> {
     let (order, count) = (&plan.order, plan.order.len());
     let side = |index: usize| plan.sides.side(order[index % count].1);
+    let is_small = |index: usize| plan.emphasis.small.contains(&order[index % count].1);
     let starts: Vec<(f64, usize)> = (0..count)
         .filter(|last| side(*last) != side(last + 1))
         .map(|last| {
             let next = order[(last + 1) % count].0 + if last + 1 == count { TAU } else { 0.0 };
-            ((order[last].0 + next) / 2.0, side(last + 1))
+            // Halfway to a small node, a boundary would cross the tile.
+            let angle = match (is_small(last), is_small(last + 1)) {
+                (false, true) => order[last].0 + plan.emphasis.sector / 2.0,
+                (true, false) => next - plan.emphasis.sector / 2.0,
+                _ => (order[last].0 + next) / 2.0,
+            };
+            (angle, side(last + 1))
         })
         .collect();
     let mut chosen = alloc::vec![STRAIGHT; starts.len()];

@@ -47,8 +47,8 @@ impl Plan {
         }
         let mut tiles = Vec::new();
         tiles.extend(self.line);
-        for node in self.nodes.keys() {
-            tiles.extend(self.port((*node).into()));
+        for node in self.obstacles() {
+            tiles.extend(self.port(node.into()));
         }
         for (client, place) in &self.clients {
             tiles.extend(self.port((*client).into()).filter(|_| !place.is_hidden));
@@ -131,7 +131,7 @@ impl Plan {
 
     /// The three pairs of neighbouring nodes that are nearest to a point.
     pub(super) fn gates_near(&self, at: Point) -> [(Area, Area); 3] {
-        let tiles: Vec<Area> = self.order.iter().filter_map(|it| self.port(it.1.into())).collect();
+        let tiles: Vec<Area> = self.obstacles().filter_map(|node| self.port(node.into())).collect();
         let pair = |index: usize| (tiles[index], tiles[(index + 1) % tiles.len()]);
         let distance = |index: usize| mix(pair(index).0.at, pair(index).1.at, 0.5).distance(at);
         let nearest = (0..tiles.len()).min_by_key(|it| distance(*it).to_bits()).unwrap_or(0);

@@ -13,6 +13,7 @@ use dynamo_sim::{Command, EventId, Moment, Time, Trace, TraceEvent};
 
 use super::acknowledged::Puts;
 use super::hop::Hop;
+use crate::condition::Tombstones;
 
 /// How many records are searched for the message that timed out.
 const MOST_SEARCHED: usize = 4_000;
@@ -31,6 +32,8 @@ pub struct Chronicle {
     /// In the order of their ends. Of the lost ones, only the first to each node is kept.
     hops: Vec<Hop>,
     pub(super) puts: Puts,
+    /// The tombstones, and when they were collected.
+    pub tombstones: Tombstones,
     nodes: Map<NodeId, Knowledge>,
 }
 
@@ -71,6 +74,7 @@ impl Chronicle {
     /// Reads the next record.
     pub fn see(&mut self, trace: &Trace, id: EventId, record: &Record) {
         let now = record.moment.time;
+        self.tombstones.see(trace, id, record);
         match &record.event {
             TraceEvent::CommandApplied { command, .. } => match command {
                 Command::Set(_) | Command::Gossip(..) => {}

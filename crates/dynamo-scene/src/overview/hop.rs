@@ -8,6 +8,8 @@ use dynamo_core::NodeId;
 use dynamo_core::membership::Stamp;
 use dynamo_sim::{EventId, Moment, View};
 
+use crate::condition::has_departed;
+
 /// A caption names at most this many hops.
 const MOST_NAMED: usize = 3;
 
@@ -46,7 +48,8 @@ impl Hop {
         }
         let sentence = |hop: &Hop| {
             let verb = if hop.is_lost { "cannot reach" } else { "tells" };
-            format!("{} {verb} {}.", view.name(hop.from), view.name(hop.to))
+            let aside = if has_departed(view, hop.from) { ", which has left," } else { "" };
+            format!("{}{aside} {verb} {}.", view.name(hop.from), view.name(hop.to))
         };
         hops.iter().map(sentence).collect::<Vec<_>>().join(" ")
     }

@@ -4,11 +4,12 @@ use alloc::vec::Vec;
 use core::ops::Range;
 
 use dynamo_core::collections::{Map, sorted};
-use dynamo_core::{Endpoint, Key, NodeId, Operation, Position, Ring, Shared, Store, Versions};
-use dynamo_sim::trace::Ended;
-use dynamo_sim::{Trace, TraceEvent, View, reach};
+use dynamo_core::{Key, NodeId, Operation, Position, Ring, Shared, Store, Versions};
+use dynamo_sim::{Trace, TraceEvent, View};
 
 use super::acknowledged::{Acknowledged, Puts, Refuge};
+use super::chronicle::Chronicle;
+use crate::condition::{Copies, departed, has_siblings};
 
 /// After more records than this, reading all disks is quicker than finding what has changed.
 const MOST_FOLLOWED: usize = 3_000;
@@ -20,13 +21,13 @@ pub enum State {
     Current,
     /// It stores some or all of several concurrent versions.
     Sibling,
-    /// It stores a version that has been superseded.
+    /// It stores a version that has been superseded, or fewer siblings than another node.
     Stale,
-    /// It stores such a version, and a write is about to reach it.
+    /// It stores a superseded version, and a write is about to reach it.
     Updating,
     /// It is a primary replica and stores nothing.
     Missing,
-    /// It is such a replica, and a write is about to reach it.
+    /// It is such a replica, and a write is about to reach it or it needs none.
     Awaited,
     /// It stores a hint for another node.
     Hint,
@@ -39,6 +40,8 @@ pub struct Dot {
     pub node: NodeId,
     /// Its state.
     pub state: State,
+    /// Whether it is a primary replica that lacks something which no write is about to bring.
+    pub is_behind: bool,
     /// The acknowledged versions that it lacks, one bit each.
     pub(super) lacks: u32,
 }
@@ -56,6 +59,8 @@ pub struct Spoke {
     pub has_siblings: bool,
     /// Whether all its latest versions are tombstones.
     pub is_deleted: bool,
+    /// Whether its replicas differ in what a collected tombstone has erased.
+    pub is_partly_erased: bool,
     /// The acknowledged versions that an empty node lacks.
     pub(super) values: u32,
     /// Where its acknowledged values survive, if one of them is on no disk of the cluster.
@@ -93,7 +98,7 @@ impl Spoke {
 pub struct Load {
     /// Its replicas.
     pub keys: u32,
-    /// The keys of which it has missed a write: its replica is stale or missing.
+    /// The keys on which it is behind.
     pub behind: u32,
     /// Its hints for other nodes.
     pub hints: u32,
@@ -124,21 +129,21 @@ pub struct Inventory {
     /// Whether an acknowledged value is on no disk.
     pub(super) has_loss: bool,
     ring: Option<Shared<Ring>>,
+    departed: Vec<NodeId>,
 }
-
-/// A replica or a hint on a disk.
-type Stored<'a> = (NodeId, Store, &'a Versions);
 
 impl Inventory {
     /// Brings it up to a view, given the records since the last one.
     pub(super) fn follow(
         &mut self,
         trace: &Trace,
-        puts: &Puts,
+        chronicle: &Chronicle,
         view: &View,
         records: Option<Range<usize>>,
     ) {
-        let is_same_ring = self.ring.as_ref().is_some_and(|it| Shared::ptr_eq(it, &view.ring));
+        let departed = departed(view);
+        let is_same_ring = self.departed == departed
+            && self.ring.as_ref().is_some_and(|it| Shared::ptr_eq(it, &view.ring));
         let touched = records.filter(|_| is_same_ring).and_then(|it| touched(trace, view, it));
         let mut keys = match touched {
             Some(keys) if keys.is_empty() => return,
@@ -149,22 +154,13 @@ impl Inventory {
             }
         };
         keys.dedup();
-        self.ring = Some(view.ring.clone());
-        let mut stored: Vec<Vec<Stored<'_>>> = alloc::vec![Vec::new(); keys.len()];
-        // The disk of a dead node that has been removed is no part of the cluster.
-        let known = view.newest();
-        for (node, state) in view.nodes.iter().filter(|it| it.1.is_up() || !known.has_left(*it.0)) {
-            for (slot, versions) in state.disk.iter().filter(|it| it.1.siblings().len() > 0) {
-                if let Ok(at) = keys.binary_search(&slot.key) {
-                    stored[at].push((*node, slot.store, versions));
-                }
-            }
-        }
-        let coming = coming(view);
-        for (key, stored) in keys.into_iter().zip(stored) {
-            let new = spoke(trace, puts, view, key, &stored, &coming);
+        (self.ring, self.departed) = (Some(view.ring.clone()), departed);
+        let keys: Vec<&Key> = keys.iter().collect();
+        for copies in Copies::of_all(view, &keys, &chronicle.tombstones) {
+            let new = spoke(trace, &chronicle.puts, view, &copies);
             let order = |it: &Spoke| (it.position, &it.key).cmp(&(new.position, &new.key));
-            match (self.spokes.binary_search_by(order), stored.is_empty() && !new.is_lost()) {
+            match (self.spokes.binary_search_by(order), copies.stored.is_empty() && !new.is_lost())
+            {
                 (Ok(at), true) => drop(self.spokes.remove(at)),
                 (Ok(at), false) => self.spokes[at] = new,
                 (Err(at), false) => self.spokes.insert(at, new),
@@ -178,15 +174,15 @@ impl Inventory {
         let mut damage = Damage::default();
         self.loads.clear();
         for spoke in &self.spokes {
-            damage.conflicts += u32::from(spoke.has_siblings);
-            for Dot { node, state, .. } in &spoke.dots {
+            damage.conflicts += u32::from(spoke.has_siblings && !spoke.is_deleted);
+            for Dot { node, state, is_behind, .. } in &spoke.dots {
                 let load = self.loads.entry(*node).or_default();
                 let is = |other| u32::from(*state == other);
                 load.keys += u32::from(state.is_replica());
-                load.behind += is(State::Stale) + is(State::Missing);
+                load.behind += u32::from(*is_behind);
                 load.hints += is(State::Hint);
-                damage.stale += is(State::Stale);
-                damage.missing += is(State::Missing);
+                damage.stale += u32::from(*is_behind && state.is_replica());
+                damage.missing += u32::from(*is_behind && !state.is_replica());
                 damage.hints += is(State::Hint);
             }
         }
@@ -218,12 +214,13 @@ fn touched(trace: &Trace, view: &View, records: Range<usize>) -> Option<Vec<Key>
             TraceEvent::MessageSent { message, .. } => message.as_write().map(|it| &it.slot),
             TraceEvent::MessageArrived { sent }
             | TraceEvent::MessageLost { sent, .. }
+            | TraceEvent::MessageDelayed { sent, .. }
             | TraceEvent::MessageCopied { original: sent, .. } => {
                 trace.message(*sent).and_then(|it| it.1.as_write()).map(|it| &it.slot)
             }
             TraceEvent::DiskAsked { operation, .. } => written(operation),
             TraceEvent::DiskCompleted { asked, .. } => trace.operation(*asked).and_then(written),
-            TraceEvent::OperationEnded { request, ended: Ended::Stored } => {
+            TraceEvent::OperationEnded { request, .. } => {
                 keys.extend(view.requests.get(request).map(|it| it.started.key.clone()));
                 None
             }
@@ -249,70 +246,65 @@ fn written(operation: &Operation) -> Option<&dynamo_core::Slot> {
     }
 }
 
-/// The writes that are about to reach a replica. Without them, every put would look like damage.
-fn coming(view: &View) -> Vec<(NodeId, &Key)> {
-    let mut all = Vec::new();
-    for flight in view.flights.values() {
-        let (from, to) = (flight.name.from, flight.name.to);
-        if let (Some(write), Endpoint::Node(node)) = (flight.message.as_write(), to)
-            && write.slot.store == Store::Main
-            && reach::is_open(&view.links, from, to)
-            && reach::is_running(view, node)
-        {
-            all.push((node, &write.slot.key));
-        }
+fn spoke(trace: &Trace, puts: &Puts, view: &View, copies: &Copies<'_>) -> Spoke {
+    let Copies { key, stored, latest, .. } = copies;
+    let mut acknowledged = Acknowledged::of(trace, puts, view, key, latest);
+    for copy in stored {
+        acknowledged.include(view, copy.versions);
     }
-    for (node, state) in &view.nodes {
-        for (_, operation, _) in state.disk_queue.values() {
-            if let Operation::Merge { slot, .. } = operation {
-                all.extend((slot.store == Store::Main).then_some((*node, &slot.key)));
-            }
-        }
+    let lacks = |versions: &Versions| acknowledged.lacked_by(view, versions);
+    let values = lacks(&Versions::default());
+    let position = view.ring.position(key);
+    let list = view.ring.preference_of(view.ring.partition_of(position), view.founding.n());
+    let primaries = list.primaries();
+    let replica = |node: NodeId| {
+        let lack = copies.lack(node);
+        let is_behind =
+            primaries.contains(&node) && lack.as_ref().is_some_and(|lack| !lack.is_on_its_way);
+        let state = state(copies, node, lack.is_some_and(|lack| lack.is_on_its_way), is_behind);
+        Dot { node, state, is_behind, lacks: copies.replica(node).map_or(values, lacks) }
+    };
+    let mut dots: Vec<Dot> = primaries.iter().copied().map(replica).collect();
+    let others =
+        stored.iter().filter(|it| it.store == Store::Main && !primaries.contains(&it.node));
+    dots.extend(others.map(|copy| replica(copy.node)));
+    for hint in stored.iter().filter(|copy| copy.store != Store::Main) {
+        let lacks = lacks(hint.versions);
+        dots.push(Dot { node: hint.node, state: State::Hint, is_behind: false, lacks });
     }
-    all
+    let (key, has_siblings, is_deleted) =
+        (Key::clone(key), has_siblings(latest), latest.is_deleted());
+    let is_complete = |node: &NodeId| copies.replica(*node).is_some_and(|it| it.includes(latest));
+    let is_partly_erased = !copies.erased.is_empty() && !primaries.iter().all(is_complete);
+    let spoke = Spoke {
+        key,
+        position,
+        dots,
+        has_siblings,
+        is_deleted,
+        is_partly_erased,
+        values,
+        refuge: None,
+    };
+    Spoke { refuge: acknowledged.refuge(view, &spoke.key, spoke.lost()), ..spoke }
 }
 
-fn spoke(
-    trace: &Trace,
-    puts: &Puts,
-    view: &View,
-    key: Key,
-    stored: &[Stored<'_>],
-    coming: &[(NodeId, &Key)],
-) -> Spoke {
-    let mut latest = Versions::default();
-    stored.iter().for_each(|it| latest.merge(it.2));
-    // A put that two coordinators stored is one version.
-    let mut requests = latest.siblings().map(|(_, it)| it.request);
-    let has_siblings = requests.next().is_some_and(|first| requests.any(|put| put != first));
-    let mut acknowledged = Acknowledged::of(trace, puts, view, &key, &latest);
-    stored.iter().for_each(|it| acknowledged.include(view, it.2));
-    let lacks = |it: &Stored<'_>| acknowledged.lacked_by(view, it.2);
-    let values = acknowledged.lacked_by(view, &Versions::default());
-    let replica = |node: NodeId| {
-        let own = stored.iter().find(|it| (it.0, it.1) == (node, Store::Main));
-        let is_old =
-            |own: &Stored<'_>| own.2.siblings().any(|it| latest.dot_of(it.1.request).is_none());
-        let state = match (own.map(is_old), coming.contains(&(node, &key))) {
-            (None, true) => State::Awaited,
-            (None, false) => State::Missing,
-            (Some(true), true) => State::Updating,
-            (Some(true), false) => State::Stale,
-            (Some(false), _) if has_siblings => State::Sibling,
-            (Some(false), _) => State::Current,
-        };
-        Dot { node, state, lacks: own.map_or(values, lacks) }
+/// How a node's replica is drawn.
+fn state(copies: &Copies<'_>, node: NodeId, is_awaited: bool, is_behind: bool) -> State {
+    let (latest, Some(own)) = (&copies.latest, copies.replica(node)) else {
+        let has_collected = !is_behind && copies.latest.is_deleted();
+        return if is_awaited || has_collected { State::Awaited } else { State::Missing };
     };
-    let position = view.ring.position(&key);
-    let list = view.ring.preference_of(view.ring.partition_of(position), view.founding.n());
-    let mut dots: Vec<Dot> = list.primaries().iter().copied().map(replica).collect();
-    let others =
-        stored.iter().filter(|it| it.1 == Store::Main && !list.primaries().contains(&it.0));
-    dots.extend(others.map(|it| replica(it.0)));
-    let hints = stored.iter().filter(|it| it.1 != Store::Main);
-    dots.extend(hints.map(|it| Dot { node: it.0, state: State::Hint, lacks: lacks(it) }));
-    let is_deleted =
-        !stored.is_empty() && latest.siblings().all(|(_, sibling)| sibling.value.is_none());
-    let spoke = Spoke { key, position, dots, has_siblings, is_deleted, values, refuge: None };
-    Spoke { refuge: acknowledged.refuge(view, &spoke.key, spoke.lost()), ..spoke }
+    let is_old = own.siblings().any(|(_, sibling)| latest.dot_of(sibling.request).is_none());
+    // While no replica has all siblings, the conflict would otherwise have no mark.
+    let mut replicas = copies.stored.iter().filter(|copy| copy.store == Store::Main);
+    if is_old && is_awaited {
+        State::Updating
+    } else if is_old || is_behind && replicas.any(|copy| copy.versions.includes(latest)) {
+        State::Stale
+    } else if has_siblings(latest) {
+        State::Sibling
+    } else {
+        State::Current
+    }
 }

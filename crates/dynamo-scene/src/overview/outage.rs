@@ -5,7 +5,7 @@ use core::cell::OnceCell;
 
 use dynamo_core::{ClientId, Key, NodeId};
 use dynamo_sim::View;
-use dynamo_sim::reach::{are_all_open, is_running};
+use dynamo_sim::reach::are_all_open;
 
 use super::acknowledged::Refuge;
 use super::availability::Availability;
@@ -91,14 +91,10 @@ pub struct Outage {
     pub risks: Vec<Risk>,
     /// Where the stranded keys survive, such as `on a removed node`.
     pub refuge: &'static str,
+    /// Whether a hint is among the copies that are counted.
+    pub counts_hints: bool,
     reached: Nodes,
     availability: OnceCell<Availability>,
-}
-
-/// Whether a member or a link is out of service.
-pub(super) fn has_fault(view: &View) -> bool {
-    let mut faulty = view.nodes.iter().filter(|it| !is_running(view, *it.0) || it.1.machine.full);
-    is_partition(view) || faulty.any(|it| view.ring.member(*it.0).is_some())
 }
 
 fn is_partition(view: &View) -> bool {
@@ -114,9 +110,11 @@ impl Outage {
             count if count == refuges().count() => "in a message",
             _ => "outside the cluster",
         };
+        let mut dots = inventory.spokes.iter().flat_map(|spoke| &spoke.dots);
         Outage {
             client,
             refuge,
+            counts_hints: dots.any(|dot| dot.state == State::Hint && reached.has(dot.node)),
             is_partition: is_partition(view),
             risks: inventory.spokes.iter().map(|it| Risk::of(it, reached, n)).collect(),
             reached,

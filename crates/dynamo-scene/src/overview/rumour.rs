@@ -9,6 +9,7 @@ use dynamo_sim::{EventId, Moment, Time, Trace, View};
 
 use super::chronicle::{Chronicle, Step, Suspicion, is_among, last_sent};
 use super::hop::Hop;
+use crate::condition::{departed, has_departed};
 use crate::gossip::{self, Spread};
 use crate::wait::Wait;
 
@@ -64,19 +65,51 @@ pub enum Reason {
 }
 
 impl Rumour {
-    /// The beliefs about the selected node. Without one, the latest change or failure.
-    pub fn of(trace: &Trace, chronicle: &Chronicle, view: &View, selected: Option<NodeId>) -> Self {
+    /// The beliefs about the selected node. Without one, the latest change or failure. A failure
+    /// that had ended when the viewer `entered` the mode does not count.
+    pub fn of(
+        trace: &Trace,
+        chronicle: &Chronicle,
+        view: &View,
+        selected: Option<NodeId>,
+        entered: Moment,
+    ) -> Self {
         let events = trace.count_until(view.moment);
         let past = &chronicle.suspicions;
         let past = &past[..past.partition_point(|it| is_among(it.id, events))];
         let selected = selected.filter(|it| view.nodes.contains_key(it));
-        let change = gossip::latest(view).filter(|_| selected.is_none()).map(|spread| {
+        let former = departed(view);
+        let change = gossip::latest(view).filter(|_| selected.is_none()).map(|mut spread| {
+            // A node that left earlier may still gossip, but nothing depends on what it knows.
+            let counts =
+                |node: &NodeId| !former.contains(node) || spread.change.node() == Some(*node);
+            spread.informed.retain(counts);
+            spread.uninformed.retain(counts);
             let told = chronicle
                 .steps(spread.stamp, events)
                 .filter(|it| matches!(it.1, Step::Learned { .. }));
             (told.last().map(|it| it.0), spread)
         });
-        let failure = past.iter().rfind(|it| it.is_down);
+        let seen = if entered <= view.moment { trace.count_until(entered) } else { 0 };
+        let recent = &past[past.partition_point(|it| is_among(it.id, seen))..];
+        let is_down = |node| view.nodes.get(&node).is_some_and(|it| !it.is_up());
+        let is_news = |node: NodeId| {
+            is_down(node)
+                || view.nodes.values().any(|it| it.is_up() && it.suspects.contains_key(&node))
+                || recent.iter().any(|it| it.about == node)
+        };
+        // A node that is busy with the keys of a change may miss a timeout, which is no failure.
+        let began =
+            change.as_ref().and_then(|(_, spread)| chronicle.steps(spread.stamp, events).next());
+        let is_side_effect = |failure: &Suspicion| {
+            let command = chronicle.last_command(failure.id.0 as usize);
+            !is_down(failure.about) && command < began.map(|(id, _)| id)
+        };
+        let failure = past
+            .iter()
+            .rfind(|it| it.is_down && is_news(it.about) && !former.contains(&it.about))
+            .filter(|it| !is_side_effect(it));
+
         match (selected, change, failure) {
             (Some(node), ..) => health(trace, view, past, node),
             // A failure is part of the story of a change that it may be holding up.
@@ -103,6 +136,19 @@ impl Rumour {
         }
     }
 
+    /// Whether a node is its subject, or among those that it counts.
+    pub fn includes(&self, node: NodeId) -> bool {
+        match self {
+            Rumour::Nothing => false,
+            Rumour::Change(spread, ..) => {
+                spread.informed.contains(&node) || spread.uninformed.contains(&node)
+            }
+            Rumour::Health(about, beliefs) => {
+                *about == node || beliefs.iter().any(|it| it.by == node)
+            }
+        }
+    }
+
     /// Whether a timer decides what a node believes about the subject.
     pub fn depends_on(&self, wait: &Wait) -> bool {
         !wait.is_for_hint()
@@ -115,7 +161,8 @@ fn open_hops(chronicle: &Chronicle, view: &View, spread: &Spread) -> Vec<Hop> {
         let is_blocked =
             || hop.is_lost && hop.end <= view.moment && !are_connected(view, hop.from, hop.to);
         hop.stamp == spread.stamp
-            && (!hop.is_lost || spread.uninformed.contains(&hop.to))
+            && (spread.uninformed.contains(&hop.to)
+                || !hop.is_lost && spread.informed.contains(&hop.to))
             && (hop.is_in_flight(view.moment) || is_blocked())
     };
     chronicle.hops().iter().filter(is_open).copied().collect()
@@ -127,7 +174,10 @@ fn health(trace: &Trace, view: &View, past: &[Suspicion], about: NodeId) -> Rumo
     // A response from before a crash says nothing about the present.
     let crash = past.iter().rfind(|it| it.by == about && it.about == about).map(|it| it.id);
     let answered = request.filter(|it| Some(it.event) > crash).and_then(|it| it.coordinator);
-    let others = view.nodes.iter().filter(|(node, it)| **node != about && it.is_up());
+    let others = view
+        .nodes
+        .iter()
+        .filter(|(node, it)| **node != about && it.is_up() && !has_departed(view, **node));
     let beliefs = others.map(|(&by, state)| {
         // Its own crash makes a node forget what it believed.
         let last = past.iter().rfind(|it| it.by == by && (it.about == about || it.about == by));

@@ -4,9 +4,10 @@ use alloc::format;
 use alloc::string::String;
 
 use dynamo_core::{Change, Member, Ring, Strategy};
-use dynamo_sim::View;
+use dynamo_sim::{Setup, View};
 
 use super::{Rebalance, share, share_range};
+use crate::phrases::overview::counted;
 
 /// With this many tokens, shares follow the weights closely.
 pub const MANY_TOKENS: u16 = 128;
@@ -17,6 +18,31 @@ pub fn spread(ring: &Ring) -> String {
         [least, most] if least == most => format!("{most}%"),
         [least, most] => format!("{least}–{most}%"),
     }
+}
+
+/// Names the scale if it only follows from the listed tokens, because their shares depend on it.
+pub fn automatic_scale(setup: &Setup) -> Option<String> {
+    if setup.layout.tokens.is_empty() || setup.layout.given_bounds().is_some() {
+        return None;
+    }
+    let scale = setup.layout.bounds();
+    let text = format!("The automatic scale is {}..{}.", scale.first, scale.last);
+    // Tokens this large probably come from Cassandra, whose ring may be longer.
+    if scale.last <= u32::MAX.into() || scale.first == i64::MIN {
+        return Some(text);
+    }
+    let mut signed = setup.clone();
+    signed.layout.set_scale(None, Some((i64::MIN, i64::MAX)));
+    let ring = signed.ring();
+    let largest =
+        ring.members().iter().map(|member| member.node).max_by_key(|it| ring.share(*it))?;
+    Some(format!(
+        "{text} On the signed 64-bit ring, scale={}..{}, {} starts with {}%.",
+        i64::MIN,
+        i64::MAX,
+        ring.layout().name(largest),
+        share(&ring, largest)
+    ))
 }
 
 /// The member with the highest weight, unless all are equal. Shares are then not meant to be even.
@@ -78,7 +104,7 @@ impl<'a> Shares<'a> {
         let [old, new] = &rebalance.rings;
         match self {
             Shares::All => tokens_caption(old, new),
-            Shares::Of(member) => weight_caption(view, new, member),
+            Shares::Of(member) => weight_caption(view, new, member, rebalance.gain(member.node)),
         }
     }
 }
@@ -107,12 +133,17 @@ fn tokens_caption(old: &Ring, new: &Ring) -> String {
     }
 }
 
-fn weight_caption(view: &View, ring: &Ring, member: &Member) -> String {
+fn weight_caption(view: &View, ring: &Ring, member: &Member, new_keys: i64) -> String {
     let (name, weight, owned) = (view.name(member.node), member.weight, share(ring, member.node));
     let fair = (fair_share(ring, weight) + 5_000) / 10_000;
     let tokens =
         if ring.marks_of(member.node).count() == 2 { "second token" } else { "new tokens" };
     match poor_gain(ring, member) {
+        // A token also makes its node a replica of the ranges before it, however short its own is.
+        Some(_) if new_keys > 0 => format!(
+            "{name} owns only {owned}%, but stores {} as a replica. Weights need many tokens.",
+            counted(new_keys as u32, "more key")
+        ),
         Some(0) => format!(
             "{name} gained nothing: its {tokens} fell into its own range. Weights need many tokens."
         ),

@@ -6,6 +6,8 @@ use alloc::vec::Vec;
 use dynamo_sim::view::NodeView;
 use dynamo_words as say;
 
+use crate::condition::NodeFault;
+
 /// Something that is not usual.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sign {
@@ -46,26 +48,26 @@ pub(crate) fn signs_with_kinds(view: &NodeView) -> Vec<(SignKind, Sign)> {
         signs.push((kind, Sign { class: kind.class(), word, said }));
     };
     let machine = &view.machine;
-    if machine.paused {
+    if NodeFault::Paused.is_on(view) {
         add(
             SignKind::Machine,
             say::machine::PAUSED.into(),
             say::machine::ITS_PROCESS_STANDS_STILL.into(),
         );
     }
-    if machine.slow > 1 {
+    if NodeFault::Slow.is_on(view) {
         let times = machine.slow;
         let said = say::machine::is_slow(times);
         add(SignKind::Machine, say::machine::slow_sign(times), said);
     }
-    if machine.full {
+    if NodeFault::Full.is_on(view) {
         add(
             SignKind::Machine,
             say::machine::DISK_FULL.into(),
             say::machine::ITS_DISK_IS_FULL.into(),
         );
     }
-    if !machine.clock.is_right() {
+    if NodeFault::Skewed.is_on(view) {
         let drift = machine.clock.drift();
         add(
             SignKind::Machine,

@@ -3,11 +3,12 @@
 use alloc::format;
 use alloc::string::String;
 
-use dynamo_core::{BadChange, Change, NodeId, Stage, Strategy};
+use dynamo_core::{BadChange, Change, NodeId, Strategy};
 use dynamo_sim::View;
 use dynamo_words as say;
 
 use super::Names;
+use crate::condition::Standing;
 
 #[allow(deprecated, reason = "released paths")]
 pub use crate::deprecated::words::{bad_change, change};
@@ -29,6 +30,16 @@ pub fn change_named(change: &Change, names: Names<'_>) -> String {
     }
 }
 
+/// The sentence for a change that has taken effect: `n6 has joined.`
+#[doc(hidden)]
+pub fn completed(change: &Change, names: Names<'_>) -> String {
+    match change {
+        Change::Join(member) => format!("{} has joined.", names.node(member.node)),
+        Change::Leave(node) => format!("{} has left.", names.node(*node)),
+        _ => format!("{} is complete.", say::capitalized(change_named(change, names))),
+    }
+}
+
 /// Why a change cannot be.
 pub fn bad_change_named(why: BadChange, names: Names<'_>) -> String {
     match why {
@@ -43,18 +54,11 @@ pub fn bad_change_named(why: BadChange, names: Names<'_>) -> String {
 
 /// How a node stands to the ring, if it is no member or about to change: `joining`.
 pub fn standing(view: &View, node: NodeId) -> Option<&'static str> {
-    let known = view.newest();
-    let open = known.history.iter().filter(|(_, entry)| entry.stage != Stage::InEffect);
-    let change = open
-        .map(|(_, entry)| &entry.change)
-        .find(|it| [it.node(), it.dead_node()].contains(&Some(node)));
-    match (change, view.ring.member(node)) {
-        (Some(Change::Join(_) | Change::Replace { .. }), None) => Some(say::members::JOINING),
-        (Some(Change::Leave(_) | Change::Remove(_) | Change::Replace { .. }), Some(_)) => {
-            Some(say::members::LEAVING)
-        }
-        (_, Some(_)) => None,
-        (_, None) if known.has_left(node) => Some(say::members::HAS_LEFT),
-        (_, None) => Some(say::members::NO_MEMBER),
+    match Standing::of(view, node) {
+        Standing::Member => None,
+        Standing::Joining => Some(say::members::JOINING),
+        Standing::Leaving => Some(say::members::LEAVING),
+        Standing::Left => Some(say::members::HAS_LEFT),
+        Standing::Outsider => Some(say::members::NO_MEMBER),
     }
 }

@@ -252,7 +252,9 @@ impl Painter<'_> {
             Versioning::Dotted | Versioning::Clocks => "Its clocks decide",
             _ => "Timestamps decide",
         };
-        self.heading(y, None, heading, &verdict);
+        let is_refused = is_past(self.search.full.map(|(id, _)| id), self.events)
+            && self.search.repaired.is_none();
+        self.heading(y, None, heading, if is_refused { "the disk is full" } else { &verdict });
 
         let room = (self.width - MARGIN - self.left).min(520.0);
         let (width, middle) = (room * 0.43, self.middle());

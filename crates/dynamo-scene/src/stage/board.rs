@@ -18,7 +18,7 @@ use super::parts::text::{SMALLEST, text_width};
 use super::parts::trail::Trail;
 use super::ring::{keys, partition, walk};
 use super::tiles::tile::Tile;
-use super::{headline, labels, messages, overlap, ring, selection, tiles};
+use super::{headline, labels, messages, overlap, ring, scale, selection, tiles};
 use crate::layout::area::Area;
 use crate::layout::plan::Drawn;
 use crate::layout::way::mix;
@@ -76,6 +76,8 @@ impl Board {
         {
             labels::paint_coordinator(scene, tile, &mut room, labels);
         }
+        scale::paint_switch(scene, &mut room, labels);
+        scale::paint_tags(scene, trail, tiles, &mut room, labels);
         held::paint(scene, &mut room, labels);
         overlap::paint_labels(scene, tiles, &mut room, labels);
         let mut line = plan.line.unwrap_or_default();
@@ -87,6 +89,7 @@ impl Board {
         }
         tiles::conditions::paint(scene, tiles, &mut room, labels);
         paths::paint_names(scene, trail, &mut room, labels);
+        scale::paint_notes(scene, &mut room, labels);
         *other_keys = keys::paint_labels(scene, marker.at, &mut room, labels);
         labels::paint(scene, &mut room, labels);
         Board { quorum, taken: room.into_taken(), ..board }
@@ -116,7 +119,7 @@ impl Board {
                 board.arrows = all_keys::arrows(scene, placement);
                 if let Some(it) = &placement.outage {
                     outage::paint_headline(scene, &placement.inventory, it, &mut room, labels);
-                    if it.is_partition {
+                    if it.is_partition && !scene.is_brief {
                         outage::paint_client(scene, it, &mut room, labels);
                     }
                 }

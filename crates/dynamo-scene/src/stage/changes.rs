@@ -22,7 +22,10 @@ pub(super) fn knows(scene: &Scene<'_>, node: NodeId) -> Option<bool> {
 pub(super) fn paint_marks(scene: &Scene<'_>, tiles: &[Tile], items: &mut Vec<Item>) {
     for tile in tiles {
         let Pick::Node(node) = tile.content.pick else { continue };
-        let Some(knows) = knows(scene, node) else { continue };
+        // On a row of dots, the marks would cover each other.
+        let Some(knows) = knows(scene, node).filter(|_| !scene.plan.emphasis.is_dot(node)) else {
+            continue;
+        };
         let radius = if tile.detail.has_body() { 7.5 } else { 4.5 };
         let at = Point::new(tile.area.left() + 1.0, tile.area.top() + 1.0);
         paint_mark(&format!("gossip.{node}"), knows, at, radius, items);

@@ -52,7 +52,8 @@ pub(super) fn paint_coordinator(
     room: &mut Room<'_>,
     items: &mut Vec<Item>,
 ) {
-    if tile.shows_role() || tile.content.is_client() {
+    let has_tag = tile.detail > scene.plan.detail;
+    if tile.shows_role() || tile.content.is_client() || has_tag {
         return;
     }
     let size = |text: &str| (text_width(text, SMALLEST * 0.95) + 8.0, 17.0);
@@ -106,7 +107,7 @@ pub(super) fn paint_holders(
     items: &mut Vec<Item>,
 ) {
     let mut lines: Vec<(String, String)> = Vec::new();
-    for tile in tiles.iter().filter(|it| !it.detail.has_body() && !it.content.is_client()) {
+    for tile in tiles.iter().filter(|it| !plan.detail.has_body() && !it.content.is_client()) {
         for group in &tile.content.groups {
             let letters: Vec<&str> = group.chips.iter().map(|it| it.name.as_str()).collect();
             let kind = if group.holder.is_some() { "hint " } else { "" };
@@ -175,6 +176,7 @@ pub(super) fn paint(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item
         put("shares.note".into(), Font::Plain, text.into(), area);
     } else if plan.detail == Detail::Large {
         for (id, text, from, to) in walk::parts(scene) {
+            let [from, to] = [from, to].map(|angle| plan.emphasis.drawn(angle));
             let angles = [0.5, 0.42, 0.58, 0.3, 0.7].map(|it| from + (to - from) * it);
             let places =
                 angles.map(|it| touching(plan, it, plan.band + 12.0, 1.0, Font::Plain.size(text)));

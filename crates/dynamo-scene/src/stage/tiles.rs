@@ -20,6 +20,7 @@ use super::parts::scene::Scene;
 use super::parts::trail::Trail;
 
 use crate::layout::area::Area;
+use crate::layout::detail::Detail;
 use crate::layout::plan::{Form, Place, Plan};
 use crate::pick::Pick;
 
@@ -42,7 +43,9 @@ pub(super) fn of(scene: &Scene<'_>, trail: &Trail, quorum: Option<&Quorum>) -> V
         content.footer = tally(node.into());
         let is_tall = content.footer.is_some() || plan.detail.has_values();
         let size = if is_tall { plan.detail.with_footer() } else { plan.detail.size() };
-        tiles.push(Tile::new(content, plan.detail, Area::new(plan.nodes[&node].at, size)));
+        tiles.extend(
+            plan.area_of(node, size).map(|seat| Tile::new(content, plan.detail_of(node), seat)),
+        );
     }
     for (client, place) in plan.clients.iter().filter(|(_, it)| !it.is_hidden) {
         let mut content = clients::content(scene, trail, *client);
@@ -59,7 +62,10 @@ pub(super) fn of(scene: &Scene<'_>, trail: &Trail, quorum: Option<&Quorum>) -> V
     // Equal replicas must look equal.
     let nodes = &mut tiles[..plan.nodes.len()];
     let has_replica = |tile: &Tile| tile.content.groups.iter().any(|group| group.holder.is_none());
-    if nodes.iter().any(|tile| has_replica(tile) && !tile.shows_values()) {
+    if nodes
+        .iter()
+        .any(|tile| tile.detail == plan.detail && has_replica(tile) && !tile.shows_values())
+    {
         nodes.iter_mut().for_each(Tile::hide_values);
     }
     let texts = texts::choose(scene, &tiles);
@@ -71,8 +77,7 @@ pub(super) fn of(scene: &Scene<'_>, trail: &Trail, quorum: Option<&Quorum>) -> V
 /// Gives all nodes with a long value the same width: the one at which they show the most.
 fn grow_nodes(plan: &Plan, tiles: &mut [Tile]) {
     let count = plan.nodes.len();
-    let has_long_value =
-        plan.detail.has_values() && tiles[..count].iter().any(Tile::has_long_value);
+    let has_long_value = tiles[..count].iter().any(Tile::has_long_value);
     // How many values are shown, and how many of them whole. None if a node cannot be that wide.
     let mut attempt = |wider: f64| {
         if has_long_value {
@@ -132,6 +137,7 @@ fn is_free(plan: &Plan, tiles: &[Tile], index: usize, seat: Area, area: &Area) -
     let keeps_lane = |(client, place): (&ClientId, &Place)| {
         let others =
             tiles.iter().enumerate().filter(|it| it.1.content.pick != Pick::Client(*client));
+        let others = others.filter(|(_, tile)| tile.detail != Detail::Dot);
         let others: Vec<Area> =
             others.map(|it| if it.0 == index { *area } else { it.1.area }).collect();
         place.lane.is_none_or(|lane| lane.passes(&others))

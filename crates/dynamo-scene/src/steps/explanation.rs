@@ -1,6 +1,8 @@
-//! An explanation as at most four steps: the faults, the writes that matter, and the result.
+//! A story in at most four cards: the faults, the writes that matter, and the result. It explains a
+//! wrong result, siblings, a replica, or an event that is no result.
 
-mod spread;
+pub mod opening;
+pub mod spread;
 mod unconfirmed;
 
 use alloc::format;
@@ -10,14 +12,13 @@ use alloc::vec::Vec;
 use dynamo_check::audit::{Anomaly, Flag};
 use dynamo_check::diagnosis::Diagnosis;
 use dynamo_core::{Key, NodeId, RequestId};
-use dynamo_sim::account::{Account, Claim, Obstacle};
+use dynamo_sim::account::Account;
 use dynamo_sim::explain::Question;
 use dynamo_sim::machine::MachineFault;
-use dynamo_sim::trace::{Access, Ended, Loss};
-use dynamo_sim::{Command, EventId, Moment, Run, Time, TraceEvent, View};
+use dynamo_sim::trace::{Access, Ended};
+use dynamo_sim::{Command, Moment, Run, Time, TraceEvent, View};
 
-use super::handoff;
-use super::narrator::{Narrator, counted_fallbacks, nodes, version, versions};
+use super::narrator::{counted_fallbacks, nodes, version, versions};
 use super::subject::Kind;
 use super::timeline::Step;
 use crate::phrases::Names;
@@ -25,6 +26,8 @@ use crate::phrases::told::Told;
 use crate::stage::{Counted, Quorums};
 
 const MOST_STEPS: usize = 4;
+/// On a card of a result. The list of events has the rest.
+const MOST_SENTENCES: usize = 3;
 
 /// One step of an explanation.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -41,6 +44,21 @@ pub struct Reason {
     pub request: Option<RequestId>,
     /// The nodes that are outlined.
     pub quorums: Quorums,
+}
+
+impl Reason {
+    /// Drops the second sentences of its first `faults` texts, then those texts, and then its end.
+    fn shorten(&mut self, faults: usize) {
+        let is_long = |texts: &[String]| texts.join(" ").split(". ").count() > MOST_SENTENCES;
+        if is_long(&self.text) {
+            for text in &mut self.text[..faults] {
+                text.truncate(text.find(". ").map_or(text.len(), |end| end + 1));
+            }
+        }
+        let first = (0..faults).find(|first| !is_long(&self.text[*first..])).unwrap_or(faults);
+        let sentences = self.text[first..].iter().flat_map(|text| text.split_inclusive(". "));
+        self.text = sentences.take(MOST_SENTENCES).map(|it| it.trim_end().into()).collect();
+    }
 }
 
 /// What an explanation is made from.
@@ -76,13 +94,12 @@ pub fn moment(run: &Run, steps: &[Step], question: &Question) -> Option<Moment> 
 }
 
 impl Case<'_> {
-    /// The steps, in the order of time. The last one is the result.
-    pub fn reasons(&self) -> Vec<Reason> {
+    /// The steps, in the order of time. The last one is the result, which the view includes.
+    pub fn reasons(&self, view: &View) -> Vec<Reason> {
         let Some(moment) = moment(self.run, self.steps, self.question) else { return Vec::new() };
         // The page starts after the faults of the first instant.
         let start = self.run.previous_moment(Moment::at(Time(1))).unwrap_or_default();
         let moment = moment.max(start);
-        let view = &self.run.view_at(moment);
         let (result, writes) = self.result(view);
         let mut all: Vec<Reason> = writes
             .iter()
@@ -98,8 +115,14 @@ impl Case<'_> {
         let mut all: Vec<Reason> = order.values().cloned().collect();
         // A cause at the very moment of the result has no picture of its own.
         let late = all.split_off(all.partition_point(|it| it.moment < moment));
-        let text = late.into_iter().flat_map(|it| it.text).chain(result.text).collect();
-        all.push(Reason { moment, text, ..result });
+        let late: Vec<String> = late.into_iter().flat_map(|it| it.text).collect();
+        let faults = late.len();
+        let mut result = Reason { moment, text: [late, result.text].concat(), ..result };
+        if self.flag.is_some() || result.request.is_some() {
+            all.iter_mut().for_each(|card| card.shorten(card.text.len()));
+            result.shorten(faults);
+        }
+        all.push(result);
         all
     }
 
@@ -117,34 +140,12 @@ impl Case<'_> {
                 writes.push(flag.write);
                 format!("{} is lost", version(view, &flag.key, flag.write))
             }
-            (Some(TraceEvent::OperationEnded { request, ended }), _) => {
+            (Some(TraceEvent::OperationEnded { request, ended: Ended::Found { siblings } }), _) => {
                 reason.request = Some(*request);
-                match ended {
-                    Ended::Stored => {
-                        let own = self.write(view, *request).unwrap_or_default();
-                        let hints = hints(self.run, view, *request);
-                        let text = lead(self.run, view, *request)
-                            .into_iter()
-                            .chain(own.text.iter().cloned())
-                            .chain(hints)
-                            .chain(reason.text);
-                        let text = text.chain(detours(self.run, view, *request)).collect();
-                        return (Reason { text, ..own }, writes);
-                    }
-                    Ended::Found { siblings } => {
-                        writes.extend(self.flag.map(|it| it.write));
-                        let found = siblings.iter().rev().take(2).map(|it| it.request);
-                        writes.extend(found.filter(|_| self.flag.is_none()));
-                        let title = self.read(view, *request, &writes, &mut reason);
-                        if self.flag.is_none() {
-                            reason.text.splice(..0, lead(self.run, view, *request));
-                            reason.text.append(&mut detours(self.run, view, *request));
-                        }
-                        title
-                    }
-                    Ended::Failed(_) => "The request failed".into(),
-                    Ended::Unknown(_) => format!("{} cannot know the outcome", request.client),
-                }
+                writes.extend(self.flag.map(|it| it.write));
+                let found = siblings.iter().rev().take(2).map(|it| it.request);
+                writes.extend(found.filter(|_| self.flag.is_none()));
+                self.read(view, *request, &mut reason).into()
             }
             _ => "The result".into(),
         };
@@ -154,63 +155,44 @@ impl Case<'_> {
         (reason, writes)
     }
 
-    /// Compares the nodes that counted for a get with those of a put, and returns the title.
-    fn read(&self, view: &View, get: RequestId, puts: &[RequestId], reason: &mut Reason) -> String {
+    /// Compares the nodes that counted for a get with those of the put that it missed, and returns
+    /// the title.
+    fn read(&self, view: &View, get: RequestId, reason: &mut Reason) -> &'static str {
         let (trace, names) = (self.run.trace(), Names::of(view));
-        let Some(read) = Counted::of(trace, view, get) else { return "The result".into() };
-        let used = format!("The get used {}.", nodes(names, &read.nodes));
-        if let [put] = puts
-            && let Some((title, caption)) = unconfirmed::result(view, *put, self.flag)
-        {
-            reason.text.insert(0, used);
-            reason.text.extend(self.flag.is_none().then(|| caption.clone()));
-            (reason.caption, reason.quorums.read) = (Some(caption), Some(read));
-            return title.into();
-        }
-        // The quorums explain nothing if the write was among the replies.
-        if let Some(caption) = self.returned(view) {
-            reason.text.insert(0, used);
-            (reason.caption, reason.quorums.read) = (Some(caption), Some(read));
-            return "What the replicas returned".into();
-        }
-        let write = match puts {
-            [put] => Counted::of(trace, view, *put),
-            _ => None,
-        };
-        let title = match (&write, view.requests.get(&get)) {
-            (Some(write), Some(get)) => {
-                let version = version(view, &get.started.key, write.request);
-                let both: Vec<NodeId> =
-                    read.nodes.iter().copied().filter(|it| write.nodes.contains(it)).collect();
-                let (shared, verb) =
-                    (nodes(names, &both), if both.len() == 1 { "is" } else { "are" });
-                reason.caption = Some(match (both.is_empty(), self.flag.is_some()) {
-                    (true, true) => {
-                        format!("No node is in both quorums, so the read misses {version}.")
-                    }
-                    (true, false) => {
-                        format!("No node is in both quorums, but {version} had spread.")
-                    }
-                    (false, true) => {
-                        format!("{shared} {verb} in both quorums, but did not return {version}.")
-                    }
-                    (false, false) => {
-                        format!("{shared} {verb} in both quorums, and the read sees {version}.")
-                    }
-                });
-                // The picture says what the earlier notes do.
-                reason.text.drain(..reason.text.len().saturating_sub(1));
-                if both.is_empty() && self.flag.is_none() {
-                    reason.text.extend(spread::sentence(trace, view, read.request, write.request));
-                }
-                if both.is_empty() { "The quorums do not overlap" } else { "The quorums overlap" }
+        let Some(read) = Counted::of(trace, view, get) else { return "The result" };
+        // The cards name both quorums already.
+        reason.text.retain(|note| !note.contains("but the get used"));
+        reason.text.insert(0, format!("The get used {}.", nodes(names, &read.nodes)));
+        reason.quorums.read = Some(read.clone());
+        let Some(flag) = self.flag else { return "The get found siblings" };
+        let missed = version(view, &flag.key, flag.write);
+        let (title, caption) = if flag.anomaly == Anomaly::WentBack {
+            (
+                "The read went back",
+                format!("This get misses {missed}, which an earlier one returned."),
+            )
+        } else if let Some(caption) = self.returned(view) {
+            // The quorums explain nothing if the write was among the replies.
+            ("What the replicas returned", caption)
+        } else {
+            let Some(write) = Counted::of(trace, view, flag.write) else { return "The result" };
+            let mut both: Vec<NodeId> = read.nodes;
+            both.retain(|node| write.nodes.contains(node));
+            reason.quorums.write = Some(write);
+            let (shared, verb) = (nodes(names, &both), if both.len() == 1 { "is" } else { "are" });
+            match both.is_empty() {
+                true => (
+                    "The quorums do not overlap",
+                    format!("No node is in both quorums, so the read misses {missed}."),
+                ),
+                false => (
+                    "The write was gone",
+                    format!("{shared} {verb} in both quorums, but did not return {missed}."),
+                ),
             }
-            _ if puts.len() > 1 => "The get found siblings",
-            _ => "The result",
         };
-        reason.text.insert(0, used);
-        reason.quorums = Quorums { write, read: Some(read) };
-        title.into()
+        reason.caption = Some(caption);
+        title
     }
 
     /// What a replica returned, if the result is wrong although that includes the write.
@@ -246,13 +228,14 @@ impl Case<'_> {
         let (fallbacks, primaries): (Vec<_>, Vec<_>) =
             used.filter_map(|it| Some((it.node, it.hint()?))).unzip();
         let (title, text) = match fallbacks.len() {
-            count @ 1.. => {
+            // Siblings arise with or without fallbacks.
+            count @ 1.. if self.flag.is_some() => {
                 let (fallbacks, primaries) = (nodes(names, &fallbacks), nodes(names, &primaries));
                 let text =
                     format!("{fallbacks} stood in for {primaries}, so {version} reached W = {w}.");
                 (if count == 1 { "A fallback counted" } else { "Fallbacks counted" }.into(), text)
             }
-            0 => {
+            _ => {
                 let verb = if is_delete { "wrote tombstone" } else { "wrote" };
                 let rings = if account.success()?.rings() > 1 { " on each ring" } else { "" };
                 let text = format!(
@@ -298,6 +281,10 @@ impl Case<'_> {
             if let Some(last) = own.last().filter(|_| fault == Fault::Crash) {
                 reason.text[*last]
                     .push_str(" Other nodes notice a crash only by missing responses.");
+            }
+            if let more @ 2.. = reason.text.len().saturating_sub(MOST_SENTENCES - 1) {
+                reason.text.truncate(MOST_SENTENCES - 1);
+                reason.text.push(format!("{more} more faults follow."));
             }
             reason
         });
@@ -353,63 +340,4 @@ impl Fault {
             Fault::Several => "Several faults",
         }
     }
-}
-
-/// The faults that a successful request worked around. They have no step of their own unless the
-/// result depends on them.
-fn lead(run: &Run, view: &View, request: RequestId) -> Option<String> {
-    let account = Account::of(run.trace(), view, request)?;
-    let words = account.words(view);
-    let faults = words.lead(&account.faults(run.trace(), view))?;
-    Some(match account.unhinted(run.trace(), view) {
-        Some(unhinted) => format!("{faults} {}", words.sentence(&unhinted.reason.claim)),
-        None => faults,
-    })
-}
-
-/// Why a successful request waited for more than W nodes, how it reached its coordinator, and why it
-/// used fallbacks.
-fn detours(run: &Run, view: &View, request: RequestId) -> Vec<String> {
-    let Some(account) = Account::of(run.trace(), view, request) else { return Vec::new() };
-    let Some(attempt) = account.success() else { return Vec::new() };
-    let by = attempt.coordinator;
-    let rings = account.rings(attempt).map(|rings| Claim::Rings { by, rings, is_rejected: false });
-    let (trace, words) = (run.trace(), account.words(view));
-    let detours = account.detours(trace, view, attempt).into_iter();
-    let detours = detours.flat_map(|detour| [detour.reason].into_iter().chain(detour.setbacks));
-    let journey = account.journey(trace, view);
-    let was_tried = |node: NodeId| {
-        journey.iter().any(|turn| matches!(turn.claim, Claim::Forwarded { to, .. } if to == node))
-    };
-    let detours = detours.filter(|reason| match reason.claim {
-        // The first sentence has named the nodes that were down.
-        Claim::Undelivered { why: Obstacle::Lost(Loss::ReceiverDown), .. } => false,
-        // "Did not ask" would deny the forward.
-        Claim::Skipped { node, .. } => !was_tried(node),
-        _ => true,
-    });
-    let claims = journey.iter().cloned().chain(detours).map(|statement| statement.claim);
-    let mut all: Vec<Claim> = rings.into_iter().chain(claims).collect();
-    // A full disk is the reason for both a fallback and a forward.
-    all.dedup();
-    all.iter().map(|claim| words.sentence(claim)).collect()
-}
-
-/// A sentence for each hint that holds a put.
-fn hints(run: &Run, view: &View, put: RequestId) -> Vec<String> {
-    let narrator = &Narrator::new(run.trace(), EventId(0), Names::of(view));
-    let mut all = Vec::new();
-    for (node, state) in &view.nodes {
-        for (owner, key, _) in state.hints().filter(|it| it.2.dot_of(put).is_some()) {
-            let rule = view.requests.get(&put).and_then(|it| handoff::rule(it.started.strictness));
-            all.push(handoff::stored(
-                narrator,
-                rule,
-                (*node).into(),
-                &version(view, key, put),
-                owner,
-            ));
-        }
-    }
-    all
 }

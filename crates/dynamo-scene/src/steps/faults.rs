@@ -15,6 +15,7 @@ use super::messages;
 use super::narrator::{Narrator, named, nodes};
 use super::subject::{Kind, Subject, Tampering};
 use super::timeline::{At, Step, Timeline};
+use crate::condition::NodeFault;
 use crate::overview::{Belief, Damage, Placement, Reason};
 use crate::phrases::overview::counted;
 use crate::phrases::{key_words, listed, loss, refused_named};
@@ -264,8 +265,7 @@ pub(super) fn unanswered(because: &dynamo_core::Subject) -> String {
 /// In All keys: the faults, and what they have done to the replicas.
 pub(super) fn damage(view: &View, placement: &Placement) -> Option<String> {
     let inventory = &placement.inventory;
-    let is_member = |node: &NodeId| view.ring.member(*node).is_some();
-    let down = || view.nodes.iter().filter(|it| !it.1.is_up()).map(|it| *it.0).filter(is_member);
+    let down = || NodeFault::Down.nodes(view).into_iter();
     let fault = match down().count() {
         0 if view.links.cuts.is_empty() => String::new(),
         0 => "The network is partitioned. ".into(),
@@ -288,6 +288,9 @@ pub(super) fn damage(view: &View, placement: &Placement) -> Option<String> {
         0 => fault + "No key is stored yet.",
         _ if !parts.is_empty() => format!("{fault}{}.", listed(&parts)),
         _ if !fault.is_empty() => fault + "Every key still has a current copy in reach.",
+        _ if inventory.spokes.iter().any(|spoke| spoke.is_partly_erased) => {
+            "Replicas differ only where some have collected a tombstone.".into()
+        }
         _ if least == most => {
             format!("Every replica is current. Each node stores {}.", number::keys(most))
         }

@@ -5,18 +5,19 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::{Change, Endpoint, Fact, Key, Message, MessageName, NodeId, Operation, TaskKind};
-use dynamo_sim::reach::{can_inform, is_running, unreachable};
+use dynamo_sim::reach::{can_inform, is_running};
 use dynamo_sim::{TraceEvent, View};
 
-use super::narrator::{Narrator, named};
-use super::obstacles::Stall;
+use super::narrator::{Narrator, named, noted};
+use super::obstacles::waits;
 use super::subject::{Kind, Subject};
 use super::timeline::{At, Timeline};
 use super::writes::Fate;
+use crate::condition::Stall;
 use crate::gossip::{self, Spread};
 use crate::overview::shares::Shares;
 use crate::overview::{Hop, Rebalance, Telling};
-use crate::phrases::members::change_named;
+use crate::phrases::members::{change_named, completed};
 use crate::phrases::overview::{counted, news, unit};
 use crate::phrases::{key_words, length};
 
@@ -127,14 +128,12 @@ pub(super) fn heard(it: &Narrator<'_>, by: &str, change: &Change) -> String {
     }
 }
 
-/// Says so if no node that knows of a change can reach one that does not.
+/// What a change waits for, once gossip has told all the nodes that it can reach.
 fn blocked(view: &View, change: &Change) -> Option<String> {
     let uninformed = gossip::latest(view).filter(|spread| spread.change == *change)?.uninformed;
     let mut informed = view.nodes.keys().filter(|node| !uninformed.contains(node));
     let can_spread = informed.any(|from| uninformed.iter().any(|to| can_inform(view, *from, *to)));
-    (!uninformed.is_empty() && !can_spread).then(|| {
-        format!("Gossip cannot reach {}, so the change waits.", named(view, uninformed.into_iter()))
-    })
+    if can_spread { None } else { Some(waits(view, change, &Stall::of(view)?)) }
 }
 
 pub(super) fn in_effect(it: &Narrator<'_>, actor: Endpoint, change: &Change) -> String {
@@ -153,13 +152,37 @@ pub(super) fn in_effect(it: &Narrator<'_>, actor: Endpoint, change: &Change) -> 
     // A node that joins first catches up with the changes before its own.
     let is_member = view.ring.members().iter().any(|member| actor == member.node.into());
     if !is_member && change.node().map(Endpoint::from) != Some(actor) {
-        return Stall::of(view)
-            .map_or_else(|| format!("{by} learns of {ring}."), |stall| stall.sentence(view));
+        return Stall::of(view).map_or_else(
+            || format!("{by} learns of {ring}."),
+            |stall| waits(view, &stall.change, &stall),
+        );
     }
     match view.ring.members().iter().all(|it| view.membership(it.node).age() == view.age) {
         true => format!("Every node now uses {ring}."),
         false => format!("Nodes switch to {ring}, one by one."),
     }
+}
+
+/// Changes that have waited take effect in one step, whose caption is about the last of them.
+pub(super) fn with_earlier_change(narrator: &Narrator<'_>, caption: String) -> String {
+    let fact = narrator.trace.get(narrator.id).and_then(noted);
+    let (Some(step), Some((_, Fact::ChangeInEffect { change: last, .. }))) = (narrator.step, fact)
+    else {
+        return caption;
+    };
+    let in_step = narrator.earlier().take(narrator.id.0.saturating_sub(step.id.0) as usize);
+    for (by, fact) in in_step.filter_map(noted) {
+        // A node that joins catches up with changes that were complete long ago.
+        if let Fact::ChangeInEffect { change, .. } = fact
+            && change.node() != last.node()
+            && narrator.view.is_some_and(|view| {
+                view.founding.ring.members().iter().any(|it| by == it.node.into())
+            })
+        {
+            return format!("{} {caption}", completed(change, narrator.names));
+        }
+    }
+    caption
 }
 
 /// In All keys: what a change has moved, or what it waits for.
@@ -168,14 +191,11 @@ pub(super) fn moves(view: &View, it: &Rebalance) -> String {
     let givers = || named(view, it.flows.keys().map(|it| it.0));
     let takers = || named(view, it.flows.keys().map(|it| it.1));
     let is_only = |node: NodeId| it.flows.keys().all(|it| it.1 == node);
-    let missing = unreachable(view);
     match it.change {
-        _ if !it.is_done && !missing.is_empty() => {
-            format!(
-                "{}, but the change waits for {}.",
-                news(view, &it.change),
-                named(view, missing.into_iter())
-            )
+        _ if !it.is_done
+            && let Some(stall) = Stall::of(view) =>
+        {
+            waits(view, &it.change, &stall)
         }
         _ if !it.is_agreed => {
             format!("{}. Keys move once every node knows.", news(view, &it.change))
@@ -225,6 +245,12 @@ pub(super) fn spread(view: &View, spread: &Spread, tellings: &[Telling], hops: &
     let can_hear = |node: &NodeId| informed.iter().any(|from| can_inform(view, *from, *node));
     let (name, others) = (view.name(last.node), named(view, uninformed.iter().copied()));
     match last.from {
+        _ if uninformed.is_empty()
+            && !spread.is_in_effect()
+            && let Some(stall) = Stall::of(view) =>
+        {
+            waits(view, &spread.change, &stall)
+        }
         Some(_) if uninformed.is_empty() => {
             format!("Gossip between random pairs reached every node in {}.", length(last.after))
         }

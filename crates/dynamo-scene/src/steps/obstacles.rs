@@ -4,46 +4,69 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::{Change, ClientId, NodeId};
-use dynamo_sim::reach::{Sides, entries, is_running, unreachable};
+use dynamo_core::{Change, ClientId, MessageName, NodeId, Timer};
+use dynamo_sim::reach::{Sides, entries, is_running};
 use dynamo_sim::script::{Driven, Workload};
 use dynamo_sim::{Setup, View};
 
 use super::narrator::named;
+use crate::condition::{Obstacle, Stall};
 use crate::phrases::Names;
 use crate::phrases::members::change_named;
 
-/// A membership change that needs nodes which are down, paused or cut off.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Stall {
-    change: Change,
-    missing: Vec<NodeId>,
+/// Why a stall blocks all changes, for the views that have room to say so.
+pub const EVERY_MEMBER: &str =
+    "This implementation waits for every member; the paper does not say so.";
+
+/// What a change waits for, which is the stalled one or queued behind it.
+pub fn waits(view: &View, change: &Change, stall: &Stall) -> String {
+    let change = dynamo_words::capitalized(change_named(change, Names::of(view)));
+    let missing = named(view, stall.missing.iter().copied());
+    if let Some(reason) = failed_transfer(view, stall) {
+        return format!("{change} waits, because {reason}.");
+    }
+    let is_up = |node: &&NodeId| view.nodes.get(node).is_some_and(|node| node.is_up());
+    let state = match stall.missing.iter().filter(is_up).count() {
+        0 => "down",
+        _ if stall.missing.iter().any(|node| is_running(view, *node)) => "unreachable",
+        paused if paused == stall.missing.len() => "paused",
+        _ => "down or paused",
+    };
+    let verb = if stall.missing.len() == 1 { "is" } else { "are" };
+    format!(
+        "{change} waits for {missing}, which {verb} {state}. This implementation needs every member."
+    )
 }
 
-impl Stall {
-    /// That of the pending change.
-    pub fn of(view: &View) -> Option<Self> {
-        let change = view.newest().pending.as_ref()?.change.clone();
-        let missing = unreachable(view);
-        (!missing.is_empty()).then_some(Stall { change, missing })
-    }
+/// The transfer that stalls a change, as a clause.
+pub fn failed_transfer(view: &View, stall: &Stall) -> Option<String> {
+    let (giver, obstacle) = stall.transfer?;
+    let (giver, receiver) = (view.name(giver), named(view, stall.missing.iter().copied()));
+    Some(match obstacle {
+        Obstacle::Full => format!("{receiver} has no room for the keys of {giver}"),
+        _ => format!("{giver} cannot send its keys to {receiver}"),
+    })
+}
 
-    /// What waits for whom.
-    pub fn sentence(&self, view: &View) -> String {
-        let is_up = |node: &&NodeId| view.nodes.get(node).is_some_and(|node| node.is_up());
-        let state = match self.missing.iter().filter(is_up).count() {
-            0 => "down",
-            _ if self.missing.iter().any(|node| is_running(view, *node)) => "unreachable",
-            paused if paused == self.missing.len() => "paused",
-            _ => "down or paused",
-        };
-        let verb = if self.missing.len() == 1 { "is" } else { "are" };
-        let change = dynamo_words::capitalized(change_named(&self.change, Names::of(view)));
-        format!(
-            "{change} waits for {}, which {verb} {state}.",
-            named(view, self.missing.iter().copied())
-        )
+/// Says so if a node's manual repair waits for a peer that cannot respond.
+pub fn repair_wait(view: &View, node: NodeId) -> Option<String> {
+    let state = view.nodes.get(&node).filter(|state| state.timers.contains_key(&Timer::Repair))?;
+    let (peer, _) = state.exchange?;
+    let fault = Obstacle::between(view, node, peer)?;
+    // A full disk responds until it is sent a key.
+    let is_of_peer = |name: &MessageName| [name.from, name.to].contains(&peer.into());
+    if fault == Obstacle::Full && view.flights.values().any(|flight| is_of_peer(&flight.name)) {
+        return None;
     }
+    let (name, peer) = (view.name(node), view.name(peer));
+    Some(format!("The repair on {name} waits for {peer}, which {}.", fault.predicate()))
+}
+
+/// A node deletes a key that has moved only after every replica has stored it once more.
+pub fn kept_copy(holder: &str, what: &str, full: &str) -> String {
+    format!(
+        "{holder} keeps its old copy of {what}, because {full} is full and cannot confirm its own."
+    )
 }
 
 /// Says so if all clients of a workload use one side of a partition, where they never disagree.

@@ -5,16 +5,17 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use dynamo_core::collections::Set;
 use dynamo_core::message::Found;
 use dynamo_core::{Duration, Endpoint, Fact, Key, Message, NodeId, RequestId};
-use dynamo_sim::trace::Record;
 use dynamo_sim::{EventId, Moment, TraceEvent};
 use dynamo_words::{self as say, number};
 
 use super::narrator::{Narrator, nodes, noted};
+use super::obstacles::kept_copy;
 use super::subject::{Kind, Subject};
 use super::timeline::{At, Step, Timeline};
-use super::writes::Fate;
+use super::writes::{Fate, Write};
 use crate::phrases::{key_words, length};
 
 /// The children of a node in a Merkle tree.
@@ -187,18 +188,41 @@ pub(super) fn synchronized(
     with: NodeId,
     key: &Key,
 ) -> Option<String> {
+    // A node notes the repair of a key even if its disk has refused it.
+    if Write::behind(it.trace, it.id).is_some_and(|write| write.fate == Fate::DiskFull) {
+        return Some(refused(&it.names.endpoint(by)));
+    }
     let (own, other) = (it.replica(by, key)?, it.replica(with.into(), key)?);
     let in_step = it.step.map_or(0, |step| it.id.0 - step.id.0) as usize;
-    let is_other = |record: &&Record| {
-        matches!(noted(record), Some((node, Fact::KeyRepaired { key: other, with: peer }))
-            if (node, *peer) == (by, with) && other != key)
-    };
+    let mut keys = Set::from([key.clone()]);
+    for (node, fact) in it.earlier().take(in_step).filter_map(noted) {
+        if let Fact::KeyRepaired { key, with: peer } = fact
+            && (node, *peer) == (by, with)
+        {
+            keys.insert(key.clone());
+        }
+    }
     let (key, by, with) = (key_words(key), it.names.endpoint(by), it.names.node(with));
-    Some(match 1 + it.earlier().take(in_step).filter(is_other).count() {
+    Some(match keys.len() {
         1 if it.view.is_none() || own != other => say::fact::key_repaired(by, with, key),
         1 => format!("Anti-entropy synchronized {key}: {by} and {with} have {own}."),
         keys => format!("Anti-entropy synchronized {keys} keys of {by} and {with}."),
     })
+}
+
+pub(super) fn refused(node: &str) -> String {
+    format!("Anti-entropy cannot repair {node}: its disk is full.")
+}
+
+/// What a full disk has prevented.
+pub(super) fn no_room(narrator: &Narrator<'_>, by: &str) -> String {
+    match Write::behind(narrator.trace, narrator.id) {
+        Some(write) if write.repairer().is_some() => refused(by),
+        Some(write) if write.is_cleanup() => {
+            kept_copy(&narrator.names.endpoint(write.from), &key_words(&write.slot.key), by)
+        }
+        _ => say::fact::no_room(by),
+    }
 }
 
 /// What an exchange cost: its repaired keys, its hashes and its bytes.

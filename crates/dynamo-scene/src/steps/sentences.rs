@@ -19,12 +19,15 @@ use crate::phrases::members::{bad_change_named, change_named};
 use crate::phrases::{command_words, disk_fault_named, key_words, length, recovery_found, refusal};
 
 /// The caption of All keys or Gossip, which describes the state. Without one, that of the latest
-/// record applies.
-pub fn state(view: &View, overview: Overview<'_>) -> Option<String> {
+/// record applies. `routing` says that traffic uses only one side of a partition.
+pub fn state(view: &View, overview: Overview<'_>, routing: Option<&str>) -> Option<String> {
     Some(match overview {
         Overview::Keys(placement) => match (placement.shown_rebalance(), &placement.requested) {
             (Some(rebalance), _) => membership::moves(view, rebalance),
             (None, Some(key)) => super::placement::stored(view, placement, key)?,
+            (None, None) if let Some(routing) = routing => {
+                format!("The network is partitioned. {routing}")
+            }
             (None, None) => placement
                 .outage
                 .as_ref()
@@ -230,7 +233,7 @@ pub(crate) fn decision(it: &Narrator<'_>, actor: Endpoint, fact: &Fact) -> Optio
         Fact::RepairBegun { peers } => say::repair_begun(by, number::nodes(*peers)),
         Fact::RepairEnded { failed: None, .. } => say::repair_ended(by),
         Fact::RepairEnded { failed: Some(node), .. } => say::repair_failed(by, name(node)),
-        Fact::NoRoom => say::no_room(by),
+        Fact::NoRoom => repair::no_room(it, by),
         Fact::SectorBroken { slot } => say::sector_broken(by, key_words(&slot.key)),
         Fact::TreesBuilt { keys } => say::trees_built(by, number::keys(*keys)),
         Fact::ExchangeBegun { with, ranges } => {

@@ -1,7 +1,9 @@
 //! What became of a write to a replica. Sending one is only an attempt: a sentence that reports a
 //! result needs the record in which a disk has stored it.
 
-use dynamo_core::{Endpoint, Fact, NodeId, Operation, Outcome, RequestId, Slot, Subject, Versions};
+use dynamo_core::{
+    Endpoint, Fact, NodeId, Operation, Outcome, RequestId, Slot, Subject, TaskKind, Versions,
+};
 use dynamo_sim::{EventId, Trace, TraceEvent};
 
 use super::narrator::{MOST_READ, Narrator, noted};
@@ -71,6 +73,23 @@ impl<'a> Write<'a> {
             }
         }
         None
+    }
+
+    /// The node that began the anti-entropy exchange, if the write is part of one.
+    pub fn repairer(&self) -> Option<NodeId> {
+        let Subject::Task(task) = &self.subject else { return None };
+        matches!(task.kind, TaskKind::Repair { .. }).then_some(task.boot.node)
+    }
+
+    /// Whether its sender no longer owns the key, and wants to delete its copy.
+    pub fn is_cleanup(&self) -> bool {
+        matches!(&self.subject, Subject::Task(task) if matches!(task.kind, TaskKind::Return { .. }))
+    }
+
+    /// The write whose outcome a node handles in a record.
+    pub(crate) fn behind(trace: &'a Trace, id: EventId) -> Option<Self> {
+        // The record follows the disk's notice, which follows the operation's end.
+        causes(trace, id).take(3).find_map(|(cause, _)| Write::ended_by(trace, cause))
     }
 
     fn sent(trace: &'a Trace, sent: EventId, fate: Fate) -> Option<Self> {

@@ -1,18 +1,22 @@
 //! The experiment of the Merkle mode: store many keys, let a replica fall behind, and compare trees.
 
-use dynamo_core::collections::Map;
+use dynamo_core::collections::{Map, sorted};
 use dynamo_core::merkle::FAN_OUT;
 use dynamo_core::{
-    ClientId, Key, MessageKind, NodeId, Partition, RequestId, Strategy, Strictness, Value,
+    ClientId, Config, Key, Knob, MessageKind, NodeId, Partition, RequestId, Strategy, Strictness,
+    Value,
 };
+use dynamo_scene::condition::Copies;
 use dynamo_scene::network::reaches;
-use dynamo_scene::overview::{Spoke, State};
+use dynamo_scene::overview::Spoke;
 use dynamo_sim::script::{
-    ContextChoice, MessageFault, MessageRef, OperationCommand, OperationKind,
+    ContextChoice, MessageFault, MessageRef, OperationCommand, OperationKind, Setting,
 };
 use dynamo_sim::{Command, View};
 
 use crate::commands::conflict::conflicting_values;
+use crate::commands::offers;
+use crate::commands::presets::Preset;
 use crate::trace::cluster::{are_connected, is_running};
 use crate::trace::shared::SharedRun;
 
@@ -22,6 +26,8 @@ const KEYS: usize = 300;
 /// A button of the experiment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MerkleStep {
+    /// Gives each node one token, so that a range has enough keys for a tree.
+    OneToken,
     /// Tops up the keys.
     AddKeys,
     /// Puts a key, and drops the message that would bring it to one replica.
@@ -30,6 +36,8 @@ pub enum MerkleStep {
     Wipe,
     /// Has the replica that is behind run anti-entropy.
     Compare,
+    /// Switches periodic anti-entropy on or off.
+    Periodic,
 }
 
 /// Two replicas of a key.
@@ -43,10 +51,37 @@ pub struct Pair {
     pub ahead: NodeId,
 }
 
+impl Pair {
+    /// Whether the replica that is behind has all versions that the other one has.
+    pub(crate) fn is_in_sync(&self, view: &View) -> bool {
+        !Copies::of(view, &self.key).is_ahead(self.ahead, self.behind)
+    }
+
+    /// The two nodes whose trees a repair compares first. It takes its peers in the order of their IDs.
+    pub(crate) fn first_compared(&self, view: &View) -> [NodeId; 2] {
+        let mut peers = sorted(view.primaries(&self.key)).into_iter();
+        let first = peers.find(|it| *it != self.behind && are_connected(view, self.behind, *it));
+        [self.behind, first.unwrap_or(self.ahead)]
+    }
+
+    /// What has to happen before the two can compare their trees.
+    pub(crate) fn prerequisite(&self, view: &View) -> Option<String> {
+        let stopped = [self.behind, self.ahead].into_iter().find(|node| !is_running(view, *node));
+        let remedy = match stopped {
+            Some(node) if view.nodes.get(&node)?.is_up() => format!("Resume {}", view.name(node)),
+            Some(node) => format!("Restart {}", view.name(node)),
+            None if are_connected(view, self.behind, self.ahead) => return None,
+            None => "Heal the network".into(),
+        };
+        Some(format!("{remedy} to compare trees"))
+    }
+}
+
 /// What the buttons apply to in one state of a run.
 pub struct Experiment<'a> {
     run: &'a SharedRun,
     view: &'a View,
+    focus: Key,
     keys: usize,
     /// Where a write would be missed.
     pub target: Option<Pair>,
@@ -64,6 +99,7 @@ impl<'a> Experiment<'a> {
         Experiment {
             run,
             view,
+            focus: focus.clone(),
             keys: spokes.len(),
             target: target(view, spokes, focus),
             difference,
@@ -74,6 +110,10 @@ impl<'a> Experiment<'a> {
     pub fn next(&self) -> MerkleStep {
         if self.difference.is_some() && self.comparison().is_ok() {
             MerkleStep::Compare
+        } else if too_many_tokens(self.view).is_some()
+            && self.obstacle(MerkleStep::OneToken).is_none()
+        {
+            MerkleStep::OneToken
         } else if self.keys < KEYS {
             MerkleStep::AddKeys
         } else {
@@ -84,10 +124,14 @@ impl<'a> Experiment<'a> {
     /// What a button needs, if it cannot work now.
     pub fn obstacle(&self, step: MerkleStep) -> Option<String> {
         match step {
+            MerkleStep::OneToken => {
+                offers::obstacle(self.run, self.view, &self.focus, Preset::Tokens(1))
+            }
             MerkleStep::AddKeys => self.missing_keys().err(),
             MerkleStep::MissWrite => self.pair().err(),
             MerkleStep::Wipe => self.wipe().err(),
             MerkleStep::Compare => self.comparison().err(),
+            MerkleStep::Periodic => None,
         }
     }
 
@@ -101,6 +145,7 @@ impl<'a> Experiment<'a> {
     /// A dropped message leaves nothing to restore, so the user's own faults stay as they are.
     pub(crate) fn missed_write(&self) -> Result<Vec<Command>, String> {
         let (view, Pair { key, behind, ahead }) = (self.view, self.pair()?);
+        let key = &self.further_key().unwrap_or(key.clone());
         let client = writer(view, key);
         let operation = self.run.get().script().next_operation(client);
         let request = RequestId { client, operation };
@@ -122,6 +167,28 @@ impl<'a> Experiment<'a> {
         let (from, to) = ((*ahead).into(), (*behind).into());
         let write = MessageRef { kind: MessageKind::Write, request, from, to };
         Ok(vec![put, Command::Message(write, MessageFault::Lose)])
+    }
+
+    /// Another key of the same tree and replicas, if the target is stale already.
+    fn further_key(&self) -> Option<Key> {
+        let view = self.view;
+        let first = self.target.as_ref().filter(|pair| !pair.is_in_sync(view))?;
+        let range = view.ring.partition_of(view.ring.position(&first.key));
+        let spokes = &self.run.placement(view, None).inventory.spokes;
+        let plain = spokes.iter().filter(|spoke| {
+            view.ring.partition_of(spoke.position) == range && !is_protected(spoke)
+        });
+        let mut pairs = plain.filter_map(|spoke| connected_pair(view, &spoke.key));
+        let pair = pairs.find(|pair| {
+            (pair.behind, pair.ahead) == (first.behind, first.ahead) && pair.is_in_sync(view)
+        })?;
+        Some(pair.key)
+    }
+
+    pub(crate) fn periodic_switch(&self) -> Vec<Command> {
+        let is_on = self.view.settings.config.exchange_every.is_some();
+        let period = if is_on { None } else { Config::default().exchange_every };
+        vec![Command::Set(Setting::Knob(Knob::ExchangeEvery(period)))]
     }
 
     pub(crate) fn wipe(&self) -> Result<Vec<Command>, String> {
@@ -171,6 +238,11 @@ fn writer(view: &View, key: &Key) -> ClientId {
     view.minted.get(key).and_then(|puts| puts.last()).map_or(ClientId(1), |put| put.client)
 }
 
+/// Whether a put would resolve the user's conflict, or undo their delete.
+fn is_protected(spoke: &Spoke) -> bool {
+    spoke.has_siblings || spoke.is_deleted
+}
+
 /// The focused key. If its tree has no inner level after Add keys, a key of the largest tree.
 fn target(view: &View, spokes: &[Spoke], focus: &Key) -> Option<Pair> {
     let mut sizes: Map<Partition, usize> = Map::new();
@@ -178,8 +250,6 @@ fn target(view: &View, spokes: &[Spoke], focus: &Key) -> Option<Pair> {
         *sizes.entry(view.ring.partition_of(spoke.position)).or_default() += 1;
     }
     let size = |position| sizes.get(&view.ring.partition_of(position)).copied().unwrap_or(0);
-    // A put would resolve the user's conflict, or undo their delete.
-    let is_protected = |spoke: &Spoke| spoke.has_siblings || spoke.is_deleted;
     let own = connected_pair(view, focus);
     let is_suitable = own.is_some()
         && !spokes.iter().any(|spoke| spoke.key == *focus && is_protected(spoke))
@@ -207,17 +277,12 @@ fn connected_pair(view: &View, key: &Key) -> Option<Pair> {
 
 /// Two primary replicas that differ in a key, connected ones if possible.
 fn difference(view: &View, spoke: &Spoke) -> Option<Pair> {
-    let key = &spoke.key;
-    let stored = |node: NodeId| view.nodes.get(&node)?.replica(key);
-    let mut found = None;
-    for dot in &spoke.dots {
-        if !matches!(dot.state, State::Stale | State::Missing | State::Sibling) {
-            continue;
-        }
-        let (behind, primaries) = (dot.node, view.primaries(key));
-        let lacks = |theirs| stored(behind).is_none_or(|own| !own.includes(theirs));
-        for &ahead in &primaries {
-            if primaries.contains(&behind) && stored(ahead).is_some_and(lacks) {
+    let (key, mut found) = (&spoke.key, None);
+    for behind in spoke.dots.iter().filter(|dot| dot.is_behind).map(|dot| dot.node) {
+        let copies = Copies::of(view, key);
+        // A repair takes its peers in this order, so it shows the same pair.
+        for ahead in sorted(view.primaries(key)) {
+            if copies.is_ahead(ahead, behind) {
                 found = Some(Pair { key: key.clone(), behind, ahead });
                 if are_connected(view, behind, ahead) {
                     return found;

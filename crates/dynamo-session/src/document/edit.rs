@@ -3,7 +3,7 @@
 use std::mem::swap;
 use std::rc::Rc;
 
-use dynamo_core::{Duration, Ring, Strategy};
+use dynamo_core::{Change, Duration, Ring, Strategy};
 use dynamo_lab::health::variant::Variant;
 use dynamo_scene::steps::notes::Note;
 use dynamo_sim::script::{Line, Trigger};
@@ -135,17 +135,23 @@ impl Document {
     /// Whether the run can be replayed with hashed tokens. No membership change turns an evenly spaced
     /// token into a hashed one.
     pub fn can_rehash(&self, ring: &Ring) -> bool {
+        let script = self.tree.trunk();
+        // The replay drops changes of tokens, and would drop their captions with them.
+        let loses_text = self.has_own_text() && script.lines.iter().any(changes_tokens);
         ring.layout().even
-            && ring.strategy() == (Strategy::RandomRanges { tokens: 1 })
+            && matches!(ring.strategy(), Strategy::RandomRanges { .. })
+            && !loses_text
             && self.tree.branches().is_empty()
             && self.study().is_none()
             && self.comparison.is_none()
     }
 
-    /// The change that replays it with hashed tokens.
+    /// The change that replays it with one hashed token for each node.
     pub fn rehashing(&self) -> Edit {
         let mut script = self.tree.trunk().clone();
         script.setup.layout.even = false;
+        (script.setup.strategy, script.setup.tokens) = (1, 1);
+        script.lines.retain(|line| !changes_tokens(line));
         Edit::Replace(Tree::begin(script), Place::Trunk)
     }
 
@@ -287,4 +293,8 @@ impl Document {
         swap(run, &mut other.run);
         other.is_first = !other.is_first;
     }
+}
+
+fn changes_tokens(line: &Line) -> bool {
+    matches!(line.command, Command::Membership { change: Change::Strategy(_), .. })
 }

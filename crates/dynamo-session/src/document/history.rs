@@ -27,6 +27,8 @@ pub struct Snapshot {
     pub selection: Rc<Selection>,
     /// The document of free play.
     pub own: Handle,
+    /// The button between this state and the current one, if its commands do not name it.
+    pub action: Option<&'static str>,
 }
 
 impl Snapshot {
@@ -45,6 +47,7 @@ impl Snapshot {
             position: moment.into(),
             selection: Rc::new(Selection { mode, focus, ..Selection::default() }),
             own: opened,
+            action: None,
         }
     }
 }
@@ -81,12 +84,25 @@ impl History {
         }
     }
 
+    /// Names the change that was recorded last.
+    pub fn name_last(&mut self, action: &'static str) {
+        if let Some(snapshot) = self.undo.last_mut() {
+            Rc::make_mut(snapshot).action = Some(action);
+        }
+    }
+
+    /// The name of the nearest change in this direction, if it has one.
+    pub fn action(&self, way: Way) -> Option<String> {
+        let stack = if way == Way::Back { &self.undo } else { &self.redo };
+        stack.last()?.action.map(String::from)
+    }
+
     /// Trades the current state for the nearest one in this direction.
     pub fn travel(&mut self, way: Way, current: Snapshot) -> Option<Rc<Snapshot>> {
         let History { undo, redo } = self;
         let (from, to) = if way == Way::Back { (undo, redo) } else { (redo, undo) };
         let snapshot = from.pop()?;
-        to.push(Rc::new(current));
+        to.push(Rc::new(Snapshot { action: snapshot.action, ..current }));
         Some(snapshot)
     }
 }

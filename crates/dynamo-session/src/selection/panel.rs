@@ -93,6 +93,14 @@ impl Selection {
         self.fill_window(matches!(tool, Tool::All | Tool::Settings | Tool::Log));
     }
 
+    /// Gives the stage to the open tool, or else to the view, or back to the ring.
+    pub(crate) fn enlarge(&mut self, is_large: bool) {
+        match self.tool.is_some_and(Tool::can_take_stage) {
+            true => self.is_tool_shrunk = !is_large,
+            false => self.enlarged = Some(is_large),
+        }
+    }
+
     pub(crate) fn show_view(&mut self, view: Tab) {
         self.show_mode(view.mode(self.mode));
         (self.view, self.tool, self.inspection) = (Some(view), None, Inspection::Marked);

@@ -54,7 +54,7 @@ impl Tool {
         matches!(self, Tool::Lessons | Tool::Practice | Tool::Glossary | Tool::Runs | Tool::Work)
     }
 
-    /// Whether it can take the stage, as the live views can.
+    /// Whether it is too wide for the side column, and so opens on the stage.
     pub fn can_take_stage(self) -> bool {
         self == Tool::Log
     }

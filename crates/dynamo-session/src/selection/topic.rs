@@ -1,5 +1,8 @@
 //! The four modes of free play. Links and scripts store Merkle as a view, so it is no [`Mode`].
 
+use dynamo_core::Key;
+use dynamo_sim::Moment;
+
 use super::tab::Tab;
 use super::{Mode, Selection};
 
@@ -47,12 +50,26 @@ impl Selection {
         }
     }
 
-    pub(crate) fn show_topic(&mut self, topic: Topic) {
+    pub(crate) fn show_topic(&mut self, topic: Topic, now: Moment) {
         self.filling.clear();
-        let Some(mode) = topic.mode() else { return self.show_view(Tab::Merkle) };
+        if topic == Topic::Gossip {
+            self.entered = now;
+        }
+        if let Some(own) = self.own_key.take().filter(|_| self.topic() == Topic::Merkle) {
+            self.focus = Some(own);
+        }
         if self.topic() == Topic::Merkle {
             (self.view, self.enlarged) = (None, None);
         }
-        self.show_mode(mode);
+        self.show_mode(topic.mode().unwrap_or(Mode::Key));
+        if topic == Topic::Merkle {
+            self.show_view(Tab::Merkle);
+        }
+    }
+
+    /// Focuses the key that Merkle repairs. The next mode returns to the user's `own` key.
+    pub(crate) fn lend_focus(&mut self, own: Key, repaired: Key) {
+        self.own_key.get_or_insert(own);
+        self.focus = Some(repaired);
     }
 }

@@ -213,7 +213,12 @@ impl Session {
         let goes_on = !stop.awaited.is_empty() && self.is_live();
         let mut queue = self.player.take_stages();
         if let Some(commands) = queue.pop_front() {
+            // A later stage does not take the focus from a key that the user has typed meanwhile.
+            let typed = self.selection.focus.clone().filter(|_| self.selection.is_typed);
             self.attempt(|it| it.start(commands, queue));
+            if let Some(key) = typed {
+                self.selection_mut().type_key(key);
+            }
             return self.player.restart_caption(&self.document.run);
         }
         self.player.clear_stop();

@@ -35,6 +35,11 @@ impl Session {
         (self.notice, self.pending.race) = (None, None);
     }
 
+    /// Has Undo and Redo call the last change by the name of its button.
+    pub(super) fn name_change(&mut self, button: &'static str) {
+        Rc::make_mut(&mut self.trail.history).name_last(button);
+    }
+
     /// Makes a change that adds nothing to undo.
     pub(super) fn without_undo<T>(&mut self, change: impl FnOnce(&mut Session) -> T) -> T {
         let history = self.trail.history.clone();
@@ -48,7 +53,9 @@ impl Session {
         if !(self.can_undo() && self.travel(Way::Back)) {
             return self.say_briefly(say::act::NOTHING_TO_UNDO.into());
         }
-        let text = later.change_since(&self.document).map(|change| format!("Undone: {change}."));
+        let change =
+            self.trail.history.action(Way::Forward).or_else(|| later.change_since(&self.document));
+        let text = change.map(|change| format!("Undone: {change}."));
         self.say_briefly(text.unwrap_or(say::act::UNDONE.into()));
     }
 
@@ -57,7 +64,9 @@ impl Session {
         if !self.travel(Way::Forward) {
             return self.say_briefly(say::controls::NOTHING_TO_REDO.into());
         }
-        let text = self.document.change_since(&earlier).map(|change| format!("Redone: {change}."));
+        let change =
+            self.trail.history.action(Way::Back).or_else(|| self.document.change_since(&earlier));
+        let text = change.map(|change| format!("Redone: {change}."));
         self.say_briefly(text.unwrap_or(say::controls::REDONE.into()));
     }
 
@@ -87,6 +96,7 @@ impl Session {
             position: self.player.position(),
             selection: self.selection.clone(),
             own: self.trail.own,
+            action: None,
         }
     }
 

@@ -72,7 +72,7 @@ impl Session {
             self.say_briefly("These siblings have been replaced.".into());
             return Ok(());
         }
-        self.selection_mut().show_topic(Topic::OneKey);
+        self.show_topic(Topic::OneKey);
         self.pending.keeps_look = true;
         if let Some(read) = reading::complete_read(&self.document.run, &view, &get.key) {
             self.open_merge(read);

@@ -86,7 +86,11 @@ impl Session {
             Navigate::PlayExample(example) => self.play_example(example)?,
             Navigate::Study(study, step) => self.open_lesson(*study, step),
             Navigate::NewRun(setup) => self.begin(*setup),
-            Navigate::Reset => self.reset(),
+            Navigate::Reset => {
+                let topic = self.selection.topic();
+                self.reset();
+                self.show_topic(topic);
+            }
             Navigate::FreePlay => self.return_to_own(),
             Navigate::Revisit(handle) => self.revisit(handle),
             Navigate::EndTrial => self.end_trial(),

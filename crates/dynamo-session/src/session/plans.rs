@@ -6,7 +6,6 @@ use dynamo_sim::{EventId, Moment, hold};
 
 use super::Session;
 use crate::commands::batch::Batch;
-use crate::commands::merkle::{Experiment, MerkleStep};
 use crate::commands::message_faults::{commands, is_changeable};
 use crate::commands::plan::Plan;
 use crate::course::study::Study;
@@ -54,32 +53,6 @@ impl Session {
         self.simulate_to(plan.end.time);
         self.player.play_to(Stop::at(plan.end));
         self.present();
-        Ok(())
-    }
-
-    pub(super) fn take_merkle_step(&mut self, step: MerkleStep) -> Result<(), String> {
-        if !self.has_shortcuts() {
-            return Err("Finish the lesson’s exercise first.".into());
-        }
-        self.finish_step();
-        let Some(key) = self.preset_key() else { return Ok(()) };
-        let (run, view) = (self.document.run.clone(), self.view());
-        let experiment = Experiment::of(&run, &view, &key);
-        let commands = match step {
-            MerkleStep::AddKeys => return self.add_keys(experiment.missing_keys()?, Some(key)),
-            MerkleStep::MissWrite => experiment.missed_write()?,
-            MerkleStep::Wipe => experiment.wipe()?,
-            MerkleStep::Compare => experiment.comparison()?,
-        };
-        self.submit_all(vec![commands])?;
-        // Until its ping is answered, the coordinator suspects the replica, and the user's next
-        // request would avoid it.
-        if let (MerkleStep::MissWrite, Some(stop)) = (step, self.player.stop().cloned()) {
-            let timeout = Moment::end_of(stop.end.time + view.settings.config.answer_within);
-            let end = self.look_ahead(|run| Stop::unfinished(run, timeout)).end;
-            self.player.play_to(Stop { end, ..stop });
-            self.player.restart_caption(&self.document.run);
-        }
         Ok(())
     }
 

@@ -183,7 +183,7 @@ impl Session {
     }
 
     fn watched(&self) -> Watched {
-        Watched::of(&self.selection, self.document.is_lesson() || !self.is_own())
+        Watched::of(&self.selection)
     }
 
     /// Keeps the schedule true of the run and of the mode.

@@ -26,6 +26,7 @@ impl Session {
         self.finish_step();
         let before = self.clone();
         self.checkpoint();
+        self.name_change("Recover all");
         self.make_room(Duration::ZERO)?;
         let Plan { commands, mut end } = self.recovery_plan();
         if commands.is_empty() {

@@ -42,6 +42,8 @@ pub enum Select {
     Traffic(Vec<String>),
     /// Gives the stage to the view or the diagram, or back to the ring.
     Enlarge(bool),
+    /// Shows the true ring, or lets it be magnified.
+    ToScale(bool),
     /// Highlights what a text refers to, or nothing.
     Light(Option<Pick>),
     /// Opens another tool, or closes it.
@@ -57,12 +59,13 @@ impl Session {
             Select::Pick(pick) => selection.select(pick),
             Select::Mark(pick) => selection.mark(pick),
             Select::Close if selection.why.is_none() => selection.close(),
-            Select::Close | Select::CloseWhy => self.close_why(),
+            Select::Close => self.leave_why(),
+            Select::CloseWhy => self.close_why(),
             Select::Focus(key) => selection.follow(key),
             Select::Type(key) => selection.type_key(key),
             Select::Client(client) => selection.client = Some(client),
             Select::Mode(mode) => selection.show_mode(mode),
-            Select::Topic(topic) => selection.show_topic(topic),
+            Select::Topic(topic) => self.show_topic(topic),
             Select::Eyes(node) => selection.view_from(node),
             Select::View(view) => selection.show_view(view),
             Select::WholeView(view) => {
@@ -72,7 +75,8 @@ impl Session {
             }
             Select::Fill(fills) => selection.fill_window(fills),
             Select::Traffic(fields) => selection.traffic = Some(fields),
-            Select::Enlarge(is_large) => selection.enlarged = Some(is_large),
+            Select::ToScale(is_to_scale) => selection.is_to_scale = is_to_scale,
+            Select::Enlarge(is_large) => selection.enlarge(is_large),
             Select::Light(lit) => selection.lit = lit,
             Select::Cutting(cutting) => selection.cutting = cutting,
             Select::Tool(None) => selection.tool = None,

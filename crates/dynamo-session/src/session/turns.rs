@@ -117,12 +117,12 @@ impl Session {
             if next.has_disturbed_cluster() && !next.user.has_had_advice {
                 (next.pending.has_advice, next.user.has_had_advice) = (true, true);
             }
-            let Selection { mode, pick, client, focus, .. } = &*rest.selection;
+            let Selection { mode, pick, focus, .. } = &*rest.selection;
             let caption = run.caption_in(
                 *mode,
                 &view,
                 pick.as_ref(),
-                *client,
+                rest.selection.viewer(),
                 rest.caption(),
                 focus.as_ref(),
             );

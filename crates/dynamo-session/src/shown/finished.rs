@@ -4,13 +4,13 @@
 use std::rc::Rc;
 
 use dynamo_core::NodeId;
+use dynamo_scene::condition::has_departed;
 use dynamo_scene::{Pick, machines};
 use dynamo_sim::{Command, Moment, TraceEvent};
 
 use super::Shown;
 use super::health::Report;
 use crate::selection::Mode;
-use crate::status::has_departed;
 
 impl Shown {
     /// The health chart, until a command has stopped the traffic or followed its end.
@@ -40,12 +40,15 @@ impl Shown {
             }
             _ => None,
         };
+        let rumour = (self.mode == Mode::Gossip)
+            .then(|| self.run.rumour(view, self.pick.as_ref(), self.entered));
         let is_hidden = |&node: &NodeId| {
             let state = &view.nodes[&node];
             // The status names the faults of every node that is up.
             view.ring.member(node).is_none()
                 && (!state.is_up() || machines::signs(state).is_empty())
                 && has_departed(view, node)
+                && !rumour.as_ref().is_some_and(|rumour| rumour.includes(node))
                 && ![subject, self.eyes].contains(&Some(node))
                 && self.pick != Some(Pick::Node(node))
         };

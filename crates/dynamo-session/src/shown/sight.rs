@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use dynamo_core::{Key, MessageName, NodeId, RequestId};
-use dynamo_scene::layout::Size;
+use dynamo_scene::layout::{Lens, Size};
 use dynamo_scene::stage::{Drawing, Geometry, POWER, Quorums, Trail};
 use dynamo_scene::steps::Kind;
 use dynamo_scene::{Item, LAYERS, Layer, Pick, Touch};
@@ -13,7 +13,7 @@ use crate::selection::{Mode, Selection};
 use crate::session::Session;
 use crate::tour::chapter::Chapter;
 use crate::trace::flags;
-use crate::trace::shared::SharedRun;
+use crate::trace::shared::{SharedRun, Viewer};
 
 /// A view of the run, and how it is drawn.
 #[derive(Clone, Debug)]
@@ -36,8 +36,8 @@ pub struct Sight {
     pub is_typed: bool,
     /// The selection.
     pub pick: Option<Pick>,
-    /// The client whose reach All keys shows.
-    pub client: Option<dynamo_core::ClientId>,
+    /// For whom All keys and Gossip are drawn.
+    pub viewer: Viewer,
     /// The node whose view is shown. Without one, the actual state is shown.
     pub eyes: Option<NodeId>,
     /// The quorums that an explanation outlines.
@@ -50,6 +50,40 @@ pub struct Sight {
     pub marked: Vec<NodeId>,
     /// The nodes that have no tile, because they have left.
     pub hidden: Vec<NodeId>,
+    /// How the ring may be magnified. Without this, all nodes are alike.
+    pub magnifier: Option<Magnifier>,
+    /// Whether its words can be pressed, as on the page.
+    pub has_links: bool,
+    /// Whether it offers one token for each node, if it has no room for values.
+    pub offers_one_token: bool,
+    /// Whether an outage has only its headline, because a chart and a view say the rest.
+    pub is_brief: bool,
+}
+
+/// What decides whether a ring is magnified, and where.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Magnifier {
+    /// The key whose nodes have the tiles, while the focused one is still being typed.
+    pub key: Option<Key>,
+    /// The size of the stage that decides the seats, unless it is that of the picture.
+    pub room: Option<(f64, f64)>,
+    /// Whether the user prefers the true ring.
+    pub is_to_scale: bool,
+}
+
+impl Magnifier {
+    /// That of a session, unless a built-in text may refer to positions on the ring.
+    pub fn of(session: &Session, room: Option<(f64, f64)>) -> Option<Magnifier> {
+        let lesson = session.document.study().filter(|_| session.document.is_lesson());
+        let has_positions = lesson
+            .is_some_and(|study| study.text.is_none() || study.practice.is_some())
+            || session.chapter() == Some(Chapter::Scaling);
+        (!has_positions).then_some(Magnifier {
+            key: None,
+            room,
+            is_to_scale: session.selection.is_to_scale,
+        })
+    }
 }
 
 /// The room that a stage has, and whether its nodes can be crashed on it.
@@ -74,7 +108,11 @@ impl Sight {
     /// A session's run at a moment, with its selection.
     pub fn of(session: &Session, moment: Moment) -> Self {
         let has_shortcuts = session.has_shortcuts();
-        Sight { has_shortcuts, ..Sight::at(&session.document.run, moment, &session.selection) }
+        Sight {
+            has_shortcuts,
+            magnifier: Magnifier::of(session, None),
+            ..Sight::at(&session.document.run, moment, &session.selection)
+        }
     }
 
     /// A run at a moment, with a selection.
@@ -95,14 +133,30 @@ impl Sight {
             focus: selection.focus.clone(),
             is_typed: selection.is_typed,
             pick: selection.pick.clone(),
-            client: selection.client,
+            viewer: selection.viewer(),
             eyes: selection.eyes,
             quorums: None,
             has_shortcuts: true,
             has_only_power: false,
             marked: Vec::new(),
             hidden: Vec::new(),
+            magnifier: None,
+            has_links: false,
+            offers_one_token: false,
+            is_brief: false,
         }
+    }
+
+    /// The size of a picture, with all else that its layout depends on.
+    pub fn layout(&self, size: Size) -> Size {
+        let lens = self.magnifier.as_ref().and_then(|magnifier| {
+            Some(Lens {
+                key: self.view.ring.position(magnifier.key.as_ref().or(self.focus.as_ref())?),
+                room: magnifier.room.unwrap_or((size.width, size.height)),
+                is_to_scale: magnifier.is_to_scale,
+            })
+        });
+        Size { mode: self.mode, lens, ..size }
     }
 
     /// The view that is laid out: without the hidden nodes and their messages.
@@ -124,7 +178,7 @@ impl Sight {
             self.mode,
             &self.view,
             self.pick.as_ref(),
-            self.client,
+            self.viewer,
             held,
             self.focus.as_ref(),
         )
@@ -152,13 +206,16 @@ impl Sight {
         (self.mode, self.is_typed) == (other.mode, other.is_typed)
             && self.focus == other.focus
             && self.pick == other.pick
-            && self.client == other.client
+            && self.viewer == other.viewer
             && self.eyes == other.eyes
             && self.quorums == other.quorums
             && self.has_shortcuts == other.has_shortcuts
             && self.has_only_power == other.has_only_power
             && self.marked == other.marked
             && self.hidden == other.hidden
+            && self.magnifier == other.magnifier
+            && self.offers_one_token == other.offers_one_token
+            && self.is_brief == other.is_brief
     }
 
     /// Some layers. The trail is brought up to date if they need it.
@@ -194,7 +251,10 @@ impl Sight {
         let drawing = Drawing {
             wait: steps.wait(view.moment).filter(|_| is_between_steps),
             view: &self.drawn(),
-            size: Size { mode: self.mode, ..frame.size },
+            size: self.layout(frame.size),
+            has_links: self.has_links,
+            offers_one_token: self.offers_one_token,
+            is_brief: self.is_brief,
             eyes: self.eyes,
             focus,
             pick,
@@ -213,7 +273,7 @@ impl Sight {
             has_contexts: Chapter::of(self.run.get().script()).is_none_or(Chapter::has_contexts),
         };
         let mut layers = wanted.map(|_| Vec::new());
-        self.run.with_overview(self.mode, view, pick, self.client, &mut |overview| {
+        self.run.with_overview(self.mode, view, pick, self.viewer, &mut |overview| {
             layers = Drawing { overview, ..drawing }.next_layers(wanted, last);
         });
         for id in self.marked.iter().map(|node| format!("{POWER}{node}")) {

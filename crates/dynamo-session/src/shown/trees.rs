@@ -1,10 +1,11 @@
 //! Which Merkle trees are shown: those of an anti-entropy exchange, or two replicas' as they are.
 
 use dynamo_core::{Fact, Key, NodeId};
+use dynamo_scene::condition::is_write_pending;
 use dynamo_scene::search::Search;
 use dynamo_scene::steps::Repair;
 use dynamo_sim::script::{MessageFault, OperationKind};
-use dynamo_sim::{Command, EventId, TraceEvent, View};
+use dynamo_sim::{Command, EventId, TraceEvent};
 
 use crate::commands::merkle::Experiment;
 use crate::selection::topic::Topic;
@@ -35,12 +36,16 @@ impl Scope {
             Scope::Cluster => {
                 // Whoever reads the repaired key still wants to see how it was found.
                 let command = past.iter().rfind(|id| !is_get(sight, **id));
-                // Of one node's searches in a row, playback gives its time to the first.
+                // Of one node's searches in a row, playback gives its time to one.
                 let recent = past_repairs(sight).iter().rev().take_while(|repair| {
                     command < Some(&repair.id)
-                        && last.is_some_and(|last| last.nodes[0] == repair.nodes[0])
+                        && last.is_some_and(|last| {
+                            last.nodes[0] == repair.nodes[0] || overlaps(sight, repair, &last)
+                        })
                 });
-                command.and_then(|id| manual(sight, *id, later.first())).or(recent.last().copied())
+                let recent = &past_repairs(sight)[past_repairs(sight).len() - recent.count()..];
+                let manual = command.and_then(|id| manual(sight, *id, later.first()));
+                manual.or_else(|| sight.run.drawn_search(recent, sight.focus.as_ref()))
             }
             Scope::Key if focused_pair(sight).is_some_and(|(_, differs)| differs) => {
                 last.filter(|repair| past.last() < Some(&repair.id))
@@ -53,14 +58,21 @@ impl Scope {
     pub fn search(self, sight: &Sight, exchange: Option<Repair>, key: &Key) -> Option<Search> {
         let (run, view) = (sight.run.get(), &*sight.view);
         if let Some(repair) = exchange {
-            return Some(Search::of(&run, view, repair.nodes, sight.run.exchange(&repair), key));
+            let mut search = Search::of(&run, view, repair.nodes, sight.run.exchange(&repair), key);
+            search.counts_one_tree = self == Scope::Cluster;
+            return Some(search);
         }
         let focus = sight.focus.as_ref()?;
         if self == Scope::Cluster {
             let Experiment { difference, target, .. } = Experiment::of(&sight.run, view, focus);
             if let Some(pair) = difference.as_ref().or(target.as_ref()) {
-                let mut search = Search::of(&run, view, [pair.behind, pair.ahead], None, &pair.key);
-                search.is_being_written = difference.is_none() && is_writing(view);
+                let nodes = match difference {
+                    Some(_) => [pair.behind, pair.ahead],
+                    None => pair.first_compared(view),
+                };
+                let mut search = Search::of(&run, view, nodes, None, &pair.key);
+                search.is_being_written = difference.is_none() && is_write_pending(view);
+                search.prerequisite = pair.prerequisite(view);
                 return Some(search);
             }
         }
@@ -83,36 +95,14 @@ pub fn caption(session: &Session, shown: &Shown) -> Option<String> {
         return None;
     };
     match command {
-        Command::Message(message, MessageFault::Lose) if !is_writing(view) => {
+        Command::Message(message, MessageFault::Lose) if !is_write_pending(view) => {
             let key = &view.requests.get(&message.request)?.started.key;
             let pair = Experiment::of(&shown.run, view, key).difference?;
-            let mut hints = view.nodes.values().flat_map(|node| node.hints());
-            let has_hint = hints.any(|(owner, of, _)| owner == pair.behind && of == key);
+            let has_hint = shown.run.copies(view, key).hint_for(pair.behind).is_some();
             (pair.key == *key && !has_hint).then(|| {
                 format!(
                     "{} missed a write, and no fallback has a hint for it.",
                     view.name(pair.behind)
-                )
-            })
-        }
-        Command::Repair(by) => {
-            let (mut searches, mut all) = (0, 0);
-            for (_, record) in
-                run.trace().iter_from(act.0 as usize).take(shown.events - act.0 as usize)
-            {
-                if let TraceEvent::Noted {
-                    node,
-                    fact: Fact::ExchangeEnded { keys: keys @ 1.., .. },
-                } = record.event
-                    && node == *by
-                {
-                    (searches, all) = (searches + 1, all + keys);
-                }
-            }
-            (searches > 1).then(|| {
-                format!(
-                    "In {searches} such searches with its peers, {} repaired {all} keys.",
-                    view.name(*by)
                 )
             })
         }
@@ -126,16 +116,16 @@ pub fn past_repairs(sight: &Sight) -> &[Repair] {
     &all[..all.partition_point(|repair| (repair.id.0 as usize) < sight.events)]
 }
 
+/// Whether an exchange was still repairing a node of a later one, which then found only the rest.
+fn overlaps(sight: &Sight, earlier: &Repair, later: &Repair) -> bool {
+    let end = || Some(sight.run.exchange(earlier)?.ended?.0);
+    earlier.nodes.iter().any(|node| later.nodes.contains(node)) && end() > Some(later.moment.time)
+}
+
 fn is_get(sight: &Sight, command: EventId) -> bool {
     matches!(sight.run.get().trace().get(command).map(|record| &record.event),
         Some(TraceEvent::CommandApplied { command: Command::Operation(operation), .. })
             if matches!(operation.kind, OperationKind::Get { .. }))
-}
-
-fn is_writing(view: &View) -> bool {
-    let mut requests = view.under_way.iter().filter_map(|id| view.requests.get(id));
-    requests.any(|request| super::is_put(request))
-        || view.flights.values().any(|flight| flight.message.as_write().is_some())
 }
 
 /// Two replicas of the focused key, and whether they differ in it.
@@ -148,7 +138,8 @@ fn focused_pair(sight: &Sight) -> Option<([NodeId; 2], bool)> {
     Some(([first, *other.unwrap_or(&second)], other.is_some()))
 }
 
-/// If a command is `repair`, its first exchange that finds a difference, or else its first one.
+/// If a command is `repair`, an exchange that finds a difference, or else any. It prefers one
+/// about the focused key.
 fn manual(sight: &Sight, command: EventId, next: Option<&EventId>) -> Option<Repair> {
     let (run, index) = (sight.run.get(), sight.run.index());
     let TraceEvent::CommandApplied { command: Command::Repair(by), .. } =
@@ -170,5 +161,12 @@ fn manual(sight: &Sight, command: EventId, next: Option<&EventId>) -> Option<Rep
         })
     });
     let found = index.steps.repairs().iter().copied().filter(|repair| follows(&repair.id));
-    found.chain(begun).find(|exchange| exchange.nodes[0] == by)
+    let is_own = |exchange: &Repair| exchange.nodes[0] == by;
+    let (found, key) = (found.filter(is_own).collect::<Vec<_>>(), sight.focus.as_ref());
+    sight.run.drawn_search(&found, key).or_else(|| {
+        // With virtual nodes, most peers share only other ranges.
+        let primaries = key.map(|key| sight.view.primaries(key)).unwrap_or_default();
+        let mut own = begun.filter(is_own);
+        own.clone().find(|exchange| primaries.contains(&exchange.nodes[1])).or_else(|| own.next())
+    })
 }

@@ -1,66 +1,34 @@
 //! The faults that are in effect, each with the commands that end it.
 
 use dynamo_core::{Detector, NodeId};
+use dynamo_scene::condition::{NodeFault, link_resets};
 use dynamo_scene::words::Names;
-use dynamo_sim::machine::{Drift, MachineFault};
-use dynamo_sim::script::{LinkCommand, Rate};
-use dynamo_sim::view::NodeView;
+use dynamo_sim::script::Rate;
 use dynamo_sim::{Command, View, hold, reach};
 
-use super::{Concern, Problem, Remedy, has_departed, named};
+use super::{Concern, Problem, Remedy, named};
 use crate::sort::InOrder;
 use crate::trace::hold::release;
 use crate::trace::shared::SharedRun;
 
-/// A fault that a node can have.
-struct NodeFault {
-    applies: fn(&NodeView) -> bool,
-    /// What is said of one node, and of several.
-    predicates: [&'static str; 2],
-    verb: &'static str,
-    end: fn(NodeId) -> Command,
+/// What is said of one node with a fault and of several, and the verb of its remedy.
+fn words(fault: NodeFault) -> [&'static str; 3] {
+    match fault {
+        NodeFault::Down => ["is down", "are down", "Restart"],
+        NodeFault::Paused => ["is paused", "are paused", "Resume"],
+        NodeFault::Full => ["has a full disk", "have full disks", "Free up"],
+        NodeFault::Slow => ["is slow", "are slow", "Speed up"],
+        NodeFault::Skewed => ["has a wrong clock", "have wrong clocks", "Correct"],
+    }
 }
-
-const DOWN: NodeFault = NodeFault {
-    applies: |node| !node.is_up(),
-    predicates: ["is down", "are down"],
-    verb: "Restart",
-    end: Command::Restart,
-};
-
-const OF_MACHINES: [NodeFault; 4] = [
-    NodeFault {
-        applies: |node| node.machine.paused,
-        predicates: ["is paused", "are paused"],
-        verb: "Resume",
-        end: |node| Command::Machine(node, MachineFault::Resume),
-    },
-    NodeFault {
-        applies: |node| node.machine.full,
-        predicates: ["has a full disk", "have full disks"],
-        verb: "Free up",
-        end: |node| Command::Machine(node, MachineFault::Free),
-    },
-    NodeFault {
-        applies: |node| node.machine.slow > 1,
-        predicates: ["is slow", "are slow"],
-        verb: "Speed up",
-        end: |node| Command::Machine(node, MachineFault::Slow(1)),
-    },
-    NodeFault {
-        applies: |node| !node.machine.clock.is_right(),
-        predicates: ["has a wrong clock", "have wrong clocks"],
-        verb: "Correct",
-        end: |node| Command::Machine(node, MachineFault::Clock(Drift::default())),
-    },
-];
 
 /// All faults, the most serious first.
 pub(super) fn all(run: &SharedRun, view: &View) -> Vec<Problem> {
     let mut all = Vec::new();
-    all.extend(of_nodes(run, view, &DOWN));
+    let [down, of_machines @ ..] = NodeFault::ALL;
+    all.extend(of_nodes(run, view, down));
     all.extend(partition(view));
-    for fault in &OF_MACHINES {
+    for fault in of_machines {
         all.extend(of_nodes(run, view, fault));
     }
     all.extend(degraded_links(run, view));
@@ -73,23 +41,20 @@ fn fault(headline: String, remedies: Vec<Remedy>) -> Option<Problem> {
         .then(|| Problem { remedies, ..Problem::new(Concern::Fault, headline, "") })
 }
 
-fn of_nodes(run: &SharedRun, view: &View, kind: &NodeFault) -> Option<Problem> {
-    let affected = view
-        .nodes
-        .iter()
-        .filter(|(id, node)| (kind.applies)(node) && (node.is_up() || !has_departed(view, **id)));
+fn of_nodes(run: &SharedRun, view: &View, kind: NodeFault) -> Option<Problem> {
+    let [one, several, verb] = words(kind);
     // In the order of their crashes, so that a further crash moves no button.
     let crash = |node: &NodeId| {
         run.get().script().lines.iter().rposition(|line| line.command == Command::Crash(*node))
     };
-    let nodes: Vec<NodeId> = affected.map(|(id, _)| *id).in_order(crash).collect();
+    let nodes: Vec<NodeId> = kind.nodes(view).into_iter().in_order(crash).collect();
     let first = *nodes.first()?;
     let remedy = |&node: &NodeId| {
         let name = view.name(node);
-        let remedy = Remedy::new(format!("{} {name}", kind.verb), (kind.end)(node));
+        let remedy = Remedy::new(format!("{verb} {name}"), kind.end(node));
         if node == first { remedy } else { remedy.labelled(&name) }
     };
-    let predicate = kind.predicates[usize::from(nodes.len() > 1)];
+    let predicate = if nodes.len() > 1 { several } else { one };
     fault(format!("{} {predicate}.", named(view, &nodes)), nodes.iter().map(remedy).collect())
 }
 
@@ -111,14 +76,9 @@ fn degraded_links(run: &SharedRun, view: &View) -> Option<Problem> {
         return None;
     }
     let mut remedies = Vec::new();
-    for line in &run.get().script().lines {
-        let Command::Link(LinkCommand { from, to, .. }) = line.command else { continue };
-        let [sender, receiver] = [from, to].map(|end| Names::of(view).list(&[end]));
-        let reset = Command::Link(LinkCommand::usual(from, to));
-        let remedy = Remedy::new(format!("Reset {sender} → {receiver}"), reset);
-        if view.links.rule(from, to).is_some() && !remedies.contains(&remedy) {
-            remedies.push(remedy);
-        }
+    for reset in link_resets(run.get().script(), view) {
+        let [sender, receiver] = [reset.from, reset.to].map(|end| Names::of(view).list(&[end]));
+        remedies.push(Remedy::new(format!("Reset {sender} → {receiver}"), Command::Link(reset)));
     }
     let headline = match remedies.len() {
         1 => "A link is degraded.".into(),

@@ -1,44 +1,17 @@
-//! The membership change that is unfinished, and the nodes that have left.
+//! The membership change that is unfinished.
 
-use dynamo_core::{Change, Membership, NodeId};
+use dynamo_core::{Change, NodeId};
+use dynamo_scene::condition::{Stall, unfinished};
 use dynamo_scene::members::change_named;
+use dynamo_scene::steps::obstacles::{EVERY_MEMBER, failed_transfer};
 use dynamo_scene::words::Names;
 use dynamo_sim::{Command, View};
 use dynamo_words as say;
 
 use super::{Concern, Problem, Remedy, named};
 use crate::commands::offers::is_offered;
-use crate::trace::cluster::unreachable;
 use crate::trace::shared::SharedRun;
 use crate::words::capital;
-
-/// Whether a node is out of the cluster, and will hand nothing over: it is down or empty.
-pub fn has_departed(view: &View, id: NodeId) -> bool {
-    let (newest, Some(node)) = (view.newest(), view.nodes.get(&id)) else { return false };
-    let has_left = newest.has_left(id) && !newest.participants().contains(&id);
-    if node.is_up() {
-        return has_left && node.disk.is_empty();
-    }
-    // Across a partition, only a few nodes may know of a removal.
-    let knows_more = |known: &Membership| {
-        known.history.iter().any(|(stamp, entry)| {
-            entry.change.dead_node() == Some(id) && newest.history.get(stamp).is_none()
-        })
-    };
-    has_left
-        || newest.is_removed(id)
-        || view.nodes.keys().any(|it| knows_more(view.membership(*it)))
-}
-
-/// The change that no node has completed. One that a node has only missed or forgotten is over.
-fn unfinished(view: &View) -> Option<&Change> {
-    let newest = view.newest();
-    let pending = newest.pending.as_ref()?;
-    let has_completed =
-        |known: &Membership| known.pending.is_none() && known.history.len() >= newest.history.len();
-    (!view.nodes.keys().any(|node| has_completed(view.membership(*node))))
-        .then_some(&pending.change)
-}
 
 /// The change that is blocked when the next click applies, or else the one in the picture.
 pub(super) fn change(run: &SharedRun, in_turn: &View, on_screen: &View) -> Option<Problem> {
@@ -49,19 +22,8 @@ pub(super) fn change(run: &SharedRun, in_turn: &View, on_screen: &View) -> Optio
 }
 
 fn blocked(run: &SharedRun, view: &View) -> Option<Problem> {
-    let change = unfinished(view)?;
-    let mut missing = unreachable(view);
-    let is_full = |id: &NodeId| view.nodes.get(id).is_some_and(|node| node.machine.full);
-    // A full disk can still give keys away.
-    let pending = view.newest().pending.as_ref()?;
-    for (giver, receiver) in pending.moves.keys() {
-        if !pending.given.contains(giver) && is_full(receiver) && !missing.contains(receiver) {
-            missing.push(*receiver);
-        }
-    }
-    if missing.is_empty() {
-        return None;
-    }
+    let stall = Stall::of(view)?;
+    let Stall { change, missing, .. } = &stall;
     let (subject, detail) = match change {
         Change::Replicas(n) => {
             let in_effect = view.ring.replicas(view.founding.n());
@@ -69,7 +31,7 @@ fn blocked(run: &SharedRun, view: &View) -> Option<Problem> {
         }
         _ => (
             capital(&change_named(change, Names::of(view))),
-            "Every member must take part, or be removed.".into(),
+            failed_transfer(view, &stall).map_or(EVERY_MEMBER.into(), |reason| reason + "."),
         ),
     };
     let removal = |&id: &NodeId| {
@@ -80,7 +42,7 @@ fn blocked(run: &SharedRun, view: &View) -> Option<Problem> {
     };
     Some(Problem {
         concern: Concern::Blocked,
-        headline: format!("{subject} is waiting for {}.", named(view, &missing)),
+        headline: format!("{subject} is waiting for {}.", named(view, missing)),
         detail,
         remedies: missing.iter().rev().find_map(removal).into_iter().collect(),
     })

@@ -37,6 +37,10 @@ pub fn plan(run: &SharedRun, from: Moment) -> Plan {
     };
     let mut view = trial.run.get().view_at(from);
     trial.end_faults(&view);
+    // While traffic keeps losing messages, the cluster never settles, and no repair would last.
+    if run.index().loads.at(from).is_some() && !faults::settings(&view).is_empty() {
+        return trial.plan;
+    }
     loop {
         view = trial.wait();
         // A fault can begin to count, as when the cluster rejects the removal of a dead node.

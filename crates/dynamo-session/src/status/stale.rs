@@ -1,6 +1,8 @@
 //! The hints that wait, and the replicas that stay out of date, with their causes.
 
-use dynamo_core::{ClientId, Key, NodeId, RequestId, Store};
+use dynamo_core::{ClientId, Key, NodeId, RequestId, Store, Timer};
+use dynamo_scene::condition::{NodeFault, Obstacle};
+use dynamo_scene::steps::obstacles::repair_wait;
 use dynamo_scene::steps::versions;
 use dynamo_sim::trace::DiskFault;
 use dynamo_sim::{Command, Moment, TraceEvent, View};
@@ -16,7 +18,7 @@ use crate::trace::shared::SharedRun;
 pub(super) fn handoffs(view: &View, survey: &Survey<'_>) -> Vec<Problem> {
     let (mut owners, mut holders, mut problems) = (Vec::new(), Vec::new(), Vec::new());
     for hint in &survey.hints {
-        if let Store::Hints(owner) = hint.slot.store {
+        if let Store::Hints(owner) = hint.store {
             owners.push(owner);
             holders.push(hint.node);
         }
@@ -29,9 +31,41 @@ pub(super) fn handoffs(view: &View, survey: &Survey<'_>) -> Vec<Problem> {
         };
         problems.push(Problem::new(Concern::Handoff, headline, ""));
     }
-    if !survey.misplaced.is_empty() {
-        let headline = format!("Keys have yet to move from {}.", named(view, &survey.misplaced));
-        problems.push(Problem::new(Concern::Handoff, headline, ""));
+    problems.extend(old_copies(view, survey));
+    problems
+}
+
+/// The replicas that their nodes delete as soon as every owner has confirmed its own.
+fn old_copies(view: &View, survey: &Survey<'_>) -> Option<Problem> {
+    let holders: Vec<NodeId> = survey.misplaced.iter().map(|(node, _)| *node).collect();
+    let headline = match holders.len() {
+        0 => return None,
+        1 => format!("An old copy remains on {}.", named(view, &holders)),
+        count => format!("{count} old copies remain on {}.", named(view, &holders)),
+    };
+    let obstacle = survey.misplaced.iter().find_map(|&(holder, key)| {
+        view.primaries(key).into_iter().find_map(|owner| {
+            let fault = Obstacle::between(view, holder, owner)?.predicate();
+            Some(format!("{} {fault}, and cannot confirm its own.", view.name(owner)))
+        })
+    });
+    Some(Problem::new(Concern::Handoff, headline, &obstacle.unwrap_or_default()))
+}
+
+/// The manual repairs that wait for a peer, or for time to pass. Playback can rest before their end.
+pub(super) fn open_repairs(view: &View, is_playing: bool) -> Vec<Problem> {
+    let mut problems = Vec::new();
+    for (&node, state) in &view.nodes {
+        if let Some(wait) = repair_wait(view, node) {
+            problems.push(Problem::new(
+                Concern::Blocked,
+                wait,
+                "After a timeout, it skips that peer.",
+            ));
+        } else if !is_playing && state.timers.contains_key(&Timer::Repair) {
+            let headline = format!("The repair on {} is in progress.", view.name(node));
+            problems.push(Problem::new(Concern::Changing, headline, "Play to see how it ends."));
+        }
     }
     problems
 }
@@ -54,15 +88,19 @@ pub(super) fn replicas(
         let gap = own.iter().find(|gap| Some(gap.key) == focus).unwrap_or(&own[0]);
         let (name, key) = (view.name(node), quoted(gap.key));
         let mut remedies = Vec::new();
-        if gap.has_source {
+        let has_room = !NodeFault::Full.affects(view, node);
+        let get_helps = gap.has_prompt_source && view.settings.config.read_repair;
+        if has_room && get_helps && !awaits_read_repair(view, gap) {
             let get = get_through(client, gap.key, node);
             remedies.push(Remedy::new(format!("Get {key} to repair {name}"), get).labelled("Get"));
         }
-        if own.iter().any(|gap| gap.has_source) {
+        if has_room && own.iter().any(|gap| gap.has_source) {
             let repair = Remedy::new(format!("Anti-entropy on {name}"), Command::Repair(node));
             remedies.push(repair.labelled("Anti-entropy"));
         }
-        let headline = format!("{name} {}.", lack(run, view, gap, own.len(), focus));
+        // Like its tile, this includes the keys for which it will get a hint.
+        let keys = survey.gaps.iter().filter(|gap| gap.node == node).count();
+        let headline = format!("{name} {}.", lack(run, view, gap, keys, focus));
         Problem { concern: Concern::Stale, headline, detail: cause(view, gap), remedies }
     };
     distinct(gaps().map(|gap| gap.node).collect()).into_iter().map(problem).collect()
@@ -104,12 +142,27 @@ fn lack(run: &SharedRun, view: &View, gap: &Gap<'_>, keys: usize, focus: Option<
 /// Why hinted handoff does not close a gap.
 fn cause(view: &View, gap: &Gap<'_>) -> String {
     match gap.hint {
+        _ if NodeFault::Full.affects(view, gap.node) => {
+            "Nothing can repair it while its disk is full.".into()
+        }
+        _ if awaits_read_repair(view, gap) => {
+            "Read repair waits for late replies. Press Play.".into()
+        }
         Some(holder) if view.nodes[&holder].is_up() => {
             format!("It cannot reach its hint on {}.", view.name(holder))
         }
         Some(holder) => format!("Its hint is on {}, which is down.", view.name(holder)),
         None => "No hint will repair that.".into(),
     }
+}
+
+/// Whether the node has answered a get of the key, and still collects replies to repair from.
+fn awaits_read_repair(view: &View, gap: &Gap<'_>) -> bool {
+    view.settings.config.read_repair
+        && view.nodes[&gap.node].timers.keys().any(|timer| {
+            let Timer::Stragglers(get) = timer else { return false };
+            view.requests.get(get).is_some_and(|get| get.started.key == *gap.key)
+        })
 }
 
 /// The faults that have changed a node's replica since a put began, the latest first.

@@ -1,18 +1,11 @@
 //! One pass over all disks, which finds the replicas that differ.
 
-use dynamo_core::{Key, NodeId, Operation, RequestId, Slot, Store, Versions};
-use dynamo_sim::{View, hold, reach};
+use dynamo_core::{Key, NodeId, RequestId, Store};
+use dynamo_scene::condition::{Copies, NodeFault, Stored};
+use dynamo_sim::{View, reach};
 
-use super::{distinct, has_departed};
+use super::distinct;
 use crate::trace::shared::SharedRun;
-
-/// A replica or a hint on a disk.
-#[derive(Clone, Copy)]
-pub(super) struct Stored<'a> {
-    pub node: NodeId,
-    pub slot: &'a Slot,
-    versions: &'a Versions,
-}
 
 /// A primary replica that is out of date.
 pub(super) struct Gap<'a> {
@@ -24,14 +17,16 @@ pub(super) struct Gap<'a> {
     pub hint: Option<NodeId>,
     /// Whether it can reach another primary that has something new for it.
     pub has_source: bool,
+    /// Whether a get through it would hear from such a primary: one that is neither slow nor suspected.
+    pub has_prompt_source: bool,
 }
 
 #[derive(Default)]
 pub(super) struct Survey<'a> {
     pub gaps: Vec<Gap<'a>>,
     pub hints: Vec<Stored<'a>>,
-    /// The node of each replica that the ring assigns to other nodes.
-    pub misplaced: Vec<NodeId>,
+    /// The replicas that the ring assigns to other nodes.
+    pub misplaced: Vec<(NodeId, &'a Key)>,
     /// The keys with siblings.
     pub conflicts: Vec<&'a Key>,
     /// The values that have outlived their tombstones.
@@ -45,88 +40,54 @@ pub(super) struct Survey<'a> {
 impl<'a> Survey<'a> {
     pub fn of(run: &SharedRun, view: &'a View) -> Survey<'a> {
         let keys: Vec<&Key> = view.minted.keys().collect();
-        let mut by_key = vec![Vec::new(); keys.len()];
-        for (&node, state) in &view.nodes {
-            for (slot, versions) in &state.disk {
-                if let Ok(index) = keys.binary_search(&&slot.key) {
-                    by_key[index].push(Stored { node, slot, versions });
-                }
-            }
-        }
-        let departed: Vec<NodeId> =
-            view.nodes.keys().copied().filter(|it| has_departed(view, *it)).collect();
-        let (mut survey, events) = (Survey::default(), run.events_at(view.moment));
-        for (key, mut stored) in keys.into_iter().zip(by_key) {
-            let everywhere = merged(&stored);
-            stored.retain(|it| !departed.contains(&it.node));
-            let latest = merged(&stored);
-            let erased = erased(run, view, events, key, &everywhere);
-            for (_, sibling) in everywhere.siblings().filter(|(_, it)| it.value.is_some()) {
+        let mut survey = Survey::default();
+        let has_changed = view.nodes.values().any(|node| node.membership.is_some());
+        for copies in Copies::of_all(view, &keys, &run.index().chronicle.tombstones) {
+            for (_, sibling) in copies.everywhere().siblings().filter(|(_, it)| it.value.is_some())
+            {
                 let put = sibling.request;
-                match (latest.dot_of(put).is_some(), erased.contains(&put)) {
+                match (copies.latest.dot_of(put).is_some(), copies.erased.contains(&put)) {
                     (true, true) => survey.resurrected.push(put),
                     (false, false) => survey.stranded.push(put),
                     _ => {}
                 }
             }
-            // A put that two coordinators stored is one version.
-            let mut puts = latest.siblings().map(|(_, sibling)| sibling.request);
-            if puts.next().is_some_and(|first| puts.any(|put| put != first)) && !latest.is_deleted()
-            {
-                survey.conflicts.push(key);
+            if copies.has_conflict() {
+                survey.conflicts.push(copies.key);
             }
-            if !is_uniform(view, &stored) {
-                survey.compare(view, key, &stored, &latest, &erased);
+            if has_changed || !is_uniform(view, &copies.stored) {
+                survey.compare(view, &copies);
             }
         }
         survey
     }
 
-    fn compare(
-        &mut self,
-        view: &View,
-        key: &'a Key,
-        stored: &[Stored<'a>],
-        latest: &Versions,
-        erased: &[RequestId],
-    ) {
-        let primaries = view.primaries(key);
-        for &copy in stored {
-            if copy.slot.store != Store::Main {
+    fn compare(&mut self, view: &View, copies: &Copies<'a>) {
+        let (key, primaries) = (copies.key, view.primaries(copies.key));
+        for &copy in &copies.stored {
+            if copy.store != Store::Main {
                 self.hints.push(copy);
             } else if !primaries.contains(&copy.node) && !view.newest().keeps(copy.node, key) {
-                self.misplaced.push(copy.node);
+                self.misplaced.push((copy.node, key));
             }
         }
-        let replica = |node: NodeId| {
-            let own = stored.iter().find(|it| it.node == node && it.slot.store == Store::Main);
-            own.map(|it| it.versions.clone()).unwrap_or_default()
-        };
         for &node in &primaries {
-            let own = replica(node);
-            if own.includes(latest) || has_departed(view, node) {
-                continue;
-            }
-            let puts = latest.siblings().map(|(_, sibling)| sibling.request);
-            let puts: Vec<RequestId> =
-                puts.filter(|put| own.dot_of(*put).is_none() && !erased.contains(put)).collect();
-            if puts.is_empty() && !erased.is_empty() {
-                continue;
-            }
-            if !puts.is_empty() && puts.iter().all(|put| is_on_its_way(view, node, *put)) {
+            let Some(lack) = copies.lack(node) else { continue };
+            if lack.is_on_its_way {
                 self.is_writing = true;
                 continue;
             }
-            let has_source = primaries.iter().any(|&peer| {
-                !own.includes(&replica(peer)) && reach::are_connected(view, node, peer)
+            let mut sources = primaries.clone();
+            sources.retain(|&peer| {
+                copies.is_ahead(peer, node) && reach::are_connected(view, node, peer)
             });
-            let (mut after_handoff, mut holder) = (own, None);
-            for hint in stored.iter().filter(|it| it.slot.store == Store::Hints(node)) {
-                after_handoff.merge(hint.versions);
-                holder = Some(hint.node);
-            }
-            let hint = holder.filter(|_| after_handoff.includes(latest));
-            self.gaps.push(Gap { node, key, puts, hint, has_source });
+            let has_prompt_source = sources.iter().any(|peer| {
+                !NodeFault::Slow.affects(view, *peer)
+                    && !view.nodes[&node].suspects.contains_key(peer)
+            });
+            let has_source = !sources.is_empty();
+            let hint = copies.hint_for(node);
+            self.gaps.push(Gap { node, key, puts: lack.puts, hint, has_source, has_prompt_source });
         }
     }
 
@@ -140,50 +101,8 @@ impl<'a> Survey<'a> {
     }
 }
 
-fn merged(stored: &[Stored<'_>]) -> Versions {
-    let mut all = Versions::default();
-    for copy in stored {
-        all.merge(copy.versions);
-    }
-    all
-}
-
-/// Until the ring changes, N equal replicas are on the primaries. That saves hashing most keys.
+/// Until a change is announced, N equal replicas are on the primaries. That saves most hashing.
 fn is_uniform(view: &View, stored: &[Stored<'_>]) -> bool {
-    view.age == 0
-        && stored.len() == usize::from(view.founding.n())
-        && stored.iter().all(|it| it.slot.store == Store::Main && it.versions == stored[0].versions)
-}
-
-/// Those of a key's versions that are a collected tombstone, or were deleted by one.
-fn erased(
-    run: &SharedRun,
-    view: &View,
-    events: usize,
-    key: &Key,
-    versions: &Versions,
-) -> Vec<RequestId> {
-    let mut erased = Vec::new();
-    let collected = run.index().tombstones.collected(key);
-    for (record, tombstone) in collected.filter(|(record, _)| (record.0 as usize) < events) {
-        let mut survivors = versions.clone();
-        survivors.merge(tombstone);
-        // A later put may reuse the vector clock of an erased one.
-        let is_earlier = |put| view.requests.get(&put).is_some_and(|it| it.event < record);
-        let is_covered = |put| tombstone.dot_of(put).is_some() || survivors.dot_of(put).is_none();
-        let puts = versions.siblings().map(|(_, sibling)| sibling.request);
-        erased.extend(puts.filter(|put| is_earlier(*put) && is_covered(*put)));
-    }
-    erased
-}
-
-fn is_on_its_way(view: &View, node: NodeId, put: RequestId) -> bool {
-    let has_it = |versions: &Versions| versions.dot_of(put).is_some();
-    let flights =
-        view.flights.values().filter(|it| it.name.to == node.into() && !hold::is_held(it.due));
-    let mut queued = view.nodes.get(&node).into_iter().flat_map(|it| it.disk_queue.values());
-    view.under_way.contains(&put)
-        || flights.filter_map(|it| it.message.as_write()).any(|write| has_it(&write.versions))
-        || queued
-            .any(|(_, it, _)| matches!(it, Operation::Merge { versions, .. } if has_it(versions)))
+    stored.len() == usize::from(view.founding.n())
+        && stored.iter().all(|it| it.store == Store::Main && it.versions == stored[0].versions)
 }

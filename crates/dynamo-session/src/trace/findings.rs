@@ -1,11 +1,16 @@
 //! The results of the checks up to a moment of the run.
 
 use dynamo_check::CheckCursor;
+use dynamo_check::audit::{Anomaly, Flag};
+use dynamo_check::diagnosis::diagnose;
 use dynamo_core::NodeId;
+use dynamo_scene::steps::explanation::opening;
 use dynamo_scene::words;
-use dynamo_sim::{EventId, Finding, Moment, Setup};
+use dynamo_sim::explain::Question;
+use dynamo_sim::{EventId, Finding, Moment, Setup, View};
 
 use crate::trace::shared::SharedRun;
+use crate::trace::walkthrough::Walkthrough;
 
 /// The result of one check.
 #[derive(Clone, Debug, PartialEq)]
@@ -18,7 +23,9 @@ pub struct FindingRow {
     pub status: &'static str,
     /// The status in words.
     pub word: &'static str,
-    /// What the check found.
+    /// The sentence with which "Why?" opens, if the check has found a wrong or failed result.
+    pub opening: Option<String>,
+    /// What the check found, in the terms of the script.
     pub sentence: String,
     /// What the check guarantees.
     pub about: &'static str,
@@ -83,21 +90,56 @@ pub struct Findings {
     cursor: Option<(SharedRun, CheckCursor)>,
     /// The moment of the shown results, until all their causes have been tested.
     untested: Option<Moment>,
+    /// The flagged events whose causes have been tested, with their sentences.
+    openings: Vec<(EventId, String)>,
+    /// A shown flag that is not among them.
+    unexplained: Option<Flag>,
 }
 
 impl Findings {
     /// The results at a moment of a run, the worst first. `None` while there are records left to
     /// read: each call reads one slice of them.
-    pub fn at(&mut self, run: &SharedRun, moment: Moment) -> Option<Vec<FindingRow>> {
+    pub fn at(&mut self, run: &SharedRun, view: &View) -> Option<Vec<FindingRow>> {
+        let moment = view.moment;
         let same = |(other, _): &(SharedRun, CheckCursor)| other.is_same_run(run);
         if !self.cursor.as_ref().is_some_and(same) {
             let cursor = CheckCursor::new(run.get().script());
-            self.cursor = Some((run.clone(), cursor));
+            *self = Findings { cursor: Some((run.clone(), cursor)), ..Findings::default() };
         }
         let (_, cursor) = self.cursor.as_mut()?;
         let is_there = cursor.approach(&run.get(), moment, SLICE);
         self.untested = is_there.then_some(moment);
-        is_there.then(|| rows(&cursor.findings(&run.get(), moment), &run.get().script().setup))
+        let findings = is_there.then(|| cursor.findings(&run.get(), moment))?;
+        self.unexplained = None;
+        let mut rows = rows(&findings, &run.get().script().setup);
+        // A violation is a bug of the protocol, which the story of a result does not explain.
+        for row in rows.iter_mut().filter(|row| matches!(row.status, "counted" | "excused")) {
+            let finding = findings.iter().find(|finding| finding.check == row.name);
+            row.opening = finding.and_then(|finding| self.opening(run, view, finding));
+        }
+        Some(rows)
+    }
+
+    fn opening(&mut self, run: &SharedRun, view: &View, finding: &Finding) -> Option<String> {
+        if finding.check == "liveness" {
+            return Some(Walkthrough::of(run, view, finding.request?)?.answer);
+        }
+        let is_about = |flag: &&Flag| match finding.check {
+            "durability" | "overlap" | "register" | "sessions" => {
+                finding.guilty.contains(&flag.event)
+            }
+            // This check sees the value on a disk, before a get returns it.
+            "resurrection" => {
+                Some(flag.anomaly) == finding.request.map(Anomaly::Resurrected)
+                    && flag.applies_after(run.events_at(view.moment))
+            }
+            _ => false,
+        };
+        let flag = run.audit().flags().iter().rfind(is_about)?.clone();
+        Some(match self.openings.iter().find(|(event, _)| *event == flag.event) {
+            Some((_, sentence)) => sentence.clone(),
+            None => opening::of_flag(view, self.unexplained.insert(flag), &[]),
+        })
     }
 
     /// The longer timeouts that the results at this moment recommend, once they are read.
@@ -111,7 +153,13 @@ impl Findings {
     pub fn confirm(&mut self, is_playing: bool) -> bool {
         let Some((run, cursor)) = &mut self.cursor else { return false };
         let moment = self.untested.take_if(|it| !is_playing || run.events_at(*it) < SLICE);
-        moment.is_some_and(|it| cursor.confirm(&run.get(), it))
+        let Some(moment) = moment else { return false };
+        let Some(flag) = self.unexplained.take() else { return cursor.confirm(&run.get(), moment) };
+        let question = Question::Event(flag.event);
+        let grounds = diagnose(&run.get(), &run.audit(), &question, &|_| String::new()).grounds;
+        let view = run.get().view_at(moment);
+        self.openings.push((flag.event, opening::of_flag(&view, &flag, &grounds)));
+        true
     }
 }
 
@@ -125,6 +173,7 @@ fn rows(findings: &[Finding], setup: &Setup) -> Vec<FindingRow> {
                 title: check.as_ref().map_or(finding.check, |check| check.title),
                 status,
                 word: words::status(status).map_or(status, |(word, _)| word),
+                opening: None,
                 sentence: capitalized(finding.sentence().unwrap_or_default(), setup),
                 about: check.map_or("", |check| check.sentence),
                 guilty: finding.guilty.clone(),

@@ -3,7 +3,6 @@
 //! for rows that are shown.
 
 mod keys;
-mod tombstones;
 
 use crate::sort::InOrder;
 use dynamo_core::collections::sorted;
@@ -41,8 +40,6 @@ pub struct RunIndex {
     damaged: Vec<NodeId>,
     /// The requests that the script names, in order. Requests of a workload get no captions.
     own: Vec<RequestId>,
-    /// The tombstones, and when they were collected.
-    pub tombstones: tombstones::Tombstones,
     /// When workloads run.
     pub loads: Loads,
     /// Short names of all dots.
@@ -175,7 +172,6 @@ impl RunIndex {
                 self.cluster_changes.push(id);
             }
             self.names.see(trace, record);
-            self.tombstones.see(trace, id, record);
             self.chronicle.see(trace, id, record);
             self.see(trace, record);
             if self.news.has(trace, record) {

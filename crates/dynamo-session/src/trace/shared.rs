@@ -7,9 +7,11 @@ use dynamo_check::audit::Audit;
 use dynamo_check::audit::health::Health;
 use dynamo_core::{ClientId, Duration, Key};
 use dynamo_scene::Pick;
+use dynamo_scene::condition::Copies;
 use dynamo_scene::exchange::Exchange;
 use dynamo_scene::overview::{Mode, Overview, Placement, Rumour};
-use dynamo_scene::steps::{self, Caption, Kind, Repair};
+use dynamo_scene::steps::obstacles::one_sided;
+use dynamo_scene::steps::{self, Caption, Ending, Kind, Repair};
 use dynamo_sim::history::admission::Admission;
 use dynamo_sim::trace::{EVENT_WORK, Refused};
 use dynamo_sim::world::{MAX_RECORDS, MAX_WORK};
@@ -26,6 +28,15 @@ const SAVE_EVERY: usize = 10_000;
 
 /// What had been read from the beginning of a trace. After a command, reading resumes there.
 type Reading = (Rc<RunIndex>, Rc<Health>);
+
+/// For whom All keys and Gossip are drawn.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Viewer {
+    /// The client whose reach All keys shows.
+    pub client: Option<ClientId>,
+    /// When Gossip was chosen. A suspicion that had ended by then is no news.
+    pub entered: Moment,
+}
 
 /// A shared run. Playing on extends it in place. That is safe because the trace follows from the
 /// script: an older handle sees more of the same run, never another one.
@@ -178,6 +189,13 @@ impl SharedRun {
         self.placement.borrow()
     }
 
+    /// What the cluster stores of a key in a view of this run.
+    pub fn copies<'a>(&self, view: &'a View, key: &'a Key) -> Copies<'a> {
+        let mut copies = Copies::of(view, key);
+        copies.find_erased(&self.index.chronicle.tombstones);
+        copies
+    }
+
     /// Why the simulator would refuse one of these commands for the cluster at a moment.
     pub fn refusal(&self, at: Moment, commands: &[Command]) -> Option<Refused> {
         let (changes, now) = (&self.index.cluster_changes, self.events_at(at));
@@ -187,9 +205,9 @@ impl SharedRun {
     }
 
     /// The subject of Gossip in a view of this run, given the selection.
-    pub fn rumour(&self, view: &View, pick: Option<&Pick>) -> Rumour {
+    pub fn rumour(&self, view: &View, pick: Option<&Pick>, entered: Moment) -> Rumour {
         let node = if let Some(Pick::Node(node)) = pick { Some(*node) } else { None };
-        Rumour::of(self.get().trace(), &self.index.chronicle, view, node)
+        Rumour::of(self.get().trace(), &self.index.chronicle, view, node, entered)
     }
 
     /// Passes what a mode is drawn from to a function. One key needs only the view.
@@ -198,13 +216,13 @@ impl SharedRun {
         mode: Mode,
         view: &View,
         pick: Option<&Pick>,
-        client: Option<ClientId>,
+        viewer: Viewer,
         with: &mut dyn FnMut(Option<Overview<'_>>),
     ) {
         match mode {
             Mode::Key => with(None),
-            Mode::Keys => with(Some(Overview::Keys(&self.placement(view, client)))),
-            Mode::Gossip => with(Some(Overview::Gossip(&self.rumour(view, pick)))),
+            Mode::Keys => with(Some(Overview::Keys(&self.placement(view, viewer.client)))),
+            Mode::Gossip => with(Some(Overview::Gossip(&self.rumour(view, pick, viewer.entered)))),
         }
     }
 
@@ -230,7 +248,7 @@ impl SharedRun {
         mode: Mode,
         view: &View,
         pick: Option<&Pick>,
-        client: Option<ClientId>,
+        viewer: Viewer,
         held: Option<EventId>,
         focus: Option<&Key>,
     ) -> Option<String> {
@@ -239,9 +257,19 @@ impl SharedRun {
         // The state does not show a command until it has had its effect.
         let step = self.index.steps.resting(view.moment).filter(|it| held == Some(it.record));
         let is_request = mode == Mode::Keys && step.is_some_and(|it| it.kind == Kind::Command);
-        if !is_request && !caption.as_ref().is_some_and(|it| it.is_narrated) {
-            self.with_overview(mode, view, pick, client, &mut |it| {
-                text = it.and_then(|it| steps::state(view, it));
+        // Nor does it show how a repair has ended.
+        let ending = caption.as_ref().and_then(|caption| self.index.steps.ending(caption.id));
+        let workload = self.index.loads.at(view.moment);
+        let is_result = mode == Mode::Keys
+            && workload.is_none()
+            && ending.is_some_and(Ending::is_of_manual_repair);
+        if !is_request && !is_result && !caption.as_ref().is_some_and(|it| it.is_narrated) {
+            self.with_overview(mode, view, pick, viewer, &mut |overview| {
+                let Some(overview) = overview else { return };
+                let routing = workload
+                    .as_ref()
+                    .and_then(|load| one_sided(&self.get().script().setup, view, load));
+                text = steps::state(view, overview, routing.as_deref());
             });
         }
         text.or(caption.map(|it| it.text))
@@ -264,6 +292,17 @@ impl SharedRun {
                 Exchange::last(run.trace(), &[*begun], run.trace().len(), repair.nodes)
             })
             .find(|exchange| exchange.by == repair.nodes[0])
+    }
+
+    /// The search that repairs a key, or else the first. Playback and the Merkle view both show it.
+    pub fn drawn_search(&self, searches: &[Repair], key: Option<&Key>) -> Option<Repair> {
+        let run = self.get();
+        let repairs_key = |search: &&Repair| {
+            let sent = self.exchange(search).into_iter().flat_map(|exchange| exchange.sent);
+            let mut keys = sent.filter_map(|sent| run.trace().message(sent.event)?.1.key());
+            keys.any(|repaired| Some(repaired) == key)
+        };
+        searches.iter().find(repairs_key).or(searches.first()).copied()
     }
 
     /// The log row of a record.

@@ -87,6 +87,12 @@ impl Stop {
         Stop { awaited, response, end, pace }
     }
 
+    /// The end of the step in which a condition comes to hold.
+    pub fn once(run: &mut SharedRun, from: Moment, holds: &dyn Fn(&View) -> bool) -> Stop {
+        let reached = first(run, from, LONGEST, holds);
+        Stop::at(behind(last_step(run, reached)))
+    }
+
     /// The same as a stage of a compound action.
     pub fn hurried(self) -> Stop {
         Stop { pace: self.pace.max(COMPOUND_PACE), ..self }

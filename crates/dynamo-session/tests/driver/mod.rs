@@ -6,6 +6,7 @@ pub mod first_clicks;
 pub mod recording;
 pub mod runs;
 pub mod shapes;
+pub mod why;
 
 use std::rc::Rc;
 
@@ -160,6 +161,7 @@ pub fn shown(session: &Session, moment: Moment) -> Shown {
         focus: session.selection.focus.clone(),
         pick: None,
         client: None,
+        entered: session.selection.entered,
         eyes: None,
         merging: None,
         why: None,

@@ -3,8 +3,10 @@
 use dynamo_core::{Key, NodeId};
 use dynamo_scene::search::Search;
 use dynamo_session::address;
-use dynamo_session::commands::merkle::MerkleStep::{self, AddKeys, Compare, MissWrite, Wipe};
-use dynamo_session::commands::merkle::too_many_tokens;
+use dynamo_session::commands::merkle::MerkleStep::{
+    self, AddKeys, Compare, MissWrite, OneToken, Periodic, Wipe,
+};
+use dynamo_session::commands::merkle::{Experiment, too_many_tokens};
 use dynamo_session::session::Navigate;
 use dynamo_session::shown::sight::Sight;
 use dynamo_session::shown::trees::{self, Scope};
@@ -47,7 +49,8 @@ pub fn first_clicks(session: &Session) -> Session {
     if too_many_tokens(&view(&session)).is_some() {
         session = steps(&session, &[MissWrite, Compare]);
         assert_eq!(shown(&session, Scope::Cluster).0.stale.len(), 1);
-        session = press(&session, Preset::Tokens(1));
+        assert_eq!(Experiment::of(&session.document.run, &view(&session), &key()).next(), OneToken);
+        session = steps(&session, &[OneToken]);
     }
     let missed = steps(&session, &[MissWrite]);
     let (before, headline) = shown(&missed, Scope::Cluster);
@@ -60,6 +63,13 @@ pub fn first_clicks(session: &Session) -> Session {
     let compared = steps(&missed, &[Compare]);
     let (search, headline) = shown(&compared, Scope::Cluster);
     assert!(headline.starts_with("1 stale key in "), "{headline}");
+    let keys: usize = search.levels[0].cells.iter().map(|(keys, _)| keys.len()).sum();
+    assert!(headline.contains(&format!(" in {keys}, ")), "{headline} over {keys} keys");
+    assert_eq!(before.nodes, search.nodes);
+    // A replica that was behind already is shown until then.
+    let (first, _) = shown(&session, Scope::Cluster);
+    assert!(first.differs() || first.nodes == search.nodes);
+    assert_eq!(missed.reduce(Action::Undo).notice.unwrap().text, "Undone: Miss a write.");
     assert!(search.levels.len() >= 2 && search.key == before.key);
     assert!(2 * search.exchange.unwrap().bytes() < search.bytes);
     assert!(are_equal(&compared, before.nodes));
@@ -90,7 +100,7 @@ fn a_wipe_is_found_from_any_key_and_everything_is_copied() {
     assert_eq!(headline, format!("All {} keys had to be copied", search.stale.len()));
     assert!(search.exchange.unwrap().bytes() > search.bytes);
     let restored = view(&repaired).nodes[&NodeId(3)].disk.len();
-    assert!(caption(&repaired).ends_with(&format!("n3 repaired {restored} keys.")));
+    assert!(driver::caption(&repaired).ends_with(&format!(": {restored} keys repaired in all.")));
     let (_, again) = shown(&steps(&repaired, &[Compare]), Scope::Cluster);
     assert!(again.contains("keys equal, checked with"), "{again}");
 }
@@ -139,5 +149,79 @@ fn each_button_takes_its_turn_is_one_undo_and_survives_a_reload() {
         assert_eq!(script(&patient.reduce(Action::Undo)), before);
         let reloaded = Session::default().reduce(Navigate::Open(Box::new(hasty.autosave())));
         assert_eq!(script(&reloaded), script(&patient));
+    }
+}
+
+#[test]
+fn each_missed_write_is_another_stale_key_of_the_same_tree() {
+    let missed = steps(&played(&[], Topic::Merkle), &[AddKeys, MissWrite, MissWrite, MissWrite]);
+    assert_eq!(missed.selection.focus, Some(key()));
+    let (search, headline) = shown(&steps(&missed, &[Compare]), Scope::Cluster);
+    assert!(headline.starts_with("3 stale keys") && search.key == key(), "{headline}");
+}
+
+#[test]
+fn periodic_plays_up_to_the_repair() {
+    let missed = steps(&played(&[], Topic::Merkle), &[AddKeys, MissWrite]);
+    let repaired = driver::animated(&missed, Action::InTurn(Input::Merkle(Periodic)));
+    let (_, headline) = shown(&repaired, Scope::Cluster);
+    assert!(headline.starts_with("1 stale key"), "{headline}");
+    assert_eq!(steps(&repaired, &[Periodic]).playhead().time, repaired.playhead().time);
+}
+
+#[test]
+fn trees_that_cannot_be_compared_say_what_comes_first() {
+    for (fault, remedy) in
+        [("crash n3", "Restart n3"), ("partition n3 from n1 n2 n4 n5", "Heal the network")]
+    {
+        let session =
+            played(&["c1 put basket milk", fault, "c1 put basket tea via n1"], Topic::Merkle);
+        assert_eq!(shown(&session, Scope::Cluster).1, format!("{remedy} to compare trees"));
+        assert!(shown(&session, Scope::Key).1.ends_with("but where?"), "a lesson has no buttons");
+    }
+}
+
+#[test]
+fn the_ring_has_the_repaired_key_until_another_mode_is_chosen() {
+    let conflict = press(&played(&["c1 put basket milk"], Topic::Merkle), Preset::Conflict);
+    let missed = steps(&conflict, &[AddKeys, MissWrite]);
+    let repaired = Some(shown(&missed, Scope::Cluster).0.key);
+    assert!(missed.selection.focus == repaired && repaired != Some(key()));
+    let left = missed.reduce(Select::Topic(Topic::OneKey));
+    assert_eq!(left.selection.focus, Some(key()));
+    assert_eq!(left.reduce(Select::Topic(Topic::Merkle)).selection.focus, repaired);
+}
+
+#[test]
+fn only_what_reaches_a_disk_is_shown_as_repaired() {
+    let full = played(&["c1 put basket milk", "wipe n3", "restart n3", "fill n3"], Topic::Merkle);
+    let overlapping = opened(
+        "setup nodes=3 anti-entropy=500ms\nworkload rate=100 reads=0 keys=300 skew=0 length=2s\nwipe n2\nrestart n2",
+    );
+    let overlapping = crate::integration::status::walks::later(&overlapping, 9);
+    assert!(
+        driver::caption(&overlapping.reduce(Select::Mode(Mode::Key))).contains("135 keys on n2")
+    );
+    for (session, start, absent) in [
+        (steps(&full, &[Compare]), "Not repaired: n3’s disk is full", ". repaired"),
+        (overlapping, "All ", "equal"),
+    ] {
+        let (sight, (search, _)) =
+            (Sight::of(&session, session.playhead()), shown(&session, Scope::Cluster));
+        let (_, text) =
+            search.described(sight.run.get().trace(), &sight.view, sight.events, (800.0, 500.0));
+        assert!(text.starts_with(start) && !text.contains(absent), "{text}");
+    }
+}
+
+#[test]
+fn on_a_large_cluster_the_compared_pair_is_the_one_that_was_shown() {
+    let start = driver::with_setup("nodes=10 strategy=1 tokens=8 exchange-every=never");
+    let puts = ["c1 put pet dog", "c1 put city Oslo", "c1 put user ada", "c1 put cart tea"];
+    let stored = driver::after_all(&start, &puts).reduce(Select::Topic(Topic::Merkle));
+    for before in [steps(&stored, &[Wipe]), stored] {
+        let (asked, _) = shown(&before, Scope::Cluster);
+        let (answered, _) = shown(&steps(&before, &[Compare]), Scope::Cluster);
+        assert_eq!((asked.nodes, asked.key), (answered.nodes, answered.key));
     }
 }

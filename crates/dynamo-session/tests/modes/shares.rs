@@ -70,3 +70,12 @@ fn a_weight_without_effect_says_why_and_many_tokens_give_it_one() {
         );
     }
 }
+
+#[test]
+fn one_hashed_token_can_be_tried_after_many() {
+    let many = first_clicks(&played(&[], Topic::AllKeys));
+    let tried = press(&many, Input::Tokens(1));
+    assert_eq!((share_range(&view(&tried).ring), view(&tried).minted.len()), ([3, 30], 48));
+    assert_eq!(tried.selection.topic(), Topic::AllKeys);
+    assert_eq!(script(&tried.reduce(Action::Undo)), script(&many));
+}

@@ -1,5 +1,6 @@
 //! A still picture tells a conflict, its merge and what last write wins discarded.
 
+use crate::integration::driver;
 use dynamo_check::{Summary, report};
 use dynamo_scene::layout::Size;
 use dynamo_session::selection::why;
@@ -32,11 +33,11 @@ fn texts(session: &Session, size: Size, id: &str) -> String {
     own.filter_map(|it| it.shape.text()).collect::<Vec<_>>().join(" ")
 }
 
-fn why_of_last_result(session: &Session) -> why::Why {
+fn why_of_last_result(session: &Session) -> why::Story {
     let shared = &session.document.run;
     let is_end = |it: &TraceEvent| matches!(it, TraceEvent::OperationEnded { .. });
     let last = shared.get().trace().iter().rfind(|it| is_end(&it.1.event)).unwrap().0;
-    why::find(shared, &session.selection, &Question::Event(last))
+    why::Story::of(shared, None, &Question::Event(last))
 }
 
 #[test]
@@ -106,9 +107,15 @@ fn the_ring_why_and_the_cli_name_the_same_discarded_write() {
         let session = ended(&format!("nodes=3 versions=lww; {script}"));
         let label = format!("Last write wins kept {winner} and discarded {loser}");
         assert_eq!(texts(&session, WIDE, "conflict"), label);
-        let why = why_of_last_result(&session).reasons.pop().unwrap().text.join(" ");
+        let Question::Event(result) = why_of_last_result(&session).question else { unreachable!() };
+        let view = driver::view(&session);
+        let why = driver::why::lines(&session.document.run, &view, result).join(" ");
         let sentence = |name| format!("Last write wins discarded the acknowledged {name}:");
-        assert!(why.contains(&sentence(format!("version {loser}"))), "{why}");
+        assert!(
+            why.replace("version ", "")
+                .contains(&format!("wins discarded the acknowledged {loser}")),
+            "{why}"
+        );
         let run = session.document.run.get();
         let summary = Summary::of(&run);
         assert_eq!((summary.discarded_writes, summary.lost_writes), (1, lost));

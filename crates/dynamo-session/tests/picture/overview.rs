@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::f64::consts::TAU;
 
 use dynamo_core::{Key, Message, NodeId, Store};
+use dynamo_scene::condition::{Copies, has_departed};
 use dynamo_scene::layout::{Size, angle_of};
 use dynamo_scene::replicas::{Role, Status, statuses};
 use dynamo_scene::shape::Point;
@@ -61,10 +62,19 @@ fn dots(picture: &Picture) -> Vec<(Point, String, String)> {
 
 /// What the disks have of a key. A write that is about to arrive does not change that.
 fn expected(view: &View, key: &Key) -> Vec<(String, String)> {
+    let copies = Copies::of(view, key);
+    let mut stored = view.nodes.values().filter_map(|node| node.replica(key));
+    let is_any_complete = stored.any(|replica| replica.includes(&copies.latest));
+    let is_outdone = |node| {
+        is_any_complete
+            && view.primaries(key).contains(&node)
+            && copies.lack(node).is_some_and(|lack| !lack.is_on_its_way)
+    };
     let mut all = Vec::new();
     for row in statuses(view, key) {
         let node = &view.nodes[&row.node];
         let state = match row.status {
+            Status::Current | Status::Sibling if is_outdone(row.node) => Some("stale"),
             Status::Current => Some("current"),
             Status::Sibling => Some("sibling"),
             Status::Stale => Some("stale"),
@@ -79,9 +89,9 @@ fn expected(view: &View, key: &Key) -> Vec<(String, String)> {
 
 /// The view without the disks of dead nodes that have been removed.
 fn of_cluster(mut view: View) -> View {
-    let known = view.newest().clone();
+    let whole = view.clone();
     for (node, state) in view.nodes.iter_mut().filter(|it| !it.1.is_up()) {
-        if known.has_left(*node) {
+        if has_departed(&whole, *node) {
             dynamo_core::Shared::make_mut(state).disk.clear();
         }
     }
@@ -201,7 +211,8 @@ fn check_gossip(session: &Session, view: &View, picture: &Picture) {
         |node: &NodeId, class| has(picture.find(&format!("node.{node}")).expect("a tile"), class);
     let (run, events) = (session.document.run.get(), session.document.run.events_at(view.moment));
     if let Some(subject) = view.nodes.keys().find(|it| is(it, "subject")) {
-        let suspects = |it: &NodeId| view.nodes[it].suspects.contains_key(subject);
+        let suspects =
+            |it: &NodeId| view.nodes[it].suspects.contains_key(subject) && !has_departed(view, *it);
         assert!(view.nodes.keys().all(|it| is(it, "suspects") == suspects(it)));
         let timeouts: Vec<_> = arrows(picture, "timeout").into_iter().map(|it| it.0).collect();
         assert_eq!(
@@ -219,7 +230,11 @@ fn check_gossip(session: &Session, view: &View, picture: &Picture) {
     }
     let histories = view.nodes.keys().flat_map(|it| view.membership(*it).history.iter());
     let Some(stamp) = histories.map(|it| *it.0).max() else { return };
-    let knows = |it: &NodeId| view.membership(*it).history.get(&stamp).is_some();
+    // A node that left earlier is not counted, although it may still gossip.
+    let knows = |node: &NodeId| {
+        let entry = view.membership(*node).history.get(&stamp);
+        entry.is_some_and(|it| it.change.node() == Some(*node) || !has_departed(view, *node))
+    };
     assert!(view.nodes.keys().all(|it| is(it, "knows") == knows(it)));
     let told = arrows(picture, "told");
     let heard = view.nodes.keys().filter(|it| knows(it) && **it != stamp.by);

@@ -15,7 +15,7 @@ use crate::integration::driver::{
 
 pub const PHONE: Size = Size::new(390.0, 270.0);
 
-fn on_page(session: &Session) -> Shown {
+pub fn on_page(session: &Session) -> Shown {
     let (status, report) = (Some(status(session)), Report::of(session, None));
     Shown { status, report, ..shown(session, session.playhead()) }
 }

@@ -13,7 +13,7 @@ use crate::integration::clicks::offered;
 use crate::integration::driver::{Case, Dice, command, script, view, waited, with_setup};
 
 const CLICKS: usize = 16;
-const SETTINGS: [&str; 8] = [
+pub const SETTINGS: [&str; 8] = [
     "versions=lww",
     "versions=clocks",
     "gc-grace=1s",
@@ -61,21 +61,26 @@ pub fn assert_recovers(session: &Session) {
     }
 }
 
+/// A request, traffic, or a command that the page offers.
+pub fn click(session: &Session, dice: &mut Dice, number: usize) -> Action {
+    let (client, key) = (dice.pick(&["c1", "c2"]), dice.pick(&["basket", "basket", "user"]));
+    match dice.below(24) {
+        0..7 => command(&format!("{client} put {key} v{number}")),
+        7..10 => command(&format!("{client} {} {key}", dice.pick(&["get", "delete"]))),
+        10 => command(TRAFFIC),
+        _ => {
+            let mut groups = offered(&session.document.run, &view(session));
+            groups.retain(|group| !group.is_empty());
+            let group = &groups[dice.below(groups.len())];
+            Action::in_turn(group[dice.below(group.len())].clone())
+        }
+    }
+}
+
 fn walk(seed: u64, setting: &str) -> Session {
     let (mut dice, mut session) = (Dice(seed), with_setup(&format!("textbook {setting}")));
-    for click in 0..CLICKS {
-        let (client, key) = (dice.pick(&["c1", "c2"]), dice.pick(&["basket", "basket", "user"]));
-        let action = match dice.below(24) {
-            0..7 => command(&format!("{client} put {key} v{click}")),
-            7..10 => command(&format!("{client} {} {key}", dice.pick(&["get", "delete"]))),
-            10 => command(TRAFFIC),
-            _ => {
-                let mut groups = offered(&session.document.run, &view(&session));
-                groups.retain(|group| !group.is_empty());
-                let group = &groups[dice.below(groups.len())];
-                Action::in_turn(group[dice.below(group.len())].clone())
-            }
-        };
+    for number in 0..CLICKS {
+        let action = click(&session, &mut dice, number);
         session = waited(&session.reduce(action).at_result(), 200);
         texts(&session.reduce(Select::Mode(dice.pick(&Mode::ALL))), PHONE, "");
     }

@@ -128,7 +128,7 @@ impl Account {
     }
 
     /// What went wrong with a message between the client, a forwarding node and a coordinator.
-    fn route(&self, past: Past<'_>, message: &Transit, at: EventId) -> Vec<Statement> {
+    pub(super) fn route(&self, past: Past<'_>, message: &Transit, at: EventId) -> Vec<Statement> {
         let name = &message.name;
         if !is_request(name.kind) && !is_response(name) && name.kind != MessageKind::Taken {
             return Vec::new();

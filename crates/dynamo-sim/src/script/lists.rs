@@ -180,7 +180,7 @@ pub(super) fn show_weights(weights: &Map<NodeId, u8>) -> String {
 pub(super) fn zones<T: Listed>(text: &str, names: &[String]) -> Result<Map<T, Zone>, String> {
     let mut zones = Map::new();
     for (left, right) in parts(text, MAX_LISTED, T::ZONES)? {
-        let zone = zone(left).ok_or(T::ZONES)?;
+        let zone = zone(left).ok_or_else(|| zone_rule(left))?;
         if zones.values().any(|other| *other == zone) {
             return Err(say::script::only_once(zone));
         }
@@ -191,6 +191,13 @@ pub(super) fn zones<T: Listed>(text: &str, names: &[String]) -> Result<Map<T, Zo
         }
     }
     Ok(zones)
+}
+
+fn zone_rule(found: &str) -> String {
+    format!(
+        "named with a letter, then letters, digits, `_` or `-`, in at most {} characters (`{found}` is not)",
+        dynamo_core::id::MAX_ZONE_BYTES
+    )
 }
 
 pub(super) fn show_zones<T: Listed>(zones: &Map<T, Zone>) -> String {

@@ -441,6 +441,13 @@ texts! {
     #[deprecated = "The page no longer shows this text."]
     mod operation_card;
 
+    stands_in(missing) = "fallback for {missing}";
+    sloppy_with_primaries(count) = "sloppy, primary replicas required: {count}";
+    NO_ANSWER = "no response yet";
+    ATTEMPTS = "Attempts";
+    NOBODY_YET = "none yet";
+    REPLICAS = "Replicas";
+    ANSWERED = "responded";
     NO_CONTEXT = "nothing (blind write)";
     IN_PLACE_OF = "Supersedes";
     BEGAN = "Started";
@@ -490,6 +497,7 @@ texts! {
     #[deprecated = "The page no longer shows this text."]
     mod key_card;
 
+    PRIMARY = "replica";
     CAN_STAND_IN = "possible fallback";
     hint_for(owner) = "hint for {owner}";
     IN_FOCUS = "in focus";

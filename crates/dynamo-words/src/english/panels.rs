@@ -84,18 +84,11 @@ texts! {
     /// An operation in the inspector.
     mod operation_card + deprecated;
 
-    stands_in(missing) = "fallback for {missing}";
-    sloppy_with_primaries(count) = "sloppy, primary replicas required: {count}";
     NOT_FOUND_COUNTS = "counts toward R";
     NOT_FOUND_WAITS = "does not count toward R";
     NOT_FOUND_MAJORITY = "does not count toward R; a majority of N ends the read";
-    NO_ANSWER = "no response yet";
     VALUE = "Value";
-    ATTEMPTS = "Attempts";
     ASKED = "Sent to";
-    NOBODY_YET = "none yet";
-    REPLICAS = "Replicas";
-    ANSWERED = "responded";
 }
 
 texts! {
@@ -106,7 +99,6 @@ texts! {
     POSITION = "Position";
     PARTITION = "Partition";
     PREFERENCE_LIST = "Preference list";
-    PRIMARY = "replica";
     PUTS = "Puts, newest first";
     title(key) = "Key {key}";
 }

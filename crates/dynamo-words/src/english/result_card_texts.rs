@@ -39,10 +39,6 @@ texts! {
     #[doc(hidden)]
     mod root_cause + deprecated;
 
-    why_missed(client, version) = "Why did {client}'s get miss {version}?";
-    why_resurrected(client, version) = "Why did {client}'s get return the deleted value {version}?";
-    why_lost(version) = "Why was {version} lost?";
-
     fallback_for(node, primary) = "{node} (fallback for {primary})";
     quorums(version, writers, readers) =
         "{version} was acknowledged by {writers}, but the get used the responses of \

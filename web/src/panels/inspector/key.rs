@@ -1,7 +1,7 @@
 //! Details of a key: its position, its preference list, and its puts.
 
 use dynamo_core::Key;
-use dynamo_scene::replicas::merged;
+use dynamo_scene::Letters;
 use dynamo_scene::words::Tone;
 use dynamo_session::session::Select;
 use dynamo_session::shown::Shown;
@@ -27,13 +27,18 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, key: &Key) -> Html {
     let hash = (!shown.view.ring.is_key_placed(key)).then(|| format!("MD5 {:032x}", position.0));
     let list = shown.view.ring.preference(key, shown.view.founding.n());
     let puts: Vec<_> = shown.puts(key).collect();
-    let remark = match merged(&shown.view, key).siblings().len() {
+    let copies = shown.run.copies(&shown.view, key);
+    let remark = match Letters::of(&shown.view, Some(key)).versions(&copies.latest).len() {
+        0 if !copies.abandoned.is_empty() => "is stored only on a removed node".into(),
         0 => "is stored on no node".into(),
         1 => "has one current version".into(),
         count => format!("has {count} siblings"),
     };
     let replicas = list.primaries().iter().map(|id| {
         match shown.view.nodes.get(id).is_some_and(|node| node.is_up()) {
+            true if copies.lack(*id).is_some_and(|lack| !lack.is_on_its_way) => {
+                tile(dispatch, *id, "behind", Tone::Unknown)
+            }
             true => tile(dispatch, *id, say::common::UP, Tone::Good),
             false => tile(dispatch, *id, say::common::DOWN, Tone::Bad),
         }

@@ -1,11 +1,9 @@
 //! The three steps of the Merkle mode.
 
-use dynamo_core::{Config, Key, Knob};
-use dynamo_session::commands::merkle::{Experiment, MerkleStep};
-use dynamo_session::session::Action;
+use dynamo_core::Key;
+use dynamo_session::commands::merkle::{Experiment, MerkleStep, too_many_tokens};
+use dynamo_session::session::{Action, Input};
 use dynamo_session::shown::Shown;
-use dynamo_sim::Command;
-use dynamo_sim::script::Setting;
 
 use super::row;
 use crate::kit::fields::switch;
@@ -26,11 +24,14 @@ pub fn steps(shown: &Shown, key: &Key, dispatch: &Dispatch) -> Html {
     };
     let node = experiment.target.as_ref().map_or("one".into(), |pair| shown.view.name(pair.behind));
     let is_periodic = shown.view.settings.config.exchange_every.is_some();
-    let period = if is_periodic { None } else { Config::default().exchange_every };
-    let toggle = Action::in_turn(Command::Set(Setting::Knob(Knob::ExchangeEvery(period))));
+    let toggle = Action::InTurn(Input::Merkle(MerkleStep::Periodic));
+    let mut first = vec![button("Add keys", MerkleStep::AddKeys)];
+    if too_many_tokens(&shown.view).is_some() {
+        first.insert(0, button("Use 1 token", MerkleStep::OneToken));
+    }
     let step = |name: &str, controls: Vec<Html>| group(name, Html::default(), row(controls));
     Html::from_iter([
-        step("1 Store data", vec![button("Add keys", MerkleStep::AddKeys)]),
+        step("1 Store data", first),
         step(
             &format!("2 Let {node} fall behind"),
             vec![

@@ -18,7 +18,7 @@ use super::spokes::Spokes;
 use crate::layout::area::Area;
 use crate::node_class;
 use crate::overview::shares::{Shares, spread};
-use crate::overview::{Placement, Rebalance, Risk, State, share};
+use crate::overview::{Damage, Placement, Rebalance, Risk, State, share};
 use crate::phrases::members;
 use crate::phrases::overview::{counted, unit};
 use crate::pick::Pick;
@@ -221,6 +221,9 @@ pub(in crate::stage) fn paint_notes(
 ) {
     let (view, plan, inventory) = (scene.view, scene.plan, &placement.inventory);
     let (is_roomy, outage) = (plan.size.width > 500.0, placement.outage.as_ref());
+    if scene.is_brief && outage.is_some() {
+        return;
+    }
     let look = |state| Look {
         is_lane: spokes.are_ranges(),
         risk: outage.map(|_| Risk::Reduced),
@@ -243,7 +246,11 @@ pub(in crate::stage) fn paint_notes(
     let dots = inventory.spokes.iter().flat_map(|it| &it.dots);
     let mut counts = [0; State::Hint as usize + 1];
     for dot in dots.filter(|dot| outage.is_none_or(|it| it.reaches(dot.node))) {
-        counts[dot.state as usize] += 1;
+        match dot.state {
+            State::Hint => counts[State::Hint as usize] += 1,
+            State::Missing => counts[State::Missing as usize] += u32::from(dot.is_behind),
+            _ => counts[State::Stale as usize] += u32::from(dot.is_behind),
+        }
     }
     counts[State::Sibling as usize] = inventory.damage.conflicts;
     let mut lines = Vec::new();
@@ -258,7 +265,15 @@ pub(in crate::stage) fn paint_notes(
             }
             (State::Hint, count) => counted(count, "hint"),
             (State::Sibling, count) => counted(count, "conflict"),
-            (_, count) => format!("{count} {}", look::name(state)),
+            (_, count) => {
+                let Damage { stale, missing, .. } = inventory.damage;
+                let all = if state == State::Stale { stale } else { missing };
+                // The caption also counts the replicas that are crosses.
+                match outage.filter(|_| count < all) {
+                    Some(outage) => format!("{count} {} {}", look::name(state), outage.up()),
+                    None => format!("{count} {}", look::name(state)),
+                }
+            }
         };
         lines.push(Line::new(look::name(state), "note", text).marked(look(state)));
     }
@@ -282,7 +297,12 @@ pub(in crate::stage) fn paint_notes(
         }
         if outage.count(Risk::Full) > 0 {
             let full = Look { risk: Some(Risk::Full), ..look(State::Current) };
-            let copies = if n == 1 { "its only copy".into() } else { format!("all {n} copies") };
+            let copies = match (n, outage.counts_hints) {
+                (1, true) => "a replica or hint".into(),
+                (1, false) => "its only copy".into(),
+                (_, true) => format!("{n} replicas or hints"),
+                (_, false) => format!("all {n} copies"),
+            };
             lines.push(plain("full", &format!("{copies} {}", outage.up())).marked(full));
         }
         lines.push(key);

@@ -12,6 +12,7 @@ use super::arrows::Arrow;
 use crate::layout::area::Area;
 use crate::overview::{Belief, Hop, Reason, Rumour, Telling};
 use crate::phrases::length;
+use crate::phrases::members::standing;
 use crate::phrases::overview::news;
 use crate::shape::{Item, Shape};
 use crate::stage::messages::flight::part;
@@ -38,11 +39,23 @@ pub(in crate::stage) fn content(
     let note = |text: &str| Note::new("state", Style::Remark, text);
     let (class, note) = match rumour {
         Rumour::Nothing => ("", note("running")),
-        Rumour::Change(spread, tellings, _) => match tellings.iter().find(|it| it.node == node) {
+        _ if !rumour.includes(node)
+            && let Some(standing) = standing(scene.view, node) =>
+        {
+            (" unaware", note(standing).or(standing.trim_start_matches("has ")).or("–"))
+        }
+        Rumour::Change(_, tellings, _) => match tellings.iter().find(|it| it.node == node) {
             Some(Telling { from: None, .. }) => (" knows", note("started it").or("first")),
+            // A node that has left has no tile from which an arrow could start.
+            Some(Telling { from: Some(from), .. }) if !scene.view.nodes.contains_key(from) => {
+                let source = scene.view.name(*from);
+                (
+                    " knows",
+                    note(&format!("via {source} (left)")).or(format!("via {source}")).or("knows"),
+                )
+            }
             Some(_) => (" knows", note("knows")),
-            None if spread.uninformed.contains(&node) => (" unaware", note("not yet")),
-            None => (" unaware", note(dynamo_words::members::HAS_LEFT).or("left")),
+            None => (" unaware", note("not yet")),
         },
         Rumour::Health(about, _) if *about == node => (" subject", note("is running").or("up")),
         Rumour::Health(about, _) => {

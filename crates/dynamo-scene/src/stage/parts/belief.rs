@@ -8,11 +8,12 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::collections::Map;
-use dynamo_core::{Change, Endpoint, Key, NodeId, RequestId, Versions};
+use dynamo_core::{Change, Endpoint, Key, NodeId, RequestId};
 use dynamo_sim::View;
 use dynamo_sim::view::NodeView;
 use dynamo_words as say;
 
+use crate::condition::Copies;
 use crate::phrases::{Names, members};
 
 #[allow(deprecated, reason = "released paths")]
@@ -86,7 +87,7 @@ pub fn differences(view: &View, eyes: NodeId, focus: Option<&Key>) -> Vec<Differ
         }
     }
     if let Some(key) = focus.filter(|key| view.primaries(key).contains(&eyes)) {
-        let missing = missing(view, own, key);
+        let missing = Copies::of(view, key).lack(eyes).map(|lack| lack.puts).unwrap_or_default();
         if !missing.is_empty() {
             all.push(Difference::Lacks(missing));
         }
@@ -95,17 +96,6 @@ pub fn differences(view: &View, eyes: NodeId, focus: Option<&Key>) -> Vec<Differ
         all.push(Difference::Cut);
     }
     all
-}
-
-/// The versions that stand when all disks are taken together and that a node does not hold.
-fn missing(view: &View, own: &NodeView, key: &Key) -> Vec<RequestId> {
-    let mut all = Versions::default();
-    for node in view.nodes.values() {
-        let held = node.disk.iter().filter(|(slot, _)| slot.key == *key);
-        held.for_each(|(_, versions)| all.merge(versions));
-    }
-    let has = |put| own.replica(key).is_some_and(|held| held.dot_of(put).is_some());
-    all.siblings().map(|(_, sibling)| sibling.request).filter(|put| !has(*put)).collect()
 }
 
 /// The world as a node believes it to be.

@@ -60,6 +60,13 @@ pub(in crate::stage) struct Scene<'a> {
     pub has_shortcuts: bool,
     /// Whether clients and puts show their contexts.
     pub has_contexts: bool,
+    /// Whether its words can be pressed, as on the page.
+    pub has_links: bool,
+    /// Whether it offers one token for each node, if it has no room for values.
+    pub offers_one_token: bool,
+    /// Whether an outage has only its headline, because a chart and a view say the rest.
+    pub is_brief: bool,
+
     /// What All keys or Gossip is drawn from.
     pub overview: Option<Overview<'a>>,
     /// The quorums that an explanation outlines.
@@ -107,6 +114,9 @@ impl<'a> Scene<'a> {
             has_only_power: false,
             has_shortcuts: false,
             has_contexts: false,
+            has_links: false,
+            offers_one_token: false,
+            is_brief: false,
             overview: None,
             quorums: None,
             wait: None,

@@ -38,6 +38,11 @@ pub(in crate::stage) fn drawn(view: &View) -> impl Iterator<Item = &Key> {
     placed.chain(view.minted.keys().filter(|key| !view.ring.is_key_placed(key))).take(MOST)
 }
 
+/// The angle at which a key is drawn, unless a tile covers it.
+fn angle(scene: &Scene<'_>, key: &Key) -> f64 {
+    scene.plan.emphasis.drawn(angle_of(scene.view.ring.position(key)))
+}
+
 fn dot(plan: &Plan, angle: f64) -> Point {
     // The middle of a coloured range is for its owner's name.
     plan.polar(angle, plan.band + if plan.form == Form::Virtual { plan.half } else { 0.0 })
@@ -60,7 +65,7 @@ fn mark(view: &View, key: &Key, class: &str, shape: Shape) -> Item {
 pub(in crate::stage) fn paint_dots(scene: &Scene<'_>, items: &mut Vec<Item>) {
     let named = named(scene);
     for key in drawn(scene.view).filter(|key| scene.focus != Some(key) && !named.contains(key)) {
-        let at = dot(scene.plan, angle_of(scene.view.ring.position(key)));
+        let at = dot(scene.plan, angle(scene, key));
         items.push(mark(scene.view, key, "key-mark other", Shape::Circle { at, radius: 3.0 }));
     }
 }
@@ -119,7 +124,7 @@ pub(in crate::stage) fn paint_marker(
     items: &mut Vec<Item>,
 ) -> Area {
     let (Some(key), plan) = (scene.focus, scene.plan) else { return Area::default() };
-    let exact = angle_of(scene.view.ring.position(key));
+    let exact = angle(scene, key);
     let (angle, radius) = uncovered(plan, exact, &|area| room.is_free(area));
     let area = Area::new(plan.polar(angle, radius), MARKER);
     room.reserve(area.grown(2.0));
@@ -185,7 +190,7 @@ pub(in crate::stage) fn paint_labels(
     covered.push(Area::new(marker, DOT));
     let mut areas = Vec::new();
     for key in named(scene) {
-        let exact = angle_of(view.ring.position(key));
+        let exact = angle(scene, key);
         let is_free = |area: &Area| covered.iter().all(|other| !other.overlaps(&area.grown(2.0)));
         let (angle, radius) = uncovered(plan, exact, &is_free);
         let at =

@@ -9,28 +9,27 @@ use dynamo_sim::view::NodeView;
 
 use super::content::{Note, Style};
 use super::tile::Tile;
+use crate::condition::{Copies, NodeFault};
 use crate::layout::detail::Detail;
-use crate::replicas;
 use crate::shape::Item;
 use crate::stage::parts::room::{Room, beside};
 use crate::stage::parts::scene::Scene;
 use crate::stage::parts::text::{SMALLEST, centred, text_width};
 
 /// Marks a primary that lacks a sibling which nothing is about to bring. Its own versions are
-/// current, so none of its chips says "old".
+/// current, so none of its chips says "old". A partition or a hint already shows why it lacks one.
 pub(super) fn missing_sibling(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Option<Note> {
     let (view, key) = (scene.view, scene.focus?);
     let own = state.replica(key).filter(|own| !own.includes(&scene.latest))?;
     let is_current = own.siblings().all(|(_, it)| scene.latest.dot_of(it.request).is_some());
-    let is_hinted =
-        |other: &NodeView| replicas::stored(other, key).any(|(owner, _)| owner == Some(node));
+    let copies = Copies::of(view, key);
+    let lack = copies.lack(node).filter(|lack| !lack.is_on_its_way)?;
+    // The mark would otherwise flicker while a request plays.
     let is_settled = reach::are_all_open(&view.links)
         && view.under_way.is_empty()
         && view.flights.values().all(|flight| flight.message.key() != Some(key))
-        && state.disk_queue.is_empty()
-        && !view.nodes.values().any(|other| is_hinted(other));
-    let puts = scene.latest.siblings().map(|(_, sibling)| sibling.request);
-    let missing = scene.letters.numbers(puts.filter(|put| own.dot_of(*put).is_none()));
+        && copies.hint_for(node).is_none();
+    let missing = scene.letters.numbers(lack.puts.into_iter());
     (state.is_up() && is_current && is_settled && !scene.is_fast && !missing.is_empty()).then(
         || {
             Note::new("lacks", Style::Warning, format!("lacks {}", scene.spelled(&missing)))
@@ -41,14 +40,13 @@ pub(super) fn missing_sibling(scene: &Scene<'_>, node: NodeId, state: &NodeView)
 
 /// The one word for the worst fault of a machine.
 pub(super) fn word(state: &NodeView) -> Option<&'static str> {
-    let machine = &state.machine;
     let all = [
-        (machine.paused, "paused"),
-        (machine.slow > 1, "slow"),
-        (machine.full, "full"),
-        (!machine.clock.is_right(), "skew"),
+        (NodeFault::Paused, "paused"),
+        (NodeFault::Slow, "slow"),
+        (NodeFault::Full, "full"),
+        (NodeFault::Skewed, "skew"),
     ];
-    all.into_iter().find_map(|(applies, word)| applies.then_some(word))
+    all.into_iter().find_map(|(fault, word)| fault.is_on(state).then_some(word))
 }
 
 /// Writes that word beside each node whose tile has no line for it. The tiles begin with the nodes.

@@ -113,11 +113,12 @@ fn content(scene: &Scene<'_>, node: NodeId, state: &NodeView, is_coordinator: bo
     tile.notes.extend(other_keys(scene, node, state));
     let flag = |is: bool, class| if is { class } else { "" };
     tile.class = format!(
-        "node {}{}{}{}{}",
+        "node {}{}{}{}{}{}",
         if state.is_up() { "up" } else { "down" },
         flag(is_primary, " primary"),
         flag(scene.view.ring.member(node).is_none(), " outside"),
-        flag(has_holder && !scene.plan.detail.has_body(), " hinted"),
+        flag(has_holder && !scene.plan.detail_of(node).has_body(), " hinted"),
+        flag(scene.plan.emphasis.is_dot(node), " speck"),
         scene.mark(&tile.pick)
     );
     tile

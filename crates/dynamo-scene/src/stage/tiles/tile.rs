@@ -83,7 +83,11 @@ impl Tile {
         let detail = self.detail;
         self.room = room;
         self.width = self.widest().min(room.width).max(detail.size().0);
-        self.area = Area::new(room.at, (self.width, room.height));
+        self.area = if detail == Detail::Dot {
+            room
+        } else {
+            Area::new(room.at, (self.width, room.height))
+        };
         if !detail.has_body() || self.content.is_card {
             self.notes = (0..self.content.notes.len().min(detail.has_body().into())).collect();
             return;
@@ -193,7 +197,7 @@ impl Tile {
     }
 
     pub fn has_long_value(&self) -> bool {
-        self.widest() > self.detail.size().0 + 4.0
+        self.detail.has_values() && self.widest() > self.detail.size().0 + 4.0
     }
 
     /// Whether more room would let it show more.

@@ -11,12 +11,14 @@ use dynamo_sim::{EventId, Trace, TraceEvent, View};
 use crate::steps::narrator::version;
 use crate::steps::passages::causes;
 
+/// Reading more records than this would delay the explanation.
+const MOST_READ: usize = 20_000;
+
 /// A sentence about the first node that returned a put's version to a get.
-pub fn sentence(trace: &Trace, view: &View, get: RequestId, put: RequestId) -> Option<String> {
-    let account = Account::of(trace, view, get)?;
+pub fn sentence(trace: &Trace, view: &View, account: &Account, put: RequestId) -> Option<String> {
     let mut responders = account.success()?.responders().into_iter();
     let node = responders.find(|contact| contact.returned.contains(&put))?.replica.node;
-    let write = first_write(trace, view, node, put)?;
+    let write = first_write(trace, view, node, put, account.ended.as_ref()?.0)?;
     let means = causes(trace, write).find_map(|(_, cause)| match cause.event {
         TraceEvent::Noted { fact: Fact::ReadRepair { .. }, .. } => Some(Some("by read repair")),
         TraceEvent::MessageArrived { sent } => {
@@ -25,14 +27,21 @@ pub fn sentence(trace: &Trace, view: &View, get: RequestId, put: RequestId) -> O
         _ => None,
     })??;
     let version = version(view, &account.started.key, put);
-    Some(format!("{} had received {version} {means}.", view.name(node)))
+    Some(format!("{} had received {version} {means}", view.name(node)))
 }
 
 /// The disk operation that brought a version to a node, or brought it back after a disk fault.
-fn first_write(trace: &Trace, view: &View, to: NodeId, put: RequestId) -> Option<EventId> {
+fn first_write(
+    trace: &Trace,
+    view: &View,
+    to: NodeId,
+    put: RequestId,
+    before: EventId,
+) -> Option<EventId> {
     let (mut write, mut may_lack_it) = (None, true);
     let start = view.requests.get(&put)?.event.0 as usize;
-    trace.show(start, trace.count_until(view.moment), |_, record| match &record.event {
+    let end = Some(before.0 as usize).filter(|end| *end < start + MOST_READ)?;
+    trace.show(start, end, |_, record| match &record.event {
         TraceEvent::DiskChanged { node, .. } if *node == to => may_lack_it = true,
         TraceEvent::DiskCompleted {
             node,

@@ -1,11 +1,9 @@
-//! The explanation of a get that finds or misses an unconfirmed put, which has no quorum to overlap.
+//! The explanation of a get that misses an unconfirmed put, which has no quorum to overlap.
 
 use alloc::format;
-use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_check::audit::{Anomaly, Flag};
-use dynamo_core::RequestId;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Run, View};
 
@@ -13,27 +11,6 @@ use super::Reason;
 use crate::phrases::Names;
 use crate::stage::counted;
 use crate::steps::narrator::{nodes, version};
-
-/// The title and the caption of the get, unless the put is confirmed.
-pub(super) fn result(
-    view: &View,
-    put: RequestId,
-    flag: Option<&Flag>,
-) -> Option<(&'static str, String)> {
-    let state = view.requests.get(&put)?;
-    let name = version(view, &state.started.key, put);
-    match (flag.map(|it| it.anomaly), &state.ended) {
-        (Some(Anomaly::WentBack), _) => Some((
-            "The read went back",
-            format!("This get misses {name}, which an earlier one returned."),
-        )),
-        (Some(_), _) | (_, Some((_, Ended::Stored, _))) => None,
-        _ => Some((
-            "The get found an unconfirmed put",
-            format!("{name} is not confirmed, but a replica returns what it has."),
-        )),
-    }
-}
 
 /// What comes before a read that went back: the put, if it has timed out, and the get that found it.
 pub(super) fn steps(run: &Run, view: &View, flag: &Flag) -> Vec<Reason> {

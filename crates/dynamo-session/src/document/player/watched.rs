@@ -2,11 +2,13 @@
 
 use dynamo_core::{ClientId, Duration, Key};
 use dynamo_scene::Pick;
+use dynamo_sim::Moment;
 use dynamo_sim::rate::Rate;
 use dynamo_sim::script::Workload;
 
 use crate::selection::tab::Tab;
 use crate::selection::{Mode, Selection};
+use crate::trace::shared::Viewer;
 
 /// The part of the selection on which a schedule depends.
 #[derive(Clone, Debug, PartialEq)]
@@ -20,19 +22,25 @@ pub(crate) struct Watched {
     pub(super) pick: Option<Pick>,
     /// The client whose reach All keys shows.
     pub(super) client: Option<ClientId>,
+    /// When Gossip was chosen.
+    pub(super) entered: Moment,
 }
 
 impl Watched {
-    /// In a prepared run, the Merkle view follows the focused key.
-    pub fn of(selection: &Selection, is_prepared: bool) -> Watched {
+    pub fn of(selection: &Selection) -> Watched {
         let (mode, has_trees) = (selection.mode, selection.view == Some(Tab::Merkle));
         Watched {
             mode,
             has_trees,
-            key: selection.focus.clone().filter(|_| has_trees && is_prepared),
+            key: selection.focus.clone().filter(|_| has_trees),
             pick: selection.pick.clone().filter(|_| mode == Mode::Gossip),
             client: selection.client.filter(|_| mode == Mode::Keys),
+            entered: if mode == Mode::Gossip { selection.entered } else { Moment::default() },
         }
+    }
+
+    pub(super) fn viewer(&self) -> Viewer {
+        Viewer { client: self.client, entered: self.entered }
     }
 
     /// Whether it is One key, where every step has its messages and captions.

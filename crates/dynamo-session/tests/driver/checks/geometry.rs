@@ -110,7 +110,8 @@ pub fn faults(sight: &Sight, picture: &Picture) -> Vec<String> {
         let is_own = |tile: &Item| own.as_ref().is_some_and(|it| it.contains(&name(tile)));
         // The wings of a head may touch the tile that it points at.
         for tile in tiles.iter().filter(|it| !(is_own(it) && has(arrow, "head"))) {
-            if points.iter().any(|at| outside(tile, *at) < 0.0) {
+            // A row of dots has no gap for an arrow.
+            if !has(tile, "speck") && points.iter().any(|at| outside(tile, *at) < 0.0) {
                 fault(arrow, "passes under", &tile.id);
             }
         }

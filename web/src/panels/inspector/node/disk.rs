@@ -1,7 +1,6 @@
 //! What a node stores: the key in focus first, then its hints and its other keys.
 
 use dynamo_core::{EngineKind, NodeId, Slot, Store, Versions};
-use dynamo_scene::eyes::{Difference, differences};
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::phrase::{Detail, Phrase};
 use dynamo_sim::Command;
@@ -74,10 +73,8 @@ pub fn rows(
 
 /// The current versions of the key in focus that a primary replica does not have.
 fn lacking(shown: &Shown, id: NodeId) -> Option<Html> {
-    let key = shown.focus.as_ref()?;
-    differences(&shown.view, id, Some(key)).iter().find_map(|difference| {
-        let Difference::Lacks(puts) = difference else { return None };
-        let text = Phrase::new("It lacks ").puts(shown, key, puts, Detail::Value);
-        Some(layout::discrepancy(phrase(&text)))
-    })
+    let key = shown.focus.as_ref().filter(|key| shown.view.primaries(key).contains(&id))?;
+    let lack = shown.run.copies(&shown.view, key).lack(id).filter(|lack| !lack.puts.is_empty())?;
+    let text = Phrase::new("It lacks ").puts(shown, key, &lack.puts, Detail::Value);
+    Some(layout::discrepancy(phrase(&text)))
 }

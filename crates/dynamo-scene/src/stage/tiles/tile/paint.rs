@@ -21,7 +21,7 @@ impl Tile {
             return card::paint_frame(&self.content, self.detail, self.area, items);
         }
         let (Content { id, class, title, pick, tint, .. }, area) = (&self.content, self.area);
-        let round = if self.content.is_client() { 2.0 } else { 0.0 };
+        let round = if self.content.is_client() || self.detail == Detail::Dot { 2.0 } else { 0.0 };
         let corner = (self.detail.corner() + round).min(area.height / 2.0);
         // Without room for chips, the first version colours the whole tile.
         let chips = self

@@ -130,7 +130,7 @@ fn text(showing: &Showing<'_>, view: &View, record: Option<EventId>) -> Option<S
         watched.mode,
         view,
         watched.pick.as_ref(),
-        watched.client,
+        watched.viewer(),
         record,
         None,
     )

@@ -1,7 +1,7 @@
 //! Where captions appear, and what they describe.
 
 use dynamo_core::Duration;
-use dynamo_scene::steps::{Kind, Plot, Steps};
+use dynamo_scene::steps::{End, Kind, Plot, Steps};
 use dynamo_sim::{EventId, Moment};
 
 use super::Showing;
@@ -64,7 +64,9 @@ pub fn of<'a>(showing: &Showing<'_>, highlights: &'a [Highlight]) -> Vec<Entry<'
 /// Whether the ring beside the Merkle view draws a cue. The searches are left to that view.
 fn is_drawn(showing: &Showing<'_>, record: Option<EventId>) -> bool {
     let steps = &showing.runs[0].index().steps;
+    let ending = record.and_then(|record| steps.ending(record));
     showing.watched.mode == Mode::Key
+        && !ending.is_some_and(|ending| matches!(ending.end, End::Repaired { .. }))
         && record.and_then(|record| steps.step_of(record)).is_none_or(|step| match step.kind {
             Kind::Comparison => false,
             Kind::Repair => !showing.is_action && Some(step.record) == record,

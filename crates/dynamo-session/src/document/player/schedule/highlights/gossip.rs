@@ -23,10 +23,11 @@ pub fn hops(showing: &Showing<'_>, run: &SharedRun) -> Vec<Highlight> {
     for (earlier, hop) in in_order.into_iter().enumerate() {
         cursor.seek(&run.get(), hop.start.max(showing.start));
         let view = cursor.view();
-        let tellings = match run.rumour(view, showing.watched.pick.as_ref()) {
-            Rumour::Change(_, tellings, drawn) if drawn.contains(&hop) => tellings,
-            _ => continue,
-        };
+        let tellings =
+            match run.rumour(view, showing.watched.pick.as_ref(), showing.watched.entered) {
+                Rumour::Change(_, tellings, drawn) if drawn.contains(&hop) => tellings,
+                _ => continue,
+            };
         let feature = if hop.is_lost { Feature::LostHop } else { Feature::Hop };
         if earlier >= MOST_NAMED {
             all.push(Highlight::new(hop.start, hop.end.time, feature, Hop::MANY.into()));
@@ -59,7 +60,8 @@ pub fn evidence(showing: &Showing<'_>, run: &SharedRun, flights: &[Flight]) -> V
     let highlight = |flight: &Flight| {
         let about = index.chronicle.evidence_about(flight.id)?;
         cursor.seek(&played, flight.start);
-        let rumour = run.rumour(cursor.view(), showing.watched.pick.as_ref());
+        let rumour =
+            run.rumour(cursor.view(), showing.watched.pick.as_ref(), showing.watched.entered);
         if !matches!(rumour, Rumour::Health(subject, _) if subject == about) {
             return None;
         }

@@ -45,7 +45,7 @@ pub fn writes(showing: &Showing<'_>, run: &SharedRun, flights: &[Flight]) -> Vec
             }
             (_, Subject::Request(_)) => {
                 let replicas =
-                    run.caption_in(Mode::Keys, view, None, showing.watched.client, None, None)?;
+                    run.caption_in(Mode::Keys, view, None, showing.watched.viewer(), None, None)?;
                 captioned(Feature::Write, &replicas)
             }
             _ => {

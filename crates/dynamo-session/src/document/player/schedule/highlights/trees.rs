@@ -2,7 +2,6 @@
 //! are not drawn.
 
 use dynamo_core::{Message, MessageKind, Subject, TaskKind};
-use dynamo_scene::exchange::Exchange;
 use dynamo_scene::steps::Repair;
 use dynamo_scene::words::Names;
 
@@ -26,7 +25,10 @@ pub fn levels(showing: &Showing<'_>, run: &SharedRun, flights: &[Flight]) -> Vec
     });
     let mut all = Vec::new();
     for searches in repairs.take_while(|searches| searches[0].moment <= showing.end) {
-        let Some((search, exchange)) = drawn(showing, run, searches) else { continue };
+        let Some(search) = run.drawn_search(searches, showing.watched.key.as_ref()) else {
+            continue;
+        };
+        let Some(exchange) = run.exchange(&search) else { continue };
         let [asker, peer] = search.nodes.map(|node| names.node(node));
         let mut has_key = false;
         for sent in &exchange.sent {
@@ -44,22 +46,4 @@ pub fn levels(showing: &Showing<'_>, run: &SharedRun, flights: &[Flight]) -> Vec
         }
     }
     all
-}
-
-/// The search that repairs the watched key, or else the first.
-fn drawn(
-    showing: &Showing<'_>,
-    run: &SharedRun,
-    searches: &[Repair],
-) -> Option<(Repair, Exchange)> {
-    let played = run.get();
-    let mut all = searches.iter().filter_map(|search| Some((*search, run.exchange(search)?)));
-    let preferred = showing.watched.key.as_ref().and_then(|key| {
-        all.clone().find(|(_, exchange)| {
-            let mut messages =
-                exchange.sent.iter().filter_map(|sent| played.trace().message(sent.event));
-            messages.any(|(_, message)| message.key() == Some(key))
-        })
-    });
-    preferred.or_else(|| all.next())
 }

@@ -1,15 +1,17 @@
 //! The tombstones that have been garbage-collected, which no later view shows.
 
+use alloc::vec::Vec;
+
 use dynamo_core::storage::Removal;
 use dynamo_core::{Key, Operation, Outcome, Versions};
-use dynamo_sim::{EventId, Record, Trace, TraceEvent};
+use dynamo_sim::{EventId, Moment, Record, Trace, TraceEvent};
 
 #[derive(Clone, Debug)]
 struct Tombstone {
     key: Key,
     versions: Versions,
-    /// The record in which the first replica erased it.
-    collected: Option<EventId>,
+    /// The record in which the first replica erased it, and its moment.
+    collected: Option<(EventId, Moment)>,
 }
 
 /// The tombstones of a run, ordered by key.
@@ -17,7 +19,7 @@ struct Tombstone {
 pub struct Tombstones(Vec<Tombstone>);
 
 impl Tombstones {
-    pub(super) fn see(&mut self, trace: &Trace, id: EventId, record: &Record) {
+    pub(crate) fn see(&mut self, trace: &Trace, id: EventId, record: &Record) {
         let TraceEvent::DiskCompleted { asked, outcome, .. } = &record.event else { return };
         match outcome {
             Outcome::Updated { versions, .. } | Outcome::Merged { versions, .. }
@@ -38,7 +40,7 @@ impl Tombstones {
                         if tombstone.collected.is_none()
                             && tombstone.versions.fingerprint() == *expected
                         {
-                            tombstone.collected = Some(id);
+                            tombstone.collected = Some((id, record.moment));
                         }
                     }
                 }
@@ -55,12 +57,19 @@ impl Tombstones {
         }
     }
 
-    fn range(&self, key: &Key) -> std::ops::Range<usize> {
+    fn range(&self, key: &Key) -> core::ops::Range<usize> {
         self.0.partition_point(|it| it.key < *key)..self.0.partition_point(|it| it.key <= *key)
     }
 
-    /// The collected tombstones of a key, each with the record that erased it.
-    pub fn collected(&self, key: &Key) -> impl Iterator<Item = (EventId, &Versions)> {
-        self.0[self.range(key)].iter().filter_map(|it| Some((it.collected?, &it.versions)))
+    /// The tombstones of a key that are collected by a moment, each with the record that erased it.
+    pub(super) fn collected(
+        &self,
+        key: &Key,
+        now: Moment,
+    ) -> impl Iterator<Item = (EventId, &Versions)> {
+        self.0[self.range(key)].iter().filter_map(move |tombstone| {
+            let (record, moment) = tombstone.collected?;
+            (moment <= now).then_some((record, &tombstone.versions))
+        })
     }
 }

@@ -1,0 +1,304 @@
+//! The steps that a put and a get have in common.
+
+use dynamo_core::MessageKind::{GetReply, PutReply};
+use dynamo_core::{NodeId, Strictness};
+use dynamo_scene::words::shortened;
+use dynamo_sim::account::{Attempt, Claim, Contact, End, Forwarding, Halt, Obstacle, Skip};
+use dynamo_sim::trace::{Loss, timeouts};
+
+use super::{Highlight, Line, State, Step, Writer};
+
+/// The characters of a key that fit beside its replicas.
+const KEY_SHOWN: usize = 20;
+
+impl Writer<'_> {
+    pub(super) fn hash(&self) -> Step {
+        let count = self.primaries.len();
+        let mut step = self.step(
+            &format!("Hash the key to N = {count} replica{}", plural(count)),
+            "From the key’s hash, walk clockwise to get its preference list.",
+        );
+        let key = shortened(self.account.started.key.as_str(), KEY_SHOWN);
+        step.say("{} → {}", &[Line::text(&key), self.nodes(&self.primaries, "")]);
+        Step { state: State::Done, record: Some(self.account.began), ..step }
+    }
+
+    /// How the request reached its coordinator. `rest` continues the line that names that.
+    pub(super) fn coordinate(&self, mut step: Step, rest: Line) -> Step {
+        self.approach(&mut step);
+        let Some(attempt) = self.attempt else {
+            for claim in self.failure.iter().filter(|claim| **claim == Claim::NoRing) {
+                self.note(&mut step, claim);
+            }
+            let state = if self.result().is_some() { State::Failed } else { State::Open };
+            return Step { state, record: self.result(), ..step };
+        };
+        let (mut others, mut seen) = (Line::default(), vec![attempt.coordinator]);
+        for other in &self.account.attempts {
+            if !seen.contains(&other.coordinator) {
+                seen.push(other.coordinator);
+                others.push(self.endpoint(other.coordinator));
+            }
+        }
+        let coordinator = self.endpoint(attempt.coordinator);
+        (step.state, step.record) = (State::Done, Some(attempt.began));
+        if let (Some((_, End::Rejected(_))), []) = (attempt.end, &attempt.contacts[..]) {
+            step.state = State::Failed;
+            step.say("{} rejected it without asking a replica", &[coordinator]);
+            let mut avoided = self.primaries.clone();
+            for claim in &self.failure {
+                if let Claim::Skipped { node, .. } = claim
+                    && !avoided.contains(node)
+                {
+                    avoided.push(*node);
+                }
+            }
+            // A node that has only failed to coordinate may well be healthy.
+            avoided.retain(|node| {
+                !matches!(self.absence(*node), None | Some(Claim::Skipped { why: Skip::Tried, .. }))
+            });
+            self.roll_call(&mut step, "It had given up on {}", &avoided);
+        } else {
+            step.say("{} got it{}", &[coordinator, rest]);
+        }
+        if !others.is_empty() {
+            step.say("{} also tried to coordinate", &[others]);
+        }
+        step
+    }
+
+    /// The forwards and retries in one line, followed by what else made them necessary.
+    fn approach(&self, step: &mut Step) {
+        let statements = self.account.approach(self.trace, self.view);
+        let claims = || statements.iter().map(|statement| &statement.claim);
+        let target = |to: NodeId| {
+            let fault = claims().find(|it| matches!(it, Claim::Faulty { node, .. } if *node == to));
+            self.troubled(to, "", fault)
+        };
+        let (mut line, mut retries) = (Line::default(), 0);
+        for claim in claims() {
+            match *claim {
+                Claim::Retried { .. } => retries += 1,
+                Claim::Forwarded { to, .. } if !line.is_empty() => {
+                    line.add(", then {}", &[target(to)]);
+                }
+                Claim::Forwarded { by, to, why } => {
+                    let template = match why {
+                        Forwarding::NoReplica => "{} is no replica: it forwarded to {}",
+                        Forwarding::NoMember => "{} is not on the ring: it forwarded to {}",
+                        Forwarding::First => "{} forwarded to the first replica, {}",
+                        Forwarding::Fastest => "{} forwarded to the fastest replica, {}",
+                        _ => "{} forwarded to {}",
+                    };
+                    line.add(template, &[self.node(by, ""), target(to)]);
+                    if why == Forwarding::DiskFull {
+                        self.note(step, &Claim::Halted { node: by, why: Halt::DiskFull });
+                    }
+                }
+                _ => {}
+            }
+        }
+        if !line.is_empty() {
+            step.lines.push(line);
+        }
+        claims().filter(|claim| claim.is_cause()).for_each(|claim| self.note(step, claim));
+        let client = self.account.started.request.client;
+        match retries {
+            0 => {}
+            1 => step.say(&format!("{client} retried"), &[]),
+            _ => step.say(&format!("{client} retried {retries} times"), &[]),
+        }
+    }
+
+    pub(super) fn absence(&self, node: NodeId) -> Option<Claim> {
+        use Obstacle::{Down, Lost, Paused};
+        let attempt = self.attempt?;
+        match self.account.absence(self.trace, self.view, attempt, node)?.claim {
+            // The node did respond, and it was the coordinator that had stopped.
+            Claim::Undelivered { to, why: Down | Lost(Loss::ReceiverDown) | Paused, .. }
+                if to == attempt.coordinator =>
+            {
+                None
+            }
+            claim => Some(claim),
+        }
+    }
+
+    /// A line with some nodes, if there are any, and the reason for each that was absent.
+    fn roll_call(&self, step: &mut Step, template: &str, nodes: &[NodeId]) {
+        let (mut line, mut troubles) = (Line::default(), Vec::new());
+        for &node in nodes {
+            let owner = self.attempt.and_then(|attempt| attempt.contact(node)?.replica.hint());
+            let remark = owner.map(|owner| format!(" for {}", self.view.name(owner)));
+            let trouble = self.absence(node);
+            line.push(self.troubled(node, &remark.unwrap_or_default(), trouble.as_ref()));
+            troubles.extend(trouble);
+        }
+        if !line.is_empty() {
+            step.say(template, &[line]);
+        }
+        for trouble in troubles {
+            // The line has said that the coordinator had given up on the node.
+            if !matches!(trouble, Claim::Skipped { why: Skip::Suspected | Skip::Tried, .. }) {
+                self.note(step, &trouble);
+            }
+        }
+    }
+
+    /// Names the other primaries. Returns whether a message has gone to any of them.
+    pub(super) fn ask(&self, step: &mut Step, attempt: &Attempt, template: &str) -> bool {
+        let primaries = attempt.contacts.iter().filter(|contact| contact.replica.hint().is_none());
+        let mut asked = ids(&primaries.collect::<Vec<_>>());
+        asked.retain(|node| self.account.delivery(attempt, *node).is_some());
+        let mut skipped = self.primaries.clone();
+        skipped.retain(|node| attempt.contact(*node).is_none());
+        self.roll_call(step, template, &asked);
+        self.roll_call(step, "It had given up on {}", &skipped);
+        self.show_deliveries(step, attempt, &asked);
+        !asked.is_empty()
+    }
+
+    /// Chooses the picture in which these nodes have got it. If possible, that is before
+    /// the verdict, which has a step of its own.
+    fn show_deliveries(&self, step: &mut Step, attempt: &Attempt, nodes: &[NodeId]) {
+        let records = || nodes.iter().filter_map(|node| self.account.delivery(attempt, *node));
+        let early = records().filter(|id| attempt.end.is_none_or(|(end, _)| *id < end)).max();
+        step.record = early.or(records().max()).or(step.record);
+    }
+
+    pub(super) fn fallbacks(&self, rule: &'static str) -> Step {
+        let strictness = self.account.started.strictness;
+        let kind = if strictness == Strictness::Local { "Local" } else { "Sloppy" };
+        let mut step = self.step(&format!("{kind} quorum: use fallbacks"), rule);
+        if strictness == Strictness::Strict {
+            return step.ending(State::Skipped, "Skipped: this quorum is strict");
+        } else if !self.view.settings.config.hinted_handoff {
+            return step.ending(State::Skipped, "Skipped: hinted handoff is off");
+        }
+        let Some(attempt) = self.attempt else { return step };
+        let chosen: Vec<&Contact> =
+            attempt.contacts.iter().filter(|contact| contact.replica.hint().is_some()).collect();
+        let restriction = self.account.ruled_out(self.trace, self.view, attempt);
+        if let Some(first) = chosen.first() {
+            let template = match attempt.end {
+                Some((end, End::Met)) if end < first.asked => "{} after the success",
+                _ if attempt.contact(first.replica.place()).is_some_and(|it| it.has_timed_out) => {
+                    "{} after a timeout"
+                }
+                _ => "{}",
+            };
+            step.record = Some(first.asked);
+            self.roll_call(&mut step, template, &ids(&chosen));
+            self.show_deliveries(&mut step, attempt, &ids(&chosen));
+        } else if self.primaries.iter().all(|node| has_responded(attempt, *node)) {
+            return step.ending(State::Skipped, "Not needed: every replica responded");
+        } else if self.account.is_get() && self.account.success().is_some() {
+            return step.ending(State::Skipped, "Not needed: enough replicas responded");
+        } else if self.primaries.iter().all(|node| self.absence(*node).is_none()) {
+            return step;
+        }
+        let has_served = |contact: &&Contact| {
+            contact.response.is_some()
+                || self.account.stored(attempt, contact.replica.node).is_some()
+        };
+        if chosen.iter().any(has_served) {
+            step.state = State::Done;
+        } else if step.state != State::Open || restriction.is_some() {
+            step.state = State::Failed;
+        }
+        if let Some(restriction) = restriction {
+            self.note(&mut step, &restriction.claim);
+        } else if step.state == State::Failed && chosen.is_empty() {
+            step.say("It reached no fallback", &[]);
+        }
+        step
+    }
+
+    /// The responses that counted, and the others. `response` shows one, given whether it counted.
+    pub(super) fn quorum(&self, mut step: Step, response: &dyn Fn(&Contact, bool) -> Line) -> Step {
+        (step.record, step.highlight) = (self.result(), Highlight::Quorums);
+        step.state = match &self.account.ended {
+            None => State::Open,
+            Some(_) if self.has_failed() => State::Failed,
+            Some(_) => State::Done,
+        };
+        match self.account.started.strictness {
+            Strictness::Primaries(count) => step.title += &format!(", {count} from primaries"),
+            Strictness::Local => step.title += " from its zone",
+            Strictness::Sloppy | Strictness::Strict => {}
+        }
+        if let Some(attempt) = self.attempt {
+            self.count(&mut step, attempt, response);
+        }
+        for claim in &self.failure {
+            if matches!(
+                claim,
+                Claim::Uncounted { .. }
+                    | Claim::TooFewReplicas { .. }
+                    | Claim::Halted { why: Halt::Crashed | Halt::Paused | Halt::Fenced, .. }
+                    | Claim::Undelivered { kind: GetReply | PutReply, .. }
+                    | Claim::Altered { .. }
+                    | Claim::Stored { .. }
+                    | Claim::Unsure(_)
+                    | Claim::GaveUp(_)
+            ) {
+                self.note(&mut step, claim);
+            } else if let Claim::Faulty { node, .. } = claim
+                && !self.was_said(claim)
+            {
+                // Only another coordinator has run into this fault.
+                step.say("Missing: {}", &[self.troubled(*node, "", Some(claim))]);
+            }
+        }
+        if self.has_failed() {
+            let (settings, began) = (&self.view.settings, self.account.began);
+            for warning in timeouts::request_warnings(settings, self.trace, began) {
+                step.lines.push(Line::text(&warning));
+            }
+        }
+        step
+    }
+
+    fn count(&self, step: &mut Step, attempt: &Attempt, response: &dyn Fn(&Contact, bool) -> Line) {
+        let (quorum, mut line) = (self.account.quorum(attempt), Line::default());
+        if let Some(rings) = self.account.rings(attempt) {
+            step.title += " on each ring";
+            for ring in rings {
+                let mut line = Line::text(if ring.is_new { "New ring:" } else { "Old ring:" });
+                line.push(self.nodes(&ring.counted, " ✓"));
+                if !ring.missing.is_empty() {
+                    line.add(" without {}", &[self.nodes(&ring.missing, "")]);
+                }
+                step.lines.push(line);
+            }
+        } else {
+            for contact in attempt.responders() {
+                line.push(response(
+                    contact,
+                    quorum.iter().any(|it| it.node == contact.replica.node),
+                ));
+            }
+        }
+        for (index, late) in attempt.latecomers().filter_map(|it| attempt.contact(it)).enumerate() {
+            if index == 0 {
+                line.add(if line.is_empty() { "Later" } else { " and later" }, &[]);
+            }
+            line.push(response(late, false));
+        }
+        if !line.is_empty() {
+            step.lines.push(line);
+        }
+    }
+}
+
+fn has_responded(attempt: &Attempt, node: NodeId) -> bool {
+    attempt.contact(node).is_some_and(|contact| contact.response.is_some())
+}
+
+fn ids(contacts: &[&Contact]) -> Vec<NodeId> {
+    contacts.iter().map(|contact| contact.replica.node).collect()
+}
+
+pub(super) fn plural(count: usize) -> &'static str {
+    if count == 1 { "" } else { "s" }
+}

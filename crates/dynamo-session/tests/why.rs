@@ -1,0 +1,161 @@
+//! "Why?": what it says about known cases, and how a reader moves through it.
+
+mod random;
+
+use std::rc::Rc;
+
+use dynamo_check::diagnosis::diagnose;
+use dynamo_scene::Pick;
+use dynamo_session::selection::panel::Panel;
+use dynamo_session::selection::tool::Tool;
+use dynamo_session::selection::why::{self, Answer, Story};
+use dynamo_session::session::{Explain, Playback, Select, Session};
+use dynamo_session::trace::findings::Findings;
+use dynamo_session::trace::order::Way;
+use dynamo_session::trace::walkthrough::{State, Walkthrough};
+
+use super::answers::{assert_says, explanation, question};
+use super::driver::{after_all, clicked, cluster, command, view};
+
+const SPLIT: &str = "partition n1 n2 n5 c1 from n3 n4 c2";
+const STALE: [&str; 3] = [SPLIT, "c2 put basket a via n3", "c1 get basket via n1"];
+
+fn ask(session: &Session, request: &str) -> Session {
+    session.reduce(Explain::Why(question(session, request)))
+}
+
+fn answer(session: &Session) -> Answer {
+    why::open(&session.document.run, &session.selection).expect("an explanation").answer.clone()
+}
+
+fn steps(session: &Session) -> Rc<Walkthrough> {
+    let Answer::Steps(steps) = answer(session) else { panic!("a story") };
+    steps
+}
+
+fn story(session: &Session) -> Rc<Story> {
+    let Answer::Story(story) = answer(session) else { panic!("steps") };
+    story
+}
+
+#[test]
+fn a_put_reads_as_its_algorithm() {
+    let put = "c1 put basket a via n1";
+    let session = clicked(&[put, "crash n2", "crash n3", put]);
+    assert_eq!(
+        explanation(&session, "c1.2"),
+        "The put succeeded because a fallback counted toward W.
+Hash the key to N = 3 replicas: basket → n1 n2 n3
+One of them coordinates: n1 got it, with the context A
+Store the value with a new clock: B [n1:2] replaces A [n1:1]
+Send it to the other replicas: n2 down n3 down
+Sloppy quorum: use fallbacks: n4 for n2 n5 for n3 after a timeout
+Wait for W = 2 acknowledgements: n1 ✓ n4 ✓ and later n5
+Hinted handoff: deliver the hints: Not yet: n4 → n2, n5 → n3"
+    );
+}
+
+#[test]
+fn a_get_names_its_read_repair() {
+    let put = "c1 put basket a via n1";
+    let lines = ["set mode=strict", put, "crash n3", put, "restart n3", "c1 get basket via n3"];
+    let text = explanation(&clicked(&lines), "c1.3");
+    assert_says(&text, "It returned B [n1:2], which replaces A [n1:1]");
+    assert_says(&text, "stale nodes: n3 A → B");
+}
+
+#[test]
+fn the_steps_say_what_was_special() {
+    let lucky = clicked(&["c1 put basket a via n1 w=1", "c1 get basket via n1 r=1"]);
+    assert_says(&explanation(&lucky, "c1.2"), "This time the quorums overlapped in n1");
+    let conflict = ["c1 put basket a", "c2 put basket b", "c1 get basket", "c1 put basket c"];
+    assert_says(&explanation(&clicked(&conflict), "c1.3"), "replaces the siblings A [");
+    let discarded = ask(&after_all(&cluster("versions=lww"), &conflict), "c1.2");
+    assert_says(&steps(&discarded).answer, "last write wins discarded the acknowledged A.");
+    assert_says(&explanation(&clicked(&["c1 get basket via n1"]), "c1.1"), "n1 empty n3 empty");
+}
+
+#[test]
+fn a_partition_is_called_harmless_only_after_a_replay_of_the_conflict() {
+    let put = "c1 put basket a via n1";
+    let lines = [put, SPLIT, put, "c2 get basket via n3", "c2 put basket b via n3"];
+    let session = clicked(&lines);
+    let (run, question) = (&session.document.run, question(&session, "c2.2"));
+    for setup in ["", "r=1 w=1"] {
+        let text = explanation(&after_all(&cluster(setup), &lines), "c2.2");
+        assert!(text.contains("Concurrent with B") && !text.contains("even without"), "{text}");
+    }
+    let notes = diagnose(&run.get(), &run.audit(), &question, &|put| put.to_string()).notes;
+    assert!(!notes.concat().contains("even without"));
+}
+
+#[test]
+fn keys_follow_the_list_and_change_only_the_ring() {
+    let session = clicked(&["crash n3", "c1 put basket a via n1", "restart n3"]);
+    let mut reading = ask(&session, "c1.1");
+    let (first, mut moments) = (steps(&reading), Vec::new());
+    assert!(first.steps.iter().all(|step| step.state == State::Done));
+    for _ in &first.steps {
+        reading = reading.reduce(Playback::Page(Way::Forward));
+        assert!(Rc::ptr_eq(&first, &steps(&reading)));
+        moments.push(reading.playhead());
+    }
+    assert!(moments[..5].is_sorted() && moments[5] < moments[4], "the hint follows the success");
+    assert!(view(&reading).nodes[&dynamo_core::NodeId(3)].replica(&first.started.key).is_some());
+    assert_eq!(reading.reduce(Explain::Turn(Way::Forward)).selection, reading.selection);
+    let closed = reading.reduce(Playback::Page(Way::Forward));
+    assert_eq!((closed.selection.panel(), closed.playhead()), (Panel::View, session.playhead()));
+}
+
+#[test]
+fn selecting_a_request_neither_pauses_nor_seeks_until_a_step_is_selected() {
+    let playing = clicked(&["c1 put basket a"]).reduce(command("c1 get basket"));
+    let put = view(&playing).requests.values().next().expect("a put").started.request;
+    let picked = playing.reduce(Select::Pick(Some(Pick::Request(put))));
+    assert!(picked.player.is_playing() && picked.playhead() == playing.playhead());
+    let first = picked.reduce(Explain::Turn(Way::Forward));
+    assert!(!first.player.is_playing() && first.playhead() < playing.playhead());
+    assert_eq!(first.reduce(Explain::Step(6)).playhead(), first.playhead(), "there was no handoff");
+    let closed = first.reduce(Select::Close);
+    assert_eq!((closed.selection.panel(), closed.playhead()), (Panel::View, playing.playhead()));
+}
+
+#[test]
+fn a_card_leads_to_the_steps_of_its_request_and_back() {
+    let session = clicked(&STALE);
+    let asked = ask(&session, "c1.1");
+    let put = story(&asked).reasons[1].request.expect("the put");
+    let inside = asked.reduce(Explain::Request(put)).reduce(Explain::Step(0));
+    assert_eq!(steps(&inside).started.request, put);
+    let back = inside.reduce(Select::Close);
+    assert_eq!(back.selection, asked.selection);
+    assert_eq!(back.reduce(Select::Close).playhead(), session.playhead());
+}
+
+#[test]
+fn siblings_are_answered_at_once_and_name_a_fault_only_after_its_replay() {
+    let rest = ["c1 put basket b via n1", "heal", "c1 get basket r=3"];
+    let draft = ask(&after_all(&clicked(&STALE), &rest), "c1.3");
+    let [draft, whole] = [story(&draft), story(&draft.reduce(Explain::Confirm))];
+    assert_says(&draft.opening, "siblings because c1 wrote B without A in its context.");
+    assert_eq!(draft.opening, whole.opening);
+    assert!(draft.reasons.iter().all(|card| card.request.is_some()));
+    assert_eq!(whole.reasons[0].title, "The network split");
+}
+
+#[test]
+fn a_finding_opens_as_its_explanation_does() {
+    let (session, mut findings) = (clicked(&STALE), Findings::default());
+    let (run, view) = (&session.document.run, view(&session));
+    while findings.at(run, &view).is_none() || findings.confirm(false) {}
+    let opening = findings.at(run, &view).expect("rows").remove(0).opening.expect("a sentence");
+    assert_eq!(opening, "c1’s get missed A because a fallback counted in place of a replica.");
+    assert_eq!(opening, story(&ask(&session, "c1.1")).opening);
+}
+
+#[test]
+fn the_size_of_the_log_is_not_that_of_the_views() {
+    let log = clicked(&[]).reduce(Select::Enlarge(false)).reduce(Select::Tool(Some(Tool::Log)));
+    assert!(!log.selection.is_tool_shrunk);
+    assert_eq!(log.reduce(Select::Enlarge(true)).selection.enlarged, Some(false));
+}
