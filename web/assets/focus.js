@@ -7,7 +7,7 @@
 {
   const CONTROLS = "button, a[href]:not([data-skip]), summary, input, select, textarea, [tabindex='0']";
   /** When one of these closes, the focus returns to where it came from. */
-  const LAYERS = "dialog, .card-room, .selection-bar, .tool, .hand, .notice";
+  const LAYERS = "dialog, .card-room, .selection-bar, .tool, .hand, .notice, .replay";
   /** These are pressed again and again, so a new heading leaves the focus on them. */
   const REPEATED = ".timebar :not(.step-edit), [role=tab], dialog *";
   /** For a part of the page, what is next when one of its controls goes. Elsewhere, the nearest is. */

@@ -17,6 +17,7 @@ pub mod merge;
 pub mod meter;
 pub mod modes;
 pub mod quorums;
+pub mod replay;
 pub mod risks;
 pub mod run_text;
 mod search;

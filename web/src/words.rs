@@ -34,7 +34,7 @@ pub fn not_found(choice: NotFound) -> &'static str {
 }
 
 /// The keys of the keyboard and what they do.
-pub const KEYS: [(&str, &str); 16] = [
+pub const KEYS: [(&str, &str); 15] = [
     (say::keyboard::SPACE, say::keyboard::PLAY_OR_PAUSE),
     ("→", say::keyboard::NEXT),
     ("←", say::keyboard::BEFORE),
@@ -42,7 +42,6 @@ pub const KEYS: [(&str, &str); 16] = [
     ("P", "Present the run or the lesson"),
     (say::keyboard::HOME, say::keyboard::TO_START),
     (say::keyboard::BRACKETS, say::keyboard::TO_BRANCH),
-    ("F", say::keyboard::FORK),
     ("K", say::toolbox::CRASH_SELECTED),
     (say::keyboard::CTRL_Z, say::keyboard::UNDO),
     (say::controls::REDO_KEYS, say::controls::REDO_HELP),

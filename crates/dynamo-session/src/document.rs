@@ -11,6 +11,7 @@ pub(super) mod history;
 mod order;
 pub mod player;
 pub mod rearrange;
+pub mod replay;
 pub mod revision;
 pub mod route;
 mod shelved;
@@ -126,10 +127,7 @@ impl Document {
     /// The document with its second run simulated up to a time, unless it is that already.
     pub(super) fn synced(&self, time: Time) -> Option<Document> {
         let other = self.comparison.as_ref()?;
-        let run = match self.is_about_to_fork() {
-            true => self.run.clone(),
-            false => other.run.clone().known_to(time),
-        };
+        let run = other.run.clone().known_to(time);
         let comparison = (run != other.run).then_some(Comparison { run, ..*other })?;
         Some(Document(Contents { comparison: Some(comparison), ..self.0.clone() }))
     }
@@ -211,11 +209,6 @@ impl Document {
     /// The lesson that a link opens in place of the run.
     pub fn shared_lesson(&self) -> Option<&Study> {
         self.custom_lesson().or(self.lesson())
-    }
-
-    /// Whether the next command starts a branch, so that the two compared runs differ.
-    pub fn is_about_to_fork(&self) -> bool {
-        self.comparison.as_ref().is_some_and(|it| it.place == self.place && it.variant.is_none())
     }
 
     /// The variant, if its run is shown in place of the script's.

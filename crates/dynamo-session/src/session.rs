@@ -26,6 +26,7 @@ mod presentation;
 mod race;
 mod recovery;
 mod rehearsal;
+mod replay;
 mod select;
 mod tour;
 mod turns;
@@ -51,6 +52,7 @@ pub use merge::Merge;
 pub use open::Navigate;
 pub use playback::{Clock, Playback};
 pub use presentation::Presenting;
+pub use replay::{OpenReplay, Replaying, VALUES_STAY};
 pub use select::Select;
 pub use tour::Touring;
 pub use turns::Rest;
@@ -99,6 +101,7 @@ struct Pending {
     /// Whether the user's own command is playing. The steps that it passes leave the mode alone.
     keeps_look: bool,
     race: Option<Rc<race::Race>>,
+    replay: Option<Rc<OpenReplay>>,
     get_to_merge: Option<merge::GetToMerge>,
     /// The moment that an embed shows until something plays.
     poster: Option<Moment>,
@@ -133,6 +136,7 @@ impl Session {
         let is_on_slide = self.is_lecture() && !matches!(action, Action::Presenting(_));
         let again = is_on_slide.then(|| action.clone());
         let mut next = self.interrupted(action.interrupts());
+        let action = next.in_replay(action);
         next.attempt(|next| next.apply(action));
         match again {
             // The lesson is put aside as its reader has left it, without the presented solution.
@@ -172,6 +176,7 @@ impl Session {
     /// Every change ends here, where all that depends on the document and the playhead follows.
     fn finish(mut self, before: &Session) -> Session {
         self.follow_adding();
+        self.follow_replay(before);
         self.follow_step(before);
         self.separate_lesson(before);
         self.follow_answers(before);

@@ -8,6 +8,7 @@ pub mod log;
 pub mod node;
 pub mod pair;
 pub mod phrase;
+pub mod replay;
 pub mod sight;
 pub mod trees;
 pub mod watch;
@@ -24,7 +25,6 @@ use dynamo_scene::words::Names;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Command, EventId, Moment, Place, TraceEvent, Tree, View};
-use dynamo_words as say;
 
 use crate::merge::Merging;
 use crate::selection::Mode;
@@ -268,7 +268,6 @@ pub struct Side {
 /// Both runs, in the order in which they are drawn.
 pub fn sides(shown: &Shown, beside: &Beside) -> [Side; 2] {
     let name = words::run_name(&shown.tree, shown.place);
-    let name = if beside.place == shown.place { say::compare::NOT_YET.to_string() } else { name };
     let here = Side { name, view: shown.view.clone(), is_shown: true };
     let name = words::run_name(&shown.tree, beside.place);
     let there = Side { name, view: beside.view.clone(), is_shown: false };

@@ -46,6 +46,7 @@ use crate::lesson::step::LessonStep;
 use crate::panels::cluster::{ClusterControls, Part};
 use crate::panels::exercise;
 use crate::panels::modes::{ModeControls, Modes};
+use crate::panels::replay;
 use crate::panels::selected::selection_bar;
 use crate::panels::totals::Totals;
 use crate::panels::tour::Tour;
@@ -185,6 +186,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
         is_staged: false,
         tool: session.selection.tool.filter(|_| is_all),
         panel: if is_all || shown.why.is_some() { session.selection.panel() } else { Panel::View },
+        has_replay: session.replay().is_some(),
         fills_window,
         more: Some(match (*is_open && has_row, has_fields) {
             (false, _) => More::Closed,
@@ -264,6 +266,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
             </div>
         },
         merge: merge_table(session, shown, &regions),
+        replay: replay::comparison(session),
         notice: notes.unwrap_or_default(),
         actions: html! {
             if has_row {

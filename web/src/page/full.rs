@@ -28,6 +28,7 @@ use crate::kit::prelude::*;
 use crate::lesson::feedback::feedback;
 use crate::lesson::score::use_stored_results;
 use crate::lesson::slide;
+use crate::panels::replay;
 use crate::panels::selected::selection_bar;
 use crate::panels::status::{ClusterStatus, Place};
 use crate::panels::totals::Totals;
@@ -66,7 +67,8 @@ pub fn Page(props: &PageProps) -> Html {
         let open = open.setter();
         move |_| open.set(None)
     });
-    let panels = closable + usize::from(session.selection.has_whole_view());
+    let covers = [session.selection.has_whole_view(), session.replay().is_some()];
+    let panels = closable + covers.into_iter().filter(|is_open| *is_open).count();
     use_back_button(panels, shown.merging.is_some(), &dispatch);
 
     let room = match (use_presenting(), use_media(WIDE)) {
@@ -129,6 +131,7 @@ pub fn Page(props: &PageProps) -> Html {
             if !wanted.is_text_only { <RingArea session={session.clone()} shown={shown.clone()} {is_counted} notes={below_ring} /> }
         },
         merge: merge_table(session, shown, &regions),
+        replay: replay::comparison(session),
         notice: html! { <>{ notes.unwrap_or_default() }<ClusterStatus {status} place={Place::Stage} /></> },
         views: views.or(totals.map(|it| pane("", it, Html::default()))).unwrap_or_default(),
         chart: shown
@@ -181,6 +184,7 @@ fn wanted(session: &Session, shown: &Shown, room: Room) -> Wanted {
         },
         tool,
         panel: selection.panel(),
+        has_replay: session.replay().is_some(),
         fills_window: room == Room::Compact && selection.fills_window(),
         more: None,
     }

@@ -126,7 +126,6 @@ fn asked(event: &KeyboardEvent, session: &Session) -> Option<Asked> {
         ("ArrowLeft", false) => act(Action::Playback(Playback::Step(Way::Back))),
         ("ArrowRight", true) => act(Action::Playback(Playback::Advance(Way::Forward))),
         ("ArrowLeft", true) => act(Action::Playback(Playback::Advance(Way::Back))),
-        ("f", _) => act(Action::Branching(Branching::Fork)),
         ("p", _) if find(".timebar").is_some() => Some(Asked::Present(!presentation::is_on())),
         ("Home", false) => act(Action::Playback(Playback::Rewind)),
         ("[", _) => act(Action::Branching(Branching::SwitchBy(-1))),
@@ -156,13 +155,12 @@ pub fn use_keys(dispatch: &Dispatch, open: UseStateSetter<Option<Open>>, form: F
         }
         match asked(event, &dispatch.session()) {
             Some(Asked::Act(Action::Select(Select::Close)))
-                if form == Form::Embed && find(".card-room").is_none() =>
+                if form == Form::Embed && find(".card-room, .replay").is_none() =>
             {
                 embed::let_go()
             }
-            // A frame has no room for a comparison or the help.
-            Some(Asked::Act(Action::Branching(Branching::Fork)) | Asked::Help)
-                if form == Form::Embed => {}
+            // A frame has no room for the help.
+            Some(Asked::Help) if form == Form::Embed => {}
             Some(Asked::Act(Action::Playback(Playback::Page(way))))
                 if clicker::skips_exercise(&dispatch.session(), way) =>
             {

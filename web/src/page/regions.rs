@@ -17,6 +17,8 @@ pub enum Part {
     /// The same with room for only the caption.
     Caption,
     Merge,
+    /// The run beside its replay.
+    Replay,
     /// The live views, or the totals of the traffic.
     Views,
     Tool(Tool),
@@ -79,6 +81,7 @@ pub struct Wanted {
     pub is_staged: bool,
     pub tool: Option<Tool>,
     pub panel: Panel,
+    pub has_replay: bool,
     /// Whether that panel takes the whole window.
     pub fills_window: bool,
     /// `None` on the page.
@@ -120,6 +123,10 @@ impl Regions {
         let is_message = shown.why.is_none() && matches!(shown.pick, Some(Pick::Message(_)));
         let (is_wide, is_embed) = (room == Room::Wide, wanted.more.is_some());
 
+        if wanted.has_replay {
+            let panel = desk.filter(|_| is_wide && !is_embed && text.is_none());
+            return Regions { panel, ..only(Part::Replay) };
+        }
         // The laboratory makes room for the ring while a card explains one of its runs.
         let covers = |tool: &Tool| {
             let is_menu = *tool == Tool::All && !is_wide && !is_embed;
@@ -207,7 +214,7 @@ impl Regions {
     /// Whether anything depends on the simulation time, so that the time bar is needed.
     pub fn is_timed(&self) -> bool {
         match self.stage {
-            Part::Desk(_) => false,
+            Part::Desk(_) | Part::Replay => false,
             Part::Tool(_) | Part::Merge => !self.is_single(),
             _ => true,
         }

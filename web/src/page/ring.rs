@@ -127,7 +127,8 @@ fn Ring(props: &RingProps) -> Html {
         (edit.reform(Action::on_ring), edit.reform(|is_on| Select::Cutting(is_on).into()));
     let cutting = session.selection.cutting;
     if let Some(beside) = shown.comparison.clone() {
-        return html! { <Rings shown={shown.clone()} {beside} {cutting} {on_cutting} {on_pick} {on_command} /> };
+        let can_stop = props.is_editable && !presentation::is_on();
+        return html! { <Rings shown={shown.clone()} {beside} {can_stop} {cutting} {on_cutting} {on_pick} {on_command} /> };
     }
     let is_free_play = props.is_editable
         && session.has_status()

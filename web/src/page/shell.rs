@@ -16,6 +16,7 @@ pub struct Parts {
     pub desk: Html,
     pub ring: Html,
     pub merge: Html,
+    pub replay: Html,
     /// A notice that has no room below the ring.
     pub notice: Html,
     /// An embed's row of actions and More, each in its [`region`].
@@ -48,6 +49,7 @@ pub fn shell(regions: &Regions, parts: Parts, class: Classes, node: NodeRef) -> 
                 { place(|it| matches!(it, Part::Desk(_)), html! { <div class="desk" tabindex="-1">{ parts.desk }</div> }) }
                 { place(|it| matches!(it, Part::Ring | Part::Caption), parts.ring) }
                 { place(|it| it == Part::Merge, parts.merge) }
+                { place(|it| it == Part::Replay, parts.replay) }
                 { region(Some("notice"), parts.notice) }
                 { parts.actions }
                 { place(|it| it == Part::Views, parts.views) }
@@ -80,6 +82,7 @@ fn name(part: Part) -> &'static str {
         Part::Ring => "ring",
         Part::Caption => "caption",
         Part::Merge => "merge",
+        Part::Replay => "replay",
         Part::Views => "views",
         Part::Tool(Tool::Steps) => "tool steps",
         Part::Tool(Tool::Risks) => "tool risks",

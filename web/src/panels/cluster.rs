@@ -3,10 +3,10 @@
 mod breaking;
 pub(super) mod offer;
 pub(super) mod settings;
-mod versioning;
 
 use breaking::Breaking;
 use dynamo_core::Key;
+use dynamo_session::commands::premise;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::index::FIRST_WORKLOAD_KEY;
@@ -14,6 +14,7 @@ use dynamo_words as say;
 use settings::Settings;
 
 use crate::kit::prelude::*;
+use crate::panels::replay;
 use crate::state::store::use_dispatch;
 
 /// Which controls are shown. A phone has the most common faults directly below the ring.
@@ -44,13 +45,18 @@ pub struct ClusterProps {
 /// The controls. They are rendered again only when what they show changes.
 #[component]
 pub fn ClusterControls(props: &ClusterProps) -> Html {
-    Groups::of(props).map(|it| html! { <Controls ..it /> }).unwrap_or_default()
+    let session = use_dispatch().session();
+    // A wide page has the offer in place of the result, which elsewhere is out of view.
+    let offer = (props.part == Part::Rest).then(|| session.replay_offer(&props.shown.in_turn().view));
+    let groups = Groups::of(props).map(|groups| Groups { offer: offer.flatten(), ..groups });
+    groups.map(|groups| html! { <Controls ..groups /> }).unwrap_or_default()
 }
 
 /// All that the controls show. A request changes none of it.
 #[derive(PartialEq, Properties)]
 pub(crate) struct Groups {
     settings: Option<Settings>,
+    offer: Option<premise::Offer>,
     breaking: Breaking,
     part: Part,
 }
@@ -60,7 +66,7 @@ impl Groups {
         let key = props.shown.focus.clone().or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok())?;
         let turn = &ClusterProps { shown: props.shown.in_turn(), ..*props };
         let settings = turn.has_quorum().then(|| Settings::of(turn, &key));
-        Some(Groups { settings, breaking: Breaking::of(turn, &key), part: props.part })
+        Some(Groups { settings, offer: None, breaking: Breaking::of(turn, &key), part: props.part })
     }
 }
 
@@ -83,12 +89,13 @@ impl ClusterProps {
 }
 
 #[component]
-fn Controls(Groups { settings, breaking, part }: &Groups) -> Html {
+fn Controls(Groups { settings, offer, breaking, part }: &Groups) -> Html {
     let dispatch = use_dispatch();
+    let offer = offer.clone().map(|offer| replay::offer(offer, &dispatch)).unwrap_or_default();
     match part {
         Part::All | Part::Rest => html! {
             <section class="cluster" aria-label={say::controls::NAME}>
-                if let Some(settings) = settings { { settings.html(&dispatch) } }
+                if let Some(settings) = settings { { settings.html(&dispatch, offer) } }
                 { breaking.html(&dispatch) }
             </section>
         },

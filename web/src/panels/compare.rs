@@ -3,7 +3,7 @@
 use dynamo_scene::compare::Aspect;
 use dynamo_scene::words::instant;
 use dynamo_scene::words::tally::counter;
-use dynamo_session::session::{Branching, Playback};
+use dynamo_session::session::Playback;
 use dynamo_session::shown::pair::{Beside, Count};
 use dynamo_session::shown::{Shown, sides};
 use dynamo_words as say;
@@ -18,21 +18,14 @@ use crate::words::compare as said;
 /// How many differences are listed.
 const MOST: usize = 60;
 
-/// The tables of the comparison. Without a second run, a button that makes one.
+/// The tables of the comparison with another branch.
 pub fn compare(shown: &Shown, dispatch: &Dispatch) -> Html {
     let Some(beside) = shown.comparison.as_ref().filter(|it| !it.is_variant) else {
-        return offer(dispatch);
+        return Html::default();
     };
     let names = sides(shown, beside).map(|side| side.name);
-    let part = {
-        let dispatch = dispatch.clone();
-        Callback::from(move |_: MouseEvent| dispatch.dispatch(Branching::Part))
-    };
     html! {
         <div class="twins">
-            <div class="actions">
-                <button type="button" class="button is-small" title={say::compare::PART_HINT} onclick={part}>{ say::compare::PART }</button>
-            </div>
             { own_acts(shown, beside) }
             <table class="table twin-counts">
                 <caption>{ say::compare::COUNTED }</caption>
@@ -51,18 +44,6 @@ pub fn compare(shown: &Shown, dispatch: &Dispatch) -> Html {
             if beside.differences.len() > MOST {
                 { tag::hint(said::more(beside.differences.len() - MOST)) }
             }
-        </div>
-    }
-}
-
-/// Offers a comparison with a copy of the shown run. The list of branches offers the other runs.
-fn offer(dispatch: &Dispatch) -> Html {
-    html! {
-        <div class="twins">
-            { tag::hint(say::compare::ABOUT) }
-            <div class="actions">
-                <button type="button" class="button" title="F" onclick={dispatch.callback::<MouseEvent>(Branching::Fork)}>{ say::compare::FORK }</button>
-            </div>
         </div>
     }
 }

@@ -130,14 +130,14 @@ fn use_replay(shown: &Shown, dispatch: &Dispatch, question: Option<Question>) ->
     let may_replay = shown.comparison.is_none() && dispatch.session().has_shortcuts();
     let is_draft =
         shown.why.as_ref().is_some_and(|why| matches!(why.asked.subject, Subject::Draft(_)));
-    let (run, setter, store) = (shown.run.clone(), found.setter(), dispatch.clone());
+    let (setter, store) = (found.setter(), dispatch.clone());
     use_effect_with((question.clone(), may_replay, is_draft), move |_| {
         setter.set(None);
         let later = Timeout::new(REPLAY_DELAY, move || {
             if is_draft {
                 store.dispatch(Explain::Confirm);
             } else if may_replay && let Some(question) = question {
-                setter.set(Replay::find(&run, &question));
+                setter.set(store.session().find_replay(&question));
             }
         });
         move || drop(later)

@@ -1,4 +1,4 @@
-//! The form with all settings. Its changes apply to the running cluster, or start a new run.
+//! The form with all settings. Its changes apply to the running cluster, a replay or a new run.
 
 mod draft;
 mod row;
@@ -6,10 +6,10 @@ mod row;
 use std::rc::Rc;
 
 use dynamo_session::commands::settings::{Values, help, is_live, matches};
-use dynamo_session::session::{Action, Navigate};
+use dynamo_session::session::{Action, Input, Navigate, Replaying};
 use dynamo_session::trace::timeouts::{Misfit, misfit};
-use dynamo_sim::script::{SETTINGS, SettingGroup, SettingSpec, standard_term};
-use dynamo_sim::{Script, Seed};
+use dynamo_sim::Command;
+use dynamo_sim::script::{Line, SETTINGS, SettingGroup, SettingSpec, standard_term};
 use dynamo_words as say;
 
 use crate::kit::fields::{Choice, Field, on_submit, on_type};
@@ -23,6 +23,8 @@ use draft::{Draft, use_draft};
 use row::{in_words, row};
 
 const APPLY: &str = "Apply";
+const ABOUT: &str = "Apply changes the running cluster from now on. Replay shows your steps with \
+    every changed value from the start.";
 const SEARCH: &str = "Search settings";
 /// The name of the list of presets, which is a field but no setting.
 const PRESET: &str = "preset";
@@ -41,11 +43,13 @@ const PRESETS: [(&str, [&str; 3]); 3] = [
 /// The settings as they are at the current moment.
 #[component]
 pub fn Settings(PanelProps { shown }: &PanelProps) -> Html {
-    let run = shown.run.get();
+    let (session, run) = (use_dispatch().session(), shown.run.get());
+    let is_step = |line: &Line| !matches!(line.command, Command::Set(_));
     let props = FormProps {
         initial: Rc::new(Values::initial(&run.script().setup)),
         current: Rc::new(Values::current(&run.script().setup, &shown.view)),
         members: shown.view.newest().ring.members().len(),
+        has_steps: session.has_shortcuts() && run.script().lines.iter().any(is_step),
     };
     html! { <Form ..props /> }
 }
@@ -56,6 +60,8 @@ struct FormProps {
     initial: Rc<Values>,
     current: Rc<Values>,
     members: usize,
+    /// Whether the run has commands that may be replayed.
+    has_steps: bool,
 }
 
 /// What a button of the form does.
@@ -64,25 +70,24 @@ enum Use {
     Apply,
     Start,
     Replay,
-    NextSeed,
 }
 
 fn submit(how: Use, draft: &Draft, dispatch: &Dispatch, members: usize) -> Option<()> {
-    let script = dispatch.session().document.run.get().script().clone();
     let commands = draft.commands(members, how != Use::Apply)?;
     match how {
         Use::Apply => {}
         Use::Start => {
             dispatch.dispatch(Navigate::NewRun(Box::new(draft.apply(draft.current.setup.clone())?)))
         }
-        Use::Replay | Use::NextSeed => {
-            let mut setup = draft.apply(script.setup.clone())?;
-            setup.seed = Seed(setup.seed.0.wrapping_add((how == Use::NextSeed).into()));
-            dispatch.dispatch(Navigate::Edit(Box::new(Script { setup, ..script }.into())));
+        Use::Replay => {
+            draft.apply(draft.current.setup.clone())?;
+            // What was typed stays, for whoever returns to try another value.
+            dispatch.dispatch(Replaying::Open(draft.premise()));
+            return Some(());
         }
     }
-    for command in commands {
-        dispatch.dispatch(Action::in_turn(command));
+    if !commands.is_empty() {
+        dispatch.dispatch(Action::InTurn(Input::Settings(commands)));
         // The notice says why, and what was typed stays.
         dispatch.session().notice.as_ref().is_none_or(|it| !it.is_error).then_some(())?;
     }
@@ -91,7 +96,7 @@ fn submit(how: Use, draft: &Draft, dispatch: &Dispatch, members: usize) -> Optio
 }
 
 #[component]
-fn Form(FormProps { initial, current, members }: &FormProps) -> Html {
+fn Form(FormProps { initial, current, members, has_steps }: &FormProps) -> Html {
     let dispatch = use_dispatch();
     let draft = use_draft(initial.clone(), current.clone());
     let (query, focused) = (use_state_eq(String::new), use_state_eq(|| None));
@@ -106,13 +111,18 @@ fn Form(FormProps { initial, current, members }: &FormProps) -> Html {
         Callback::from(move |how| _ = submit(how, &draft, &dispatch, members))
     };
     let pending = draft.pending();
-    let main = if pending.iter().all(|spec| is_live(spec)) { Use::Apply } else { Use::Start };
+    let can_replay = *has_steps && !draft.premise().is_empty();
+    let main = match pending.iter().all(|spec| is_live(spec)) {
+        true => Use::Apply,
+        false if can_replay => Use::Replay,
+        false => Use::Start,
+    };
     let button = |name: &'static str, how: Use| {
         let is_off = how == Use::Apply && main != Use::Apply;
         let onclick = (how != main && !is_off).then(|| run.reform(move |_: MouseEvent| how));
         html! {
             <button type={if how == main { "submit" } else { "button" }} form="settings" {onclick}
-                class={classes!("button", (how == main && !pending.is_empty()).then_some("is-main"))} aria-disabled={is_off.then_some("true")}>{ name }</button>
+                class={classes!("button", (how == main && !pending.is_empty()).then_some("is-main"), (how == Use::Start && how != main).then_some("is-quiet"))} aria-disabled={is_off.then_some("true")}>{ name }</button>
         }
     };
     let onsubmit = on_submit({
@@ -147,10 +157,6 @@ fn Form(FormProps { initial, current, members }: &FormProps) -> Html {
             { rows(&common) }
             <div class="settings-row" hidden={!has_presets} onfocusin={on_focus.reform(|_| Some(PRESET))}>{ presets(&draft) }</div>
             { for SettingGroup::ALL.iter().map(section) }
-            <div class="actions" hidden={is_searching && pending.is_empty()}>
-                { button(say::settings::SAME_ACTS, Use::Replay) }
-                { button(say::new_run::SAME_ACTS_NEXT_SEED, Use::NextSeed) }
-            </div>
         </form>
     };
     let errors = draft.errors.iter().filter_map(|(name, error)| {
@@ -163,7 +169,7 @@ fn Form(FormProps { initial, current, members }: &FormProps) -> Html {
             { for errors }
             { timeout_warning(&draft).unwrap_or_default() }
             { help_box(&draft, *focused) }
-            <div class="actions">{ button(APPLY, Use::Apply) }{ button(say::new_run::START, Use::Start) }</div>
+            <div class="actions">{ button(APPLY, Use::Apply) }{ can_replay.then(|| button("Replay", Use::Replay)) }{ button(say::new_run::START, Use::Start) }</div>
         </>
     };
     let search = query.setter();
@@ -195,7 +201,7 @@ fn restore_all(draft: &Draft) -> Option<Html> {
 fn help_box(draft: &Draft, focused: Option<&'static str>) -> Html {
     let pending = draft.pending();
     let state = match (pending.iter().find(|spec| !is_live(spec)), pending.len()) {
-        (Some(fixed), _) => format!("“{}” needs a new run.", fixed.label()),
+        (Some(fixed), _) => format!("“{}” needs a replay or a new run.", fixed.label()),
         (None, 0) => String::new(),
         (None, 1) => "1 change is not applied yet.".into(),
         (None, count) => format!("{count} changes are not applied yet."),
@@ -210,7 +216,7 @@ fn help_box(draft: &Draft, focused: Option<&'static str>) -> Html {
             format!("`{}` {began}{}", standard_term(spec.name), help(spec, &initial))
         }
         None if focused == Some(PRESET) => say::new_run::PRESET_ABOUT.into(),
-        None => format!("{} {}", say::settings::ABOUT, say::new_run::UNDO_ABOUT),
+        None => ABOUT.into(),
     };
     html! {
         <div class="pane settings-help">

@@ -29,7 +29,7 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::panels::answer::Answer;
 use crate::panels::dropped::Dropped;
-use crate::panels::merge;
+use crate::panels::{merge, replay};
 use crate::state::store::use_dispatch;
 
 fn first_form(shown: &Shown) -> OperationForm {
@@ -215,6 +215,10 @@ pub fn Write(props: &WriteProps) -> Html {
     let all = RequestProps { pieces, known, client, form, value, replaced, is_main, errors, ask };
     let request = |pieces| html! { <Request {pieces} ..all.clone() /> };
     let faults = props.faults.clone().unwrap_or_default();
+    // Only the wide page has the quorum's controls in view together with the result.
+    let is_wide = props.faults.is_none() && props.row.is_none();
+    let what_if = is_wide.then(|| session.replay_offer(&turn.view)).flatten();
+    let offer = offer.or(what_if.map(|what_if| replay::offer(what_if, &dispatch)));
     let result = offer.unwrap_or_else(|| {
         html! {
             <>{ warning.unwrap_or_default() }if has_result { <Answer shown={shown.clone()} client={id} {on_edit} /> }</>

@@ -5,6 +5,7 @@
 use std::rc::Rc;
 
 use dynamo_scene::Pick;
+use dynamo_scene::words::overview::counted;
 use dynamo_session::session::Branching;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::health::counts;
@@ -15,6 +16,7 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
+use crate::kit::tag;
 use crate::stage::{Sight, Stage};
 use crate::state::store::use_dispatch;
 
@@ -25,6 +27,8 @@ pub struct RingsProps {
     pub shown: Shown,
     /// The second run.
     pub beside: Rc<Beside>,
+    /// Whether the user may end the comparison.
+    pub can_stop: bool,
     /// Whether a press marks nodes and clients to cut off.
     pub cutting: bool,
     /// Called when marking begins or ends.
@@ -38,7 +42,7 @@ pub struct RingsProps {
 /// Both rings.
 #[component]
 pub fn Rings(props: &RingsProps) -> Html {
-    let RingsProps { shown, beside, cutting, on_cutting, on_pick, on_command } = props;
+    let RingsProps { shown, beside, cutting, on_cutting, on_pick, on_command, .. } = props;
     let dispatch = use_dispatch();
     let session = dispatch.session();
     let is_variant = beside.is_variant;
@@ -103,6 +107,9 @@ pub fn Rings(props: &RingsProps) -> Html {
     html! {
         <div class={classes!("twin-rings", is_variant.then_some("is-variant"))} role="group" aria-label={label}>
             { for sides(shown, beside).into_iter().enumerate().map(side) }
+            if props.can_stop {
+                { tag::button("button is-small twin-exit", say::compare::PART, dispatch.callback::<MouseEvent>(Branching::Part)) }
+            }
         </div>
     }
 }
@@ -114,7 +121,7 @@ fn score(name: &str, [ok, stale, failed]: [usize; 3]) -> Html {
     };
     html! {
         <div class="twin-score">
-            <h2>{ name }{ " " }<small>{ format!("{} requests", ok + stale + failed) }</small></h2>
+            <h2>{ name }{ " " }<small>{ counted((ok + stale + failed) as u32, "request") }</small></h2>
             { count(failed, "failed", "is-failed") }
             { count(stale, "stale", "is-stale") }
         </div>

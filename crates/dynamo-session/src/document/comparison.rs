@@ -8,7 +8,7 @@ use crate::trace::shared::SharedRun;
 /// The second run of a comparison.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Comparison {
-    /// Its branch. That is the shown one until the next command starts a new branch.
+    /// Its branch.
     pub place: Place,
     /// The run of that branch.
     pub run: SharedRun,

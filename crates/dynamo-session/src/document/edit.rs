@@ -46,7 +46,7 @@ pub enum Edit {
     Rename(usize, String),
     /// Drops a branch and all that branch from it.
     Drop(usize),
-    /// Compares the shown run with another branch, or with itself until the next command.
+    /// Compares the shown run with another branch.
     Compare(Place),
     /// Compares the shown run with itself under another setting.
     Vary(Variant),
@@ -146,15 +146,6 @@ impl Document {
             && self.comparison.is_none()
     }
 
-    /// The change that replays it with one hashed token for each node.
-    pub fn rehashing(&self) -> Edit {
-        let mut script = self.tree.trunk().clone();
-        script.setup.layout.even = false;
-        (script.setup.strategy, script.setup.tokens) = (1, 1);
-        script.lines.retain(|line| !changes_tokens(line));
-        Edit::Replace(Tree::begin(script), Place::Trunk)
-    }
-
     /// The change that notes a mode and a view on the step that has just begun, if it needs one.
     pub fn noting(&self, look: Look, now: Moment) -> Option<Edit> {
         if self.is_lesson() || (look.mode, look.view) == (self.activity.base_look().mode, None) {
@@ -169,9 +160,8 @@ impl Document {
 
     fn add(&mut self, commands: &[(Moment, Command)]) -> Result<(), String> {
         for (at, command) in commands {
-            let act = if self.is_about_to_fork() { Tree::fork } else { branching::act };
             let Contents { tree, place, run, comparison, .. } = &mut self.0;
-            *place = act(Rc::make_mut(tree), *place, *at, command.clone()).map_err(words::unfit)?;
+            *place = branching::act(Rc::make_mut(tree), *place, *at, command.clone()).map_err(words::unfit)?;
             comparison.iter_mut().for_each(|other| other.follow(*place, *at, command));
             if commands.len() <= FEW {
                 *run = run.with_command(*at, command.clone());
@@ -270,7 +260,7 @@ impl Document {
         (self.0.tree, self.0.place) = (Rc::new(tree), place);
         self.0.comparison = self.0.comparison.take().and_then(|comparison| {
             let (_, other, survives) = dropped(comparison.place);
-            let are_two = other != place || comparison.place == old.place;
+            let are_two = other != place || comparison.variant.is_some();
             (survives && are_two).then_some(Comparison { place: other, ..comparison })
         });
         if !survives {
@@ -279,12 +269,8 @@ impl Document {
     }
 
     fn compare(&mut self, place: Place) {
-        self.0.comparison = Some(match place == self.place {
-            true => Comparison { place, run: self.run.clone(), is_first: true, variant: None },
-            false => {
-                Comparison::of(&self.tree, place, self.row(place) < self.row(self.place), None)
-            }
-        });
+        let is_first = self.row(place) < self.row(self.place);
+        self.0.comparison = Some(Comparison::of(&self.tree, place, is_first, None));
     }
 
     fn swap(&mut self) {

@@ -69,6 +69,21 @@ impl Document {
         Ok(())
     }
 
+    /// Lets each command of a replay wait for what it waited for in the `old` run.
+    pub(super) fn keep_turns(&mut self, old: &SharedRun) -> Result<(), String> {
+        let mut boundaries = boundaries(old);
+        // A client that did not wait for the rest has still waited for its own response.
+        for request in order::follow_ups(old, &boundaries) {
+            let Some(at) = order::request_moment(&self.run, request) else { continue };
+            let before = self.run.get().view_at(Moment::at(Time(at.time.0.saturating_sub(1))));
+            let response = stops::response(&self.run, &before, request.client);
+            if response > at {
+                self.move_behind(&mut boundaries, at, response.time)?;
+            }
+        }
+        self.reflow(boundaries, Moment::default())
+    }
+
     /// Moves the commands from a moment on behind a time.
     fn move_behind(
         &mut self,

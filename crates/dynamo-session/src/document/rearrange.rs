@@ -13,6 +13,7 @@ use crate::trace::problems::{no_longer_apply, refusals, refused};
 use crate::trace::shared::SharedRun;
 
 /// A document after a change of its steps.
+#[derive(Debug)]
 pub struct Rearranged {
     /// The result.
     pub document: Document,
@@ -98,13 +99,13 @@ impl Document {
     }
 
     /// Replaces the tree with a single run.
-    fn isolate(&mut self, script: Script) -> Result<(), String> {
+    pub(super) fn isolate(&mut self, script: Script) -> Result<(), String> {
         let tree = if self.tree.is_begun() { Tree::begin } else { Tree::new };
         self.apply(Edit::Replace(tree(script), Place::Trunk))
     }
 
     /// `change` gets the shown run without the other branches, and so cannot affect them.
-    fn rearranged(
+    pub(super) fn rearranged(
         &self,
         change: &dyn Fn(&mut Document) -> Result<(), String>,
     ) -> Result<Rearranged, String> {

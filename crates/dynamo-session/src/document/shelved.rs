@@ -40,7 +40,6 @@ impl Shelved {
             self.clone();
         let run = simulate(tree.script(place), run, &activity);
         let comparison = comparison.map(|(other, is_first, variant)| match variant {
-            None if other == place => Comparison { place, run: run.clone(), is_first, variant },
             None => Comparison::of(&tree, other, is_first, None),
             Some(_) => Comparison::of(&tree, place, is_first, variant),
         });

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use dynamo_sim::Command;
 
 use super::{
-    Branching, Clock, Explain, Input, Merge, Navigate, Playback, Presenting, Select, Session,
-    Touring,
+    Branching, Clock, Explain, Input, Merge, Navigate, Playback, Presenting, Replaying, Select,
+    Session, Touring,
 };
 use crate::course::results::Results;
 use crate::course::study::Reader;
@@ -26,6 +26,7 @@ pub enum Action {
     Select(Select),
     Explain(Explain),
     Branching(Branching),
+    Replaying(Replaying),
     Merge(Merge),
     Touring(Touring),
     Read(Reader),
@@ -55,7 +56,7 @@ macro_rules! from_subjects {
         }
     )*};
 }
-from_subjects!(Navigate, Playback, Clock, Select, Explain, Branching, Touring, Presenting);
+from_subjects!(Navigate, Playback, Clock, Select, Explain, Branching, Replaying, Touring, Presenting);
 
 /// What an action ends before it applies. Each variant includes those above it.
 #[derive(Clone, Copy, PartialEq, PartialOrd)]
@@ -102,7 +103,7 @@ impl Action {
             // These interrupt playback themselves, once they have seen whether the picture moves.
             Now(_) | InTurn(_) | Playback(_) | Touring(_) => Interrupts::Search,
             Navigate(_) | Explain(_) | Branching(_) | Merge(_) | Read(_) | Presenting(_) | Undo
-            | Redo | AvoidRace => Interrupts::Playback,
+            | Replaying(_) | Redo | AvoidRace => Interrupts::Playback,
         }
     }
 }
@@ -118,6 +119,7 @@ impl Session {
             Action::Select(action) => self.select(action),
             Action::Explain(action) => self.explain(action)?,
             Action::Branching(action) => self.branch(action)?,
+            Action::Replaying(action) => self.control_replay(action)?,
             Action::Merge(action) => self.merge(action)?,
             Action::Touring(action) => self.tour(action)?,
             Action::Read(reader) => {

@@ -1,7 +1,6 @@
 //! "Add steps": while it lasts, commands change the shown run itself instead of making a branch.
 
 use super::Session;
-use crate::document::Edit;
 use crate::selection::tool::Tool;
 use crate::trace::order::Way;
 
@@ -10,9 +9,6 @@ impl Session {
     pub fn adding_steps(&self, after: Option<usize>) -> Session {
         self.changed(|next| {
             next.leave_text();
-            if next.document.is_about_to_fork() {
-                next.change(Edit::Part);
-            }
             // After the last step, the time that the author has let pass stays.
             let is_there = after == next.current_step() && !next.has_step(Way::Forward);
             if let Some(step) = after.filter(|_| !is_there) {
@@ -35,7 +31,7 @@ impl Session {
 
     /// Whether commands change the shown run itself.
     pub(super) fn is_adding(&self) -> bool {
-        self.adding_to == Some(self.handle()) && !self.document.is_about_to_fork()
+        self.adding_to == Some(self.handle())
     }
 
     /// Ends it. The remaining stages of the last action still belong to the run.

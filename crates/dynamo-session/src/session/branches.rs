@@ -3,7 +3,6 @@
 use dynamo_lab::health::variant::Variant;
 use dynamo_sim::explain::Question;
 use dynamo_sim::{EventId, Moment, Place};
-use dynamo_words as say;
 
 use super::Session;
 use crate::document::Edit;
@@ -22,8 +21,6 @@ pub enum Branching {
     Rename(usize, String),
     /// Drops a branch and all that branch from it.
     Drop(usize),
-    /// Compares the shown run with itself. The two are equal until something is changed.
-    Fork,
     /// Compares the shown run with another one of the tree.
     Compare(Place),
     /// Compares the shown run with itself under another setting.
@@ -45,7 +42,6 @@ impl Session {
             Branching::SwitchBy(rows) => self.switch_by(rows),
             Branching::Rename(index, name) => self.rename(index, name)?,
             Branching::Drop(index) => self.drop_branch(index),
-            Branching::Fork => self.fork(),
             Branching::Compare(place) => self.compare(place),
             Branching::Vary(variant) => self.vary(variant)?,
             Branching::Swap => self.swap(),
@@ -100,13 +96,6 @@ impl Session {
             self.seek(self.playhead().max(self.document.run.start()));
         }
         self.say(words::dropped(&branch.name), false);
-    }
-
-    fn fork(&mut self) {
-        self.leave_variant();
-        self.change(Edit::Compare(self.document.place));
-        self.player.set_playing(false);
-        self.say(say::compare::FORKED.to_string(), false);
     }
 
     fn compare(&mut self, place: Place) {

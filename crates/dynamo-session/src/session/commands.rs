@@ -7,6 +7,7 @@ use dynamo_sim::trace::Refused;
 use dynamo_sim::{Command, Moment, TraceEvent};
 
 use super::Session;
+use crate::commands::premise::Premise;
 use crate::commands::presets::{Preset, partition};
 use crate::commands::routing;
 use crate::document::player::Stages;
@@ -103,14 +104,20 @@ impl Session {
         Ok(())
     }
 
+    /// Applies the changes of the settings form, which are undone as a whole.
+    pub(super) fn apply_settings(&mut self, commands: Vec<Command>) -> Result<(), String> {
+        self.checkpoint();
+        self.without_undo(|session| {
+            commands.into_iter().try_for_each(|command| session.submit(command))
+        })
+    }
+
     /// Gives every node so many tokens.
     pub(super) fn set_tokens(&mut self, tokens: u16) -> Result<(), String> {
         if tokens > 1 || !self.document.can_rehash(&self.view().ring) {
             return self.submit_preset(Preset::Tokens(tokens));
         }
-        self.skip_to_result();
-        self.checkpoint();
-        self.change(self.document.rehashing());
+        self.replay_in_place(&Premise::hashed_tokens())?;
         let shares = shares::spread(&self.view().ring);
         let text = format!(
             "The run now starts from hashed tokens, as in Dynamo. Nodes own {shares} of the ring."

@@ -20,6 +20,8 @@ pub enum Input {
     Request(OperationCommand),
     /// Groups of commands, each of which waits for the one before it.
     Stages(Vec<Vec<Command>>),
+    /// Changes of settings, each of which waits only for a membership change that it needs.
+    Settings(Vec<Command>),
     /// A one-click action on the focused key.
     Preset(Preset),
     /// Has two clients put these values concurrently.
@@ -62,7 +64,7 @@ impl Input {
         match self {
             Verbatim(_) | Plan(_) | WhatIf(..) | Hold(_) => true,
             Command(_) | Request(_) | Stages(_) | Preset(_) | Conflict(_) | AddKeys(_)
-            | Tokens(_) | Merkle(_) | Recover => false,
+            | Settings(_) | Tokens(_) | Merkle(_) | Recover => false,
         }
     }
 }
@@ -100,6 +102,7 @@ impl Session {
             Input::Command(command) => self.submit(command),
             Input::Request(request) => self.submit_request(request),
             Input::Stages(stages) => self.submit_all(stages),
+            Input::Settings(commands) => self.apply_settings(commands),
             Input::Preset(preset) => self.submit_preset(preset),
             Input::Conflict(values) => self.create_conflict(values),
             Input::AddKeys(count) => self.add_keys(count, None),

@@ -6,6 +6,7 @@ use dynamo_sim::explain::Question;
 use dynamo_sim::{EventId, Moment};
 
 use super::{Playback, Session};
+use crate::commands::premise::Premise;
 use crate::selection::why::{self, Answer, Asked, Subject};
 use crate::selection::{BeforeWhy, Mode};
 use crate::trace::order::Way;
@@ -29,7 +30,7 @@ pub enum Explain {
     Request(RequestId),
     /// Completes the draft of a story with its replays.
     Confirm,
-    /// Plays a request again, beside the same one under another setting.
+    /// Shows the run beside its replay under a setting that changes the explained result.
     Replay(Replay),
 }
 
@@ -57,10 +58,14 @@ impl Session {
                 }
             }
             Explain::Replay(replay) => {
-                self.vary(replay.variant)?;
-                self.selection_mut().show_mode(Mode::Key);
-                self.pause_at(replay.span[0]);
-                self.play_to(replay.span[1]);
+                let premise = Premise::of_variant(replay.variant, self.document.run.get().script());
+                self.open_replay(premise)?;
+                // Under traffic, the request plays again on two rings.
+                if self.replay().is_none() {
+                    self.selection_mut().show_mode(Mode::Key);
+                    self.pause_at(replay.span[0]);
+                    self.play_to(replay.span[1]);
+                }
             }
         }
         Ok(())

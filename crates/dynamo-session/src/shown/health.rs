@@ -52,7 +52,7 @@ impl PartialEq for Report {
 
 /// The runs in the order in which they are drawn, and the index of the shown one.
 fn runs(document: &Document) -> (Vec<SharedRun>, usize) {
-    let other = document.comparison.as_ref().filter(|_| !document.is_about_to_fork());
+    let other = document.comparison.as_ref();
     let shown = usize::from(other.is_some_and(|it| it.is_first));
     let mut runs: Vec<SharedRun> = other.map(|it| it.run.clone()).into_iter().collect();
     runs.insert(shown, document.run.clone());

@@ -16,7 +16,7 @@ use crate::trace::shared::SharedRun;
 /// The second run at the current moment.
 #[derive(Debug)]
 pub struct Beside {
-    /// Its place in the tree. That is the shown run itself until something is changed.
+    /// Its place in the tree.
     pub place: Place,
     /// Whether it is drawn before the shown run.
     pub is_first: bool,

@@ -1,8 +1,9 @@
 //! The order of a run's commands, steps and events.
 
+use dynamo_core::RequestId;
 use dynamo_scene::steps::{Kind, Step, lines};
-use dynamo_sim::script::{Line, Trigger};
-use dynamo_sim::{Command, Moment, Time, TraceEvent};
+use dynamo_sim::script::{Line, OperationCommand, Trigger};
+use dynamo_sim::{Command, EventId, Moment, Time, TraceEvent};
 
 use crate::trace::shared::SharedRun;
 use crate::trace::stops::{self, Awaited, Stop};
@@ -84,6 +85,41 @@ pub fn overrun(run: &SharedRun, from: Moment, next: Moment) -> Option<Moment> {
         script.until = Some(next.time);
         result(&SharedRun::play(script), from, next)
     })
+}
+
+/// When the commands of a step have had their effects, or else when the next command is given.
+pub fn end_of_turn(run: &SharedRun, step: &Step) -> Moment {
+    let moment = |id: &EventId| Some(run.get().trace().get(*id)?.moment);
+    let (rest, last) = (stops::step(run, step), step.commands.last());
+    let Some(from) = step.commands.first().and_then(moment) else { return rest };
+    let next = run.index().acts.iter().find(|id| Some(*id) > last).and_then(moment);
+    let next = next.unwrap_or(Moment::at(run.limit()));
+    let before_next = Moment::at(Time(next.time.0.saturating_sub(1)));
+    rest.max(result(run, from, next).min(before_next))
+}
+
+/// The moment at which the script gives a request.
+pub fn request_moment(run: &SharedRun, request: RequestId) -> Option<Moment> {
+    let run = run.get();
+    let line = run.script().lines.iter().find(|line| line.command.request() == Some(request))?;
+    timed(line).map(|(at, _)| at)
+}
+
+/// The requests between the boundaries that follow their client's response for the same key.
+pub fn follow_ups(run: &SharedRun, boundaries: &[Moment]) -> Vec<RequestId> {
+    let (view, mut all) = (run.get().view_at(last_command(run)), Vec::new());
+    for (at, command) in run.get().script().lines.iter().filter_map(timed) {
+        if let Command::Operation(OperationCommand { request, key, .. }) = command
+            && !boundaries.contains(&at)
+            && let Some(operation) = request.operation.checked_sub(1)
+            && let Some(previous) = view.requests.get(&RequestId { operation, ..request })
+            && previous.started.key == key
+            && previous.ended.as_ref().is_some_and(|(end, ..)| *end <= at.time)
+        {
+            all.push(request);
+        }
+    }
+    all
 }
 
 /// The commands of the step with this index.

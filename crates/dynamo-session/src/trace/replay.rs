@@ -29,12 +29,17 @@ pub struct Replay {
 
 impl Replay {
     /// The first of the likely settings that changes the result which a question is about.
-    pub fn find(shared: &SharedRun, question: &Question) -> Option<Replay> {
-        let (Question::Event(id), run, audit) = (question, shared.get(), shared.audit()) else {
-            return None;
-        };
-        let record = run.trace().get(*id).filter(|_| id.0 < MOST_RECORDS)?;
-        let flag = audit.flags().iter().rfind(|it| it.event == *id);
+    /// `replayed` gives the script of the run under a setting.
+    pub(crate) fn find(
+        shared: &SharedRun,
+        question: &Question,
+        replayed: &dyn Fn(Variant) -> Option<Script>,
+    ) -> Option<Replay> {
+        let Question::Event(id) = question else { return None };
+        // Nothing stays borrowed, because a replay may simulate this run further.
+        let record = shared.get().trace().get(*id).filter(|_| id.0 < MOST_RECORDS)?.clone();
+        let flag = shared.audit().flags().iter().rfind(|it| it.event == *id).cloned();
+        let (flag, own) = (flag.as_ref(), shared.get().script().clone());
         let request = match (flag, &record.event) {
             (Some(flag), _) => flag.request,
             (
@@ -43,7 +48,7 @@ impl Replay {
             ) => *request,
             _ => return None,
         };
-        let view = run.view_at(record.moment);
+        let view = shared.get().view_at(record.moment);
         let (state, (n, r, w)) = (view.requests.get(&request)?, view.quorum().into());
         let is_get = matches!(state.started.access, Access::Get { .. });
         let variants = match flag.map(|it| it.anomaly) {
@@ -59,11 +64,11 @@ impl Replay {
                 [Variant::Sloppy(true), Variant::Handoff(true), smaller].to_vec()
             }
         };
-        let until = record.moment.time + SLACK;
-        variants.into_iter().filter(|it| it.in_script(run.script()) != Some(*it)).find_map(
+        variants.into_iter().filter(|it| it.in_script(&own) != Some(*it)).find_map(
             |variant| {
-                // The parser knows which settings exclude each other.
-                let script = variant.apply(run.script()).to_string().parse().ok()?;
+                let script = replayed(variant)?;
+                let delay = script.horizon().max(own.horizon()).since(own.horizon());
+                let until = record.moment.time + delay + SLACK;
                 let (end, result) = outcome(script, until, request, flag.map(|it| it.write))?;
                 Some(Replay {
                     variant,

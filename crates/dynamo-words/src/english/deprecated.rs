@@ -5,6 +5,13 @@ texts! {
     #[deprecated = "The page no longer shows this text."]
     mod compare;
 
+    ABOUT =
+        "Two runs side by side at the same simulation time. Change one of them, press Play, and \
+         see how they differ.";
+    FORK = "Compare with a copy";
+    FORKED = "The two runs are identical so far. Change one, then press Play to advance both.";
+    NOT_YET = "Unmodified copy";
+    PART_HINT = "Both runs remain in the list of branches.";
     with(name) = "Compare with “{name}”";
 }
 
@@ -40,6 +47,8 @@ texts! {
     #[deprecated = "The page no longer shows this text."]
     mod new_run;
 
+    SAME_ACTS_NEXT_SEED = "Replay with the next seed";
+    UNDO_ABOUT = "Undo (Ctrl Z) returns to the previous run.";
     WHERE_KEYS_LIE = "Repartition the running cluster";
     MORE = "More settings";
     MORE_ABOUT = "These start from their defaults, not from the current run.";
@@ -135,6 +144,10 @@ texts! {
     #[deprecated = "The page no longer shows this text."]
     mod settings;
 
+    ABOUT =
+        "“Apply” changes the running cluster from the current time on. Some settings, such as the \
+         number of nodes, need a new run.";
+    SAME_ACTS = "Replay the same actions";
     STRATEGY_ABOUT =
         "How the ring is partitioned. A change spreads by gossip, and keys move to their new \
          replicas. In the paper (section 6.2): initially 1, later 3. Default in scripts: 3.";
@@ -629,6 +642,7 @@ texts! {
     #[deprecated = "The page no longer shows this text."]
     mod keyboard;
 
+    FORK = "fork the run and compare side by side";
     SHIFT_RIGHT = "Shift →";
     NEXT_INTERESTING = "next timeline marker";
     SHIFT_LEFT = "Shift ←";

@@ -111,9 +111,6 @@ texts! {
     /// Settings: the label, what it does, and the paper's value.
     mod settings + deprecated;
 
-    ABOUT =
-        "“Apply” changes the running cluster from the current time on. Some settings, such as the \
-         number of nodes, need a new run.";
     CLUSTER = "Cluster";
     REQUESTS = "Requests";
     NETWORK = "Network";
@@ -236,7 +233,6 @@ texts! {
     TOKENS = "Tokens";
     PARTITIONS = "Partitions";
     CHANGE_STRATEGY = "Change the strategy";
-    SAME_ACTS = "Replay the same actions";
     DEADLINE = "Quorum timeout";
     DEADLINE_ABOUT = "How long a coordinator waits for R or W responses.";
     DEADLINE_PAPER = "Not specified in the paper; default: 60ms.";
@@ -363,8 +359,6 @@ texts! {
     PRESET_ABOUT = "Configurations from section 6 of the paper.";
     AS_BELOW = "custom";
     START = "Start new run";
-    SAME_ACTS_NEXT_SEED = "Replay with the next seed";
-    UNDO_ABOUT = "Undo (Ctrl Z) returns to the previous run.";
 }
 
 texts! {

@@ -62,7 +62,6 @@ texts! {
     TO_START = "go to the start";
     BRACKETS = "[ and ]";
     TO_BRANCH = "previous or next branch";
-    FORK = "fork the run and compare side by side";
     CTRL_Z = "Ctrl Z";
     UNDO = "undo the last action";
     HELP = "show this help";
@@ -179,15 +178,8 @@ texts! {
     /// The view of two runs.
     mod compare + deprecated;
 
-    ABOUT =
-        "Two runs side by side at the same simulation time. Change one of them, press Play, and \
-         see how they differ.";
-    FORK = "Compare with a copy";
-    FORKED = "The two runs are identical so far. Change one, then press Play to advance both.";
-    NOT_YET = "Unmodified copy";
     ACTS_GO_TO = "Apply actions to";
     PART = "Stop comparing";
-    PART_HINT = "Both runs remain in the list of branches.";
     COMPARE = "Compare";
     COUNTED = "Totals so far";
     DIFFERS = "Current differences";

@@ -5,13 +5,13 @@ use dynamo_lab::risks::Answers;
 use dynamo_session::commands::offers::{self, obstacle};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Action, Select};
+use dynamo_session::session::{Action, Replaying, Select};
 use dynamo_session::shown::Shown;
 use dynamo_sim::Command;
 use dynamo_sim::script::Setting;
 use dynamo_words as say;
 
-use super::{ClusterProps, group, versioning};
+use super::{ClusterProps, group};
 use crate::kit::fields::{NumberChoice, switch};
 use crate::kit::prelude::*;
 use crate::kit::tag;
@@ -24,6 +24,8 @@ pub struct Settings {
     /// The highest R or W.
     most: u8,
     is_sloppy: bool,
+    /// Whether it is sloppy, but no fallback may store a hint.
+    lacks_handoff: bool,
     /// Whether R + W ≤ N, in a cluster for which that decides whether quorums overlap.
     is_weak: bool,
     /// Whether last write wins is on, if it can be switched.
@@ -36,17 +38,20 @@ impl Settings {
         let (settings, quorum) = (&view.settings, view.quorum());
         let [_, most] = offers::quorum_limits(view);
         let is_covered = || Answers::of(&shown.run.get().script().setup, view).is_some();
+        let is_sloppy = matches!(settings.strictness, Strictness::Sloppy | Strictness::Primaries(_));
         Settings {
             quorum,
             is_weak: quorum.r() + quorum.w() <= quorum.n() && is_covered(),
             replicas: Replicas::of(shown, key),
             most,
-            is_sloppy: matches!(settings.strictness, Strictness::Sloppy | Strictness::Primaries(_)),
+            is_sloppy,
+            lacks_handoff: is_sloppy && !settings.config.hinted_handoff,
             is_lww: props.can_reset.then_some(settings.config.versions == Versioning::Newest),
         }
     }
 
-    pub fn html(&self, dispatch: &Dispatch) -> Html {
+    /// `offer` follows the switches.
+    pub fn html(&self, dispatch: &Dispatch, offer: Html) -> Html {
         let send = {
             let dispatch = dispatch.clone();
             Callback::from(move |action| dispatch.dispatch(action))
@@ -55,6 +60,7 @@ impl Settings {
         let set = send.reform(|setting| Action::in_turn(Command::Set(setting)));
         let mode =
             |is_on| Setting::Mode(if is_on { Strictness::Sloppy } else { Strictness::Strict });
+        let lww = send.reform(|is_on| Replaying::LastWriteWins(is_on).into());
         let risks = dispatch.callback::<MouseEvent>(Select::Tool(Some(Tool::Risks)));
         let risks = if self.is_weak && dispatch.session().has_shortcuts() {
             tag::button("link is-warning", "Reads can be stale", risks)
@@ -70,8 +76,10 @@ impl Settings {
                 </div>
                 <div class="switches">
                     { switch(say::controls::SLOPPY, self.is_sloppy, set.reform(mode)) }
-                    if let Some(is_on) = self.is_lww { { versioning::last_write_wins(dispatch, is_on) } }
+                    if let Some(is_on) = self.is_lww { { switch("Last write wins", is_on, lww) } }
                 </div>
+                if self.lacks_handoff { { tag::hint("A sloppy quorum needs hinted handoff, which is off.") } }
+                { offer }
             </>
         };
         group(say::controls::QUORUM, risks, body)

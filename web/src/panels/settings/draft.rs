@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use dynamo_session::commands::forms::{self, SetupError};
+use dynamo_session::commands::premise::Premise;
 use dynamo_session::commands::settings::{PARTITIONING, Values, repartition};
 use dynamo_sim::script::{SETTINGS, SettingSpec};
 use dynamo_sim::{Command, Setup};
@@ -24,7 +25,13 @@ pub struct Draft {
 /// A form without edits.
 #[hook]
 pub fn use_draft(initial: Rc<Values>, current: Rc<Values>) -> Draft {
-    Draft { initial, current, edits: use_state_eq(Vec::new), errors: use_state_eq(Vec::new) }
+    let edits = use_state_eq(Vec::new);
+    // Once the run has adopted a replay, the fields follow its values.
+    use_effect_with(initial.clone(), {
+        let edits = edits.setter();
+        move |_| edits.set(Vec::new())
+    });
+    Draft { initial, current, edits, errors: use_state_eq(Vec::new) }
 }
 
 impl Draft {
@@ -49,6 +56,12 @@ impl Draft {
     pub fn pending(&self) -> Vec<&'static SettingSpec> {
         let pending = self.edits.iter().filter(|(name, text)| *text != self.current.text(name));
         pending.filter_map(|(name, _)| SettingSpec::find(name)).collect()
+    }
+
+    /// Every value that differs from the start of the run, or that the run has changed.
+    pub fn premise(&self) -> Premise {
+        let changed = SETTINGS.iter().filter(|spec| self.is_changed(spec.name));
+        Premise::new(changed.map(|spec| (spec.name, self.value(spec.name))).collect())
     }
 
     /// The edits that put every field back to the value with which the cluster began.

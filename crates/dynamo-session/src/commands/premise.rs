@@ -1,0 +1,227 @@
+//! The premise of "What if?": settings that hold from the start of a replay.
+
+use dynamo_core::{Change, Strategy, Strictness};
+use dynamo_lab::health::variant::Variant;
+use dynamo_sim::script::{Line, Setting, SettingSpec, Trigger, standard_term};
+use dynamo_sim::trace::loads::has_workload;
+use dynamo_sim::{Command, Moment, Script, View};
+use dynamo_words as say;
+use itertools::Itertools;
+
+use super::forms;
+use super::settings::{PARTITIONING, Values};
+
+/// A title counts the settings if there are more than this.
+const MOST_NAMED: usize = 3;
+
+/// Settings by name, with their values as a script writes them.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Premise {
+    fields: Vec<(&'static str, String)>,
+    /// The same premise for a run with traffic, whose comparison has one clock.
+    pub(crate) variant: Option<Variant>,
+}
+
+/// The question that a change of the quorum raises.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Offer {
+    /// What the change does.
+    pub statement: String,
+    /// The label of the button.
+    pub question: String,
+    /// What the button replays with.
+    pub premise: Premise,
+}
+
+impl Premise {
+    /// These values.
+    pub fn new(fields: Vec<(&'static str, String)>) -> Premise {
+        Premise { fields, variant: None }
+    }
+
+    /// One hashed token for each node. No membership change can do that to an evenly spaced ring.
+    pub(crate) fn hashed_tokens() -> Premise {
+        let fields = [("positions", "hashed"), ("strategy", "1"), ("tokens", "1")];
+        Premise::new(fields.map(|(name, value)| (name, value.into())).to_vec())
+    }
+
+    /// The setting of a variant.
+    pub fn of_variant(variant: Variant, script: &Script) -> Premise {
+        let names: &[&'static str] = match variant {
+            Variant::Sloppy(_) => &["mode"],
+            Variant::Handoff(_) => &["hinted-handoff"],
+            Variant::LastWriteWins(_) => &["versions"],
+            Variant::Quorum(..) => &["r", "w"],
+        };
+        let setup = variant.apply(script).setup;
+        let fields = names.iter().map(|name| (*name, forms::value(&setup, name))).collect();
+        Premise { fields, variant: Some(variant) }
+    }
+
+    /// Whether it changes no setting.
+    pub fn is_empty(&self) -> bool {
+        self.fields.is_empty()
+    }
+
+    /// Whether a line changes one of its settings, and so is left out of the replay.
+    pub(crate) fn replaces(&self, line: &Line) -> bool {
+        self.fields.iter().any(|(name, _)| value_set_by(&line.command, name).is_some())
+    }
+
+    /// A script with these settings from its start. The times of its commands stay.
+    pub(crate) fn apply(&self, script: &Script) -> Result<Script, String> {
+        let mut script = script.clone();
+        script.setup = forms::setup(script.setup, &self.fields).map_err(|errors| {
+            let (name, error) = &errors[0];
+            format!("Another setting excludes this one. {}: {error}", label(name))
+        })?;
+        script.lines.retain(|line| !self.replaces(line));
+        for (name, value) in &self.fields {
+            // Some settings are no part of a setup.
+            if SettingSpec::find(name).is_some_and(|spec| spec.field.is_none()) {
+                let (n, nodes) = (script.setup.quorum.n(), script.setup.nodes.into());
+                let command = forms::setting(name, value, n, nodes)?;
+                let trigger = Trigger::At(Moment::default());
+                script.lines.insert(0, Line { comments: Vec::new(), trigger, command });
+            }
+        }
+        // Only the parser knows whether the new setup allows every command.
+        match script.to_string().parse::<Script>() {
+            Ok(_) => Ok(script),
+            Err(wrong) => Err(format!(
+                "A step of this run does not fit these settings: expected {}.",
+                wrong.expectation()
+            )),
+        }
+    }
+
+    /// What a script's own run has for these settings, and what its replay has.
+    pub(crate) fn titles(&self, script: &Script) -> [String; 2] {
+        let (mut own, mut replayed) = (Vec::new(), Vec::new());
+        for (name, value) in &self.fields {
+            let mut values = values_at_requests(script, name);
+            if values.is_empty() {
+                values.push(Values::initial(&script.setup).text(name));
+            }
+            if values != [value.clone()] || self.fields.len() == 1 {
+                own.push(described(name, &values.join(" then ")));
+                replayed.push(described(name, value));
+            }
+        }
+        match own.len() {
+            0 => ["Your run".into(), "Replay".into()],
+            count if count > MOST_NAMED => {
+                ["Your run".into(), format!("Replay: {count} other settings")]
+            }
+            _ => [format!("Your run: {}", own.join(", ")), format!("Replay: {}", replayed.join(", "))],
+        }
+    }
+}
+
+impl Offer {
+    /// The offer at the end of a run whose last commands have changed R, W or the kind of quorum.
+    pub fn of(script: &Script, view: &View) -> Option<Offer> {
+        use Setting::{Mode, R, W};
+        let is_past = |line: &Line| matches!(line.trigger, Trigger::At(at) if at <= view.moment);
+        let changes = script.lines.iter().rev().take_while(|line| {
+            matches!(line.command, Command::Set(R(_) | W(_) | Mode(_))) && is_past(line)
+        });
+        // A comparison under traffic varies only one setting.
+        let most = if has_workload(script) { 1 } else { usize::MAX };
+        let changes: Vec<&Line> = changes.take(most).collect();
+        let variant = match changes.first()?.command {
+            Command::Set(Mode(Strictness::Sloppy)) => Some(Variant::Sloppy(true)),
+            Command::Set(Mode(Strictness::Strict)) => Some(Variant::Sloppy(false)),
+            Command::Set(Mode(_)) if has_workload(script) => return None,
+            Command::Set(Mode(_)) => None,
+            _ => Some(Variant::Quorum(view.quorum().r(), view.quorum().w())),
+        };
+        let mut fields = Vec::new();
+        for name in ["r", "w", "mode"] {
+            if let Some(value) = changes.iter().find_map(|line| value_set_by(&line.command, name))
+                && values_at_requests(script, name).iter().any(|earlier| *earlier != value)
+            {
+                fields.push((name, value));
+            }
+        }
+        // R and W may rely on an N that the run has raised.
+        if forms::setup(script.setup.clone(), &fields).is_err() {
+            fields.insert(0, ("n", view.quorum().n().to_string()));
+            forms::setup(script.setup.clone(), &fields).ok()?;
+        }
+        let (statement, question) = match &fields[..] {
+            [] => return None,
+            [("mode", kind)] => (
+                format!("The quorum is {kind} from now on."),
+                format!("What if it had been {kind} all along?"),
+            ),
+            [(name, value)] => (
+                format!("{} applies from now on.", described(name, value)),
+                format!("What if {} had been {value} all along?", name.to_ascii_uppercase()),
+            ),
+            all => {
+                let all = all.iter().map(|(name, value)| described(name, value)).join(", ");
+                (format!("From now on: {all}."), "What if it had been so all along?".into())
+            }
+        };
+        Some(Offer { statement, question, premise: Premise { fields, variant } })
+    }
+}
+
+fn label(name: &'static str) -> &'static str {
+    SettingSpec::find(name).map_or(name, SettingSpec::label)
+}
+
+/// A setting in a title: `W = 3`, `strict`, `read-repair=off`.
+fn described(name: &str, value: &str) -> String {
+    match (name, value) {
+        ("n" | "r" | "w", _) => format!("{} = {value}", name.to_ascii_uppercase()),
+        ("mode", _) => value.into(),
+        ("versions", "lww") => say::health::LWW.to_ascii_lowercase(),
+        _ => format!("{}={value}", standard_term(name)),
+    }
+}
+
+/// The value that a command gives to a setting.
+fn value_set_by(command: &Command, name: &str) -> Option<String> {
+    match command {
+        Command::Set(setting) => {
+            let (spec, value) = setting.describe();
+            (spec.name == name).then_some(value)
+        }
+        Command::Membership { change: Change::Replicas(n), .. } if name == "n" => {
+            Some(n.to_string())
+        }
+        Command::Membership { change: Change::Strategy(strategy), .. }
+            if PARTITIONING.contains(&name) =>
+        {
+            let (number, tokens, partitions) = match *strategy {
+                Strategy::RandomRanges { tokens } => (1, Some(tokens), None),
+                Strategy::RandomOwners { tokens, partitions } => (2, Some(tokens), Some(partitions)),
+                Strategy::EqualShares { partitions } => (3, None, Some(partitions)),
+            };
+            let value = match name {
+                "strategy" => Some(number.to_string()),
+                "tokens" => tokens.map(|tokens| tokens.to_string()),
+                _ => partitions.map(|partitions| partitions.to_string()),
+            };
+            Some(value.unwrap_or_else(|| "unused".into()))
+        }
+        _ => None,
+    }
+}
+
+/// The values of a setting under which a script's requests begin, in their order.
+fn values_at_requests(script: &Script, name: &str) -> Vec<String> {
+    let (mut current, mut values) = (Values::initial(&script.setup).text(name), Vec::new());
+    for Line { command, .. } in &script.lines {
+        if let Some(value) = value_set_by(command, name) {
+            current = value;
+        } else if matches!(command, Command::Operation(_) | Command::Workload(_))
+            && values.last() != Some(&current)
+        {
+            values.push(current.clone());
+        }
+    }
+    values
+}

@@ -1,0 +1,153 @@
+//! Replays a run under other settings, and pairs each of its commands with the same one there.
+//!
+//! A request takes another time in the replay. So the later commands keep their turns, and not
+//! their times.
+
+mod difference;
+
+use dynamo_core::{Key, RequestId};
+use dynamo_scene::steps::{Step, lines};
+use dynamo_sim::{Moment, Time, View};
+
+use super::rearrange::Rearranged;
+use super::{Document, Edit};
+use crate::commands::premise::Premise;
+use crate::trace::order;
+use crate::trace::problems::refusals;
+use crate::trace::shared::SharedRun;
+pub use difference::{Difference, Verdict};
+pub(crate) use difference::{latency, returned};
+
+/// A run and its replay. In each pair of values, the user's own run comes first.
+#[derive(Debug)]
+pub struct Replayed {
+    /// The document that continues from the replay.
+    pub(crate) result: Rearranged,
+    /// Whether that lacks a text of the user's, which belonged to a change of a setting.
+    pub(crate) loses_text: bool,
+    /// The two runs.
+    pub runs: [SharedRun; 2],
+    /// What they are called.
+    pub titles: [String; 2],
+    /// The commands that both have, in their order.
+    pub turns: Vec<Turn>,
+}
+
+/// A step that the user has asked for, in both runs.
+#[derive(Debug)]
+pub struct Turn {
+    /// Its name on the time bar.
+    pub label: String,
+    /// Its requests.
+    pub requests: Vec<RequestId>,
+    /// The key that it is about, or else that of an earlier step.
+    pub key: Option<Key>,
+    /// When it begins in the user's run.
+    start: Moment,
+    /// When its effects are over.
+    pub ends: [Moment; 2],
+    /// Why one of its commands is refused.
+    refusals: [Option<String>; 2],
+}
+
+impl PartialEq for Replayed {
+    fn eq(&self, other: &Self) -> bool {
+        self.runs == other.runs
+    }
+}
+
+impl Document {
+    /// The shown run with other settings from its start.
+    pub(crate) fn replayed(&self, premise: &Premise) -> Result<Replayed, String> {
+        let mut alone = self.clone();
+        alone.apply(Edit::Part)?;
+        let result = alone.rearranged(&|next| {
+            next.isolate(premise.apply(next.tree.trunk())?)?;
+            next.keep_turns(&self.run)
+        })?;
+        let script = self.tree.script(self.place);
+        let is_left_out: Vec<bool> = script.lines.iter().map(|it| premise.replaces(it)).collect();
+        let mut left_out = script.lines.iter().filter(|line| premise.replaces(line));
+        let loses_text = self.has_own_text() && left_out.any(|line| !line.comments.is_empty());
+        let mut runs = [self.run.clone(), result.document.run.clone()];
+        let turns = turns(&runs, &is_left_out);
+        for (side, run) in runs.iter_mut().enumerate() {
+            let end = turns.iter().map(|turn| turn.ends[side].time).max();
+            *run = run.clone().known_to(end.unwrap_or(Time::ZERO));
+        }
+        Ok(Replayed { result, loses_text, runs, titles: premise.titles(&script), turns })
+    }
+}
+
+fn turns(runs: &[SharedRun; 2], is_left_out: &[bool]) -> Vec<Turn> {
+    let own_lines = |run: &SharedRun, step: &Step| Vec::from_iter(lines(run.get().trace(), step));
+    let [own, replay] = runs;
+    // The replay may begin with lines of its own, so the lines are paired from the end.
+    let replayed_line = |line: usize| {
+        let following = is_left_out[line..].iter().filter(|is_out| !**is_out).count();
+        replay.get().script().lines.len().checked_sub(following)
+    };
+    let refused = runs.each_ref().map(refusals);
+    let mut turns: Vec<Turn> = Vec::new();
+    for id in &own.index().acts {
+        let mut steps = own.index().steps.all().iter();
+        let Some(step) = steps.find(|step| step.commands.first() == Some(id)) else { continue };
+        let mut kept = own_lines(own, step);
+        kept.retain(|line| !is_left_out[*line]);
+        let twins: Vec<usize> = kept.iter().filter_map(|line| replayed_line(*line)).collect();
+        let Some(first) = twins.first() else { continue };
+        let mut steps = replay.index().steps.all().iter();
+        let twin = steps.find(|step| own_lines(replay, step).contains(first));
+        let refusal = |side: usize, lines: &[usize]| {
+            Some(refused[side].iter().find(|it| lines.contains(&it.line))?.why.clone())
+        };
+        // A `when` line may never have its event in the replay.
+        let earlier_end = turns.last().map_or(replay.start(), |turn| turn.ends[1]);
+        let twin_end = twin.map_or(earlier_end, |twin| order::end_of_turn(replay, twin));
+        turns.push(Turn {
+            label: step.label.clone(),
+            requests: step.requests.clone(),
+            key: step.key.clone().or_else(|| turns.last()?.key.clone()),
+            start: step.start,
+            ends: [order::end_of_turn(own, step), twin_end],
+            refusals: [refusal(0, &kept), refusal(1, &twins)],
+        });
+    }
+    turns
+}
+
+impl Replayed {
+    /// Both clusters at the end of a turn. A version of the key has the same letter in both.
+    pub fn views(&self, turn: &Turn, key: Option<&Key>) -> [View; 2] {
+        let [own, mut replay] = [0, 1].map(|side| self.runs[side].get().view_at(turn.ends[side]));
+        if let Some((key, minted)) = key.and_then(|key| Some((key, replay.minted.get(key)?))) {
+            let mut order = self.runs[0].index().puts(Some(key)).to_vec();
+            let others: Vec<_> = minted.iter().filter(|put| !order.contains(put)).collect();
+            order.extend(others);
+            let count = order.iter().rposition(|put| minted.contains(put)).map_or(0, |at| at + 1);
+            order.truncate(count);
+            replay.minted.insert(key.clone(), order.into());
+        }
+        [own, replay]
+    }
+
+    /// Where the user's run is over.
+    pub(crate) fn end(&self) -> Moment {
+        self.turns.iter().map(|turn| turn.ends[0]).max().unwrap_or_default()
+    }
+
+    /// The moment of the replay that corresponds to one of the user's run.
+    pub(crate) fn moment_for(&self, now: Moment) -> Moment {
+        let begun = self.turns.partition_point(|turn| turn.start <= now);
+        let latest = |side: usize| self.turns[..begun].iter().map(|turn| turn.ends[side]).max();
+        let (Some(own), Some(replay)) = (latest(0), latest(1)) else { return now };
+        if own == replay {
+            now.max(own)
+        } else if begun == self.turns.len() && now.time > own.time {
+            // After the last command, the time that the user has let pass stays.
+            Moment::at(replay.time + now.time.since(own.time))
+        } else {
+            replay
+        }
+    }
+}

@@ -1,0 +1,189 @@
+//! Where a replay first differs from the user's run, and how.
+
+use dynamo_core::{Duration, Key, NodeId, RequestId, Slot, Store};
+use dynamo_scene::compare::{Aspect, differences};
+use dynamo_scene::steps::naming::{Naming, Style};
+use dynamo_sim::View;
+use dynamo_sim::trace::{Access, Ended};
+use dynamo_words as say;
+
+use super::{Replayed, Turn};
+use crate::trace::walkthrough::Walkthrough;
+
+/// The answer to "What if?".
+#[derive(Clone, Debug, PartialEq)]
+pub enum Verdict {
+    /// The first difference is in the turn with this index.
+    Differs(usize),
+    /// No result and no disk differs. The turn is the one whose latency changes most.
+    Same(usize),
+}
+
+/// How a turn ends differently in the replay.
+pub struct Difference {
+    /// What happens in the replay, without a capital or a full stop.
+    pub clause: String,
+    /// The key that shows it.
+    pub key: Option<Key>,
+    /// The request whose result differs.
+    pub request: Option<RequestId>,
+    /// Whether only the disks differ.
+    pub is_stored: bool,
+}
+
+impl Verdict {
+    /// The index of its turn.
+    pub fn turn(&self) -> usize {
+        let (Verdict::Differs(turn) | Verdict::Same(turn)) = self;
+        *turn
+    }
+}
+
+impl Replayed {
+    fn last_views(&self) -> [View; 2] {
+        [0, 1].map(|side| {
+            let end = self.turns.iter().map(|turn| turn.ends[side]).max();
+            self.runs[side].get().view_at(end.unwrap_or_default())
+        })
+    }
+
+    /// A client's result or a refused command outranks any earlier difference on a disk.
+    pub fn verdict(&self) -> Verdict {
+        let [own, replay] = &self.last_views();
+        let aspects = differences(own, replay);
+        let has_other_result = |turn: &Turn| {
+            turn.refusals[0].is_some() != turn.refusals[1].is_some()
+                || turn.requests.iter().any(|id| aspects.contains(&Aspect::Operation(*id)))
+        };
+        let first = self.turns.iter().position(has_other_result);
+        let first = first.or_else(|| self.turns.iter().position(|it| self.stored(it).is_some()));
+        if let Some(first) = first {
+            return Verdict::Differs(first);
+        }
+        let change = |turn: &Turn| Some(largest_change(turn, own, replay)?.micros());
+        let largest = (0..self.turns.len()).max_by_key(|index| change(&self.turns[*index]));
+        Verdict::Same(largest.unwrap_or(0))
+    }
+
+    /// How a turn differs, if it does.
+    pub fn difference(&self, turn: &Turn) -> Option<Difference> {
+        let clause = match &turn.refusals {
+            [None, Some(why)] => format!("“{}” is refused: {why}", turn.label),
+            [Some(_), None] => format!("“{}” is not refused", turn.label),
+            _ => return self.result(turn).or_else(|| self.stored(turn)),
+        };
+        Some(Difference { clause, key: turn.key.clone(), request: None, is_stored: false })
+    }
+
+    fn result(&self, turn: &Turn) -> Option<Difference> {
+        let [own, replay] = &self.views(turn, None);
+        let aspects = differences(own, replay);
+        let id = *turn.requests.iter().find(|id| aspects.contains(&Aspect::Operation(**id)))?;
+        let key = self.runs[0].index().key_of(id)?;
+        let [own, replay] = &self.views(turn, Some(key));
+        let clause = match (returned(own, id), returned(replay, id)) {
+            (Some(own), Some(replay)) => format!("the get returns {replay} instead of {own}"),
+            _ => match Walkthrough::of(&self.runs[1], replay, id) {
+                Some(steps) => steps.answer.replacen("The ", "the ", 1).trim_end_matches('.').into(),
+                None => "this request is never sent".into(),
+            },
+        };
+        Some(Difference { clause, key: Some(key.clone()), request: Some(id), is_stored: false })
+    }
+
+    /// The first replica or hint that differs, one of the turn's own key if possible.
+    fn stored(&self, turn: &Turn) -> Option<Difference> {
+        let [own, replay] = &self.views(turn, None);
+        let slots = differences(own, replay).into_iter().filter_map(|aspect| match aspect {
+            Aspect::Replica(node, key) => Some((node, Slot { store: Store::Main, key })),
+            Aspect::Hint(node, owner, key) => Some((node, Slot { store: Store::Hints(owner), key })),
+            _ => None,
+        });
+        let (node, slot) = slots.min_by_key(|(_, slot)| Some(&slot.key) != turn.key.as_ref())?;
+        let views = self.views(turn, Some(&slot.key));
+        let name = views[usize::from(!own.nodes.contains_key(&node))].name(node);
+        let clause = match (slot.store, views.each_ref().map(|view| held(view, node, &slot))) {
+            (Store::Main, [own, replay]) => {
+                let [own, replay] = [own, replay].map(|held| held.unwrap_or("nothing".into()));
+                format!("{name} stores {replay} instead of {own}")
+            }
+            (Store::Hints(owner), [_, Some(replay)]) => {
+                format!("{name} holds {replay} as a hint for {}", views[1].name(owner))
+            }
+            (Store::Hints(owner), [_, None]) => {
+                format!("{name} holds no hint for {}", views[0].name(owner))
+            }
+        };
+        Some(Difference { clause, key: Some(slot.key), request: None, is_stored: true })
+    }
+
+    /// The largest change of latency in a turn: `put B takes 31 ms instead of 12 ms`.
+    pub fn change_of_latency(&self, turn: &Turn) -> Option<String> {
+        let [own, replay] = &self.views(turn, None);
+        let change = largest_change(turn, own, replay)?;
+        let [own, replay] = change.latencies.map(latency);
+        (own != replay).then(|| format!("{} takes {replay} instead of {own}", turn.label))
+    }
+
+    /// Whether a client puts a key of which it has read something else in the replay.
+    pub fn has_stale_values(&self) -> bool {
+        let [own, replay] = &self.last_views();
+        let mut misread = Vec::new();
+        for id in self.turns.iter().flat_map(|turn| &turn.requests) {
+            let Some(request) = own.requests.get(id) else { continue };
+            let reader = (id.client, &request.started.key);
+            match request.started.access {
+                Access::Put { value: Some(_), .. } if misread.contains(&reader) => return true,
+                Access::Get { .. } if found(own, *id) != found(replay, *id) => misread.push(reader),
+                _ => {}
+            }
+        }
+        false
+    }
+}
+
+/// The latencies of a request in both runs.
+struct Change {
+    latencies: [Duration; 2],
+}
+
+impl Change {
+    fn micros(&self) -> u64 {
+        self.latencies[0].as_micros().abs_diff(self.latencies[1].as_micros())
+    }
+}
+
+fn largest_change(turn: &Turn, own: &View, replay: &View) -> Option<Change> {
+    let took = |view: &View, id: &RequestId| {
+        let request = view.requests.get(id)?;
+        request.ended.as_ref().map(|(end, ..)| end.since(request.at))
+    };
+    let change = |id| Some(Change { latencies: [took(own, id)?, took(replay, id)?] });
+    turn.requests.iter().filter_map(change).max_by_key(Change::micros)
+}
+
+/// A latency in whole milliseconds.
+pub fn latency(duration: Duration) -> String {
+    say::common::milliseconds((duration.as_micros() + 500) / 1_000)
+}
+
+/// The puts whose versions a get has returned, in a fixed order.
+fn found(view: &View, get: RequestId) -> Option<Vec<RequestId>> {
+    let (_, Ended::Found { siblings }, _) = view.requests.get(&get)?.ended.as_ref()? else {
+        return None;
+    };
+    Some(dynamo_core::collections::sorted(siblings.iter().map(|it| it.request).collect()))
+}
+
+/// The names of the versions that a get has returned.
+pub(crate) fn returned(view: &View, get: RequestId) -> Option<String> {
+    let key = &view.requests.get(&get)?.started.key;
+    Some(Naming::new(view, Style::Tombstones).name(key, &found(view, get)?))
+}
+
+/// The names of the versions in a slot of a node's disk.
+fn held(view: &View, node: NodeId, slot: &Slot) -> Option<String> {
+    let versions = view.nodes.get(&node)?.disk.get(slot)?;
+    let puts: Vec<RequestId> = versions.siblings().map(|(_, sibling)| sibling.request).collect();
+    Some(Naming::new(view, Style::Tombstones).name(&slot.key, &puts))
+}

@@ -1,0 +1,239 @@
+//! "What if?": shows the run beside its replay under other settings, or replaces it with that.
+
+use std::rc::Rc;
+
+use dynamo_lab::health::variant::Variant;
+use dynamo_sim::explain::Question;
+use dynamo_sim::trace::loads::has_workload;
+use dynamo_sim::{Moment, Saved, Tree, View};
+
+use super::{Action, Explain, Playback, Select, Session};
+use crate::commands::premise::{Offer, Premise};
+use crate::document::replay::{Replayed, Verdict};
+use crate::trace::order::{self, Way};
+use crate::trace::replay::Replay;
+
+/// What a replay cannot do for the user.
+pub const VALUES_STAY: &str = "Puts keep the values that you typed, whatever their client has read.";
+const ON_A_COPY: &str = "This continues on a copy. The original is under Examples, Your work.";
+
+/// A step of asking "What if?".
+#[derive(Clone, Debug)]
+pub enum Replaying {
+    /// Opens the replay, which is empty until it is simulated.
+    Open(Premise),
+    /// Simulates it, and shows its first difference.
+    Simulate,
+    /// Shows the next or the previous command in both runs.
+    Turn(Way),
+    /// Returns to the user's run.
+    Close,
+    /// Continues from the replay.
+    Adopt,
+    /// Switches last write wins. Stored versions cannot be converted, so that replaces the run.
+    LastWriteWins(bool),
+}
+
+/// The replay that is shown in place of the ring.
+#[derive(Clone, Debug, PartialEq)]
+pub struct OpenReplay {
+    premise: Premise,
+    /// Both runs and the answer, once they are simulated.
+    pub result: Option<(Rc<Replayed>, Verdict)>,
+    /// The index of the turn that is shown.
+    pub turn: usize,
+}
+
+impl Session {
+    /// The open replay.
+    pub fn replay(&self) -> Option<&OpenReplay> {
+        self.pending.replay.as_deref()
+    }
+
+    /// The replay that the last commands suggest, in the view where a button applies.
+    pub fn replay_offer(&self, view: &View) -> Option<Offer> {
+        let may_offer =
+            self.has_shortcuts() && self.has_status() && self.document.comparison.is_none();
+        let document = self.rest().map_or(&self.document, |rest| &rest.document);
+        may_offer.then(|| Offer::of(document.run.get().script(), view))?
+    }
+
+    /// A setting under which the result that a question is about ends differently.
+    pub fn find_replay(&self, question: &Question) -> Option<Replay> {
+        let run = &self.document.run;
+        let script = run.get().script().clone();
+        Replay::find(run, question, &|variant| match has_workload(&script) {
+            // The parser knows which settings exclude each other.
+            true => variant.apply(&script).to_string().parse().ok(),
+            false => {
+                let replayed = self.document.replayed(&Premise::of_variant(variant, &script)).ok()?;
+                Some(replayed.runs[1].get().script().clone())
+            }
+        })
+    }
+
+    pub(super) fn control_replay(&mut self, action: Replaying) -> Result<(), String> {
+        match action {
+            Replaying::Open(premise) => self.open_replay(premise)?,
+            Replaying::Simulate => self.simulate_replay(),
+            Replaying::Turn(way) => self.turn_replay(way),
+            Replaying::Close => self.pending.replay = None,
+            Replaying::Adopt => self.adopt_replay(),
+            Replaying::LastWriteWins(is_on) => self.switch_last_write_wins(is_on)?,
+        }
+        Ok(())
+    }
+
+    /// What an action means while a replay is open. Most actions close it, and then apply.
+    pub(super) fn in_replay(&mut self, action: Action) -> Action {
+        use Playback::{Advance, Page, Step};
+        if self.pending.replay.is_none() {
+            return action;
+        }
+        match action {
+            Action::Select(Select::Close) => return Replaying::Close.into(),
+            Action::Playback(Step(way) | Advance(way) | Page(way))
+            | Action::Explain(Explain::Turn(way)) => return Replaying::Turn(way).into(),
+            Action::Select(Select::Type(_) | Select::Client(_) | Select::Light(_))
+            | Action::Explain(Explain::Confirm)
+            | Action::Replaying(_)
+            | Action::Clock(_)
+            | Action::Say(_)
+            | Action::Fail(_)
+            | Action::Quiet(_) => {}
+            _ => self.pending.replay = None,
+        }
+        action
+    }
+
+    /// A replay belongs to one state of the run, however that is changed.
+    pub(super) fn follow_replay(&mut self, before: &Session) {
+        let is_same = self.document.run.is_same_run(&before.document.run);
+        if before.pending.replay.is_some() && !(is_same && self.playhead() == before.playhead()) {
+            self.pending.replay = None;
+        }
+    }
+
+    pub(super) fn open_replay(&mut self, premise: Premise) -> Result<(), String> {
+        if !self.has_shortcuts() {
+            return Err("Finish the lesson’s exercise first.".into());
+        }
+        // Traffic has no turns, so its two runs share a clock.
+        if has_workload(self.document.run.get().script()) {
+            return match premise.variant {
+                Some(variant) => self.vary(variant),
+                None => self.reopen_with(&premise),
+            };
+        }
+        if self.selection.why.is_none() {
+            self.skip_to_result();
+        }
+        self.player.set_playing(false);
+        self.pending.replay = Some(Rc::new(OpenReplay { premise, result: None, turn: 0 }));
+        Ok(())
+    }
+
+    fn simulate_replay(&mut self) {
+        let Some(open) = self.pending.replay.take() else { return };
+        match self.document.replayed(&open.premise) {
+            Ok(replayed) if replayed.turns.is_empty() => {
+                self.say("There is nothing to replay yet. Put a key first.".into(), true);
+            }
+            Ok(replayed) => {
+                let (premise, verdict) = (open.premise.clone(), replayed.verdict());
+                let (turn, result) = (verdict.turn(), Some((Rc::new(replayed), verdict)));
+                self.pending.replay = Some(Rc::new(OpenReplay { premise, result, turn }));
+            }
+            Err(why) => self.say(why, true),
+        }
+    }
+
+    fn turn_replay(&mut self, way: Way) {
+        if let Some(open) = self.pending.replay.as_mut().map(Rc::make_mut)
+            && let Some((replayed, _)) = &open.result
+        {
+            open.turn = match way {
+                Way::Forward => (open.turn + 1).min(replayed.turns.len() - 1),
+                Way::Back => open.turn.saturating_sub(1),
+            };
+        }
+    }
+
+    fn adopt_replay(&mut self) {
+        let Some((replayed, _)) = self.replay().and_then(|open| open.result.clone()) else { return };
+        self.close_why();
+        // Every branch would get the new setup, and with it other results.
+        let needs_copy = !self.document.tree.branches().is_empty();
+        self.continue_from(&replayed, self.playhead().max(replayed.end()), needs_copy);
+        self.player.set_playing(false);
+        self.selection_mut().tool = None;
+    }
+
+    fn switch_last_write_wins(&mut self, is_on: bool) -> Result<(), String> {
+        let script = self.document.own_run().get().script().clone();
+        let premise = Premise::of_variant(Variant::LastWriteWins(is_on), &script);
+        let rule = if is_on { "the later timestamp wins" } else { "both stay as siblings" };
+        let mut text = format!("Your steps were replayed. Of two concurrent writes, {rule}.");
+        if has_workload(&script) || self.document.study().is_some() {
+            self.reopen_with(&premise)?;
+        } else {
+            let replayed = self.replay_in_place(&premise)?;
+            if let Verdict::Differs(first) = replayed.verdict()
+                && let Some(difference) = replayed.difference(&replayed.turns[first])
+                && !difference.is_stored
+            {
+                let note = if replayed.has_stale_values() { VALUES_STAY } else { "" };
+                text = format!("Your steps were replayed, and {}. {note}", difference.clause);
+            }
+        }
+        if !script.lines.is_empty() && self.notice.is_none() {
+            self.say(text.trim_end().into(), false);
+        }
+        Ok(())
+    }
+
+    /// Replaces the run with its replay, at the same point of its story.
+    pub(super) fn replay_in_place(&mut self, premise: &Premise) -> Result<Replayed, String> {
+        self.close_why();
+        self.leave_variant();
+        self.skip_to_result();
+        let replayed = self.document.replayed(premise)?;
+        self.continue_from(&replayed, self.playhead(), false);
+        Ok(replayed)
+    }
+
+    fn continue_from(&mut self, replayed: &Replayed, now: Moment, needs_copy: bool) {
+        let was_at_end = now >= order::last_command(&self.document.run);
+        let mut document = replayed.result.document.clone();
+        let mut notices = replayed.result.notices.clone();
+        self.checkpoint();
+        if needs_copy || replayed.loses_text || replayed.result.is_new {
+            self.detach();
+            self.note_own();
+            notices.insert(0, ON_A_COPY.into());
+        }
+        document.identity_mut().handle = self.handle();
+        self.rewrite(|old| *old = document);
+        let mut moment = replayed.moment_for(now).max(self.document.run.start());
+        if was_at_end {
+            // Otherwise the next command would start a branch.
+            moment = moment.max(order::last_command(&self.document.run));
+        }
+        self.seek(moment);
+        self.player.set_playing(self.player.is_playing() && self.is_live());
+        if !notices.is_empty() {
+            self.say(notices.join(" "), false);
+        }
+    }
+
+    /// Opens the script again with other settings and the same times. A large run loads in slices.
+    fn reopen_with(&mut self, premise: &Premise) -> Result<(), String> {
+        self.close_why();
+        self.leave_variant();
+        let (saved, look) = (self.autosave(), self.selection.look());
+        let tree = Tree::begin(premise.apply(&saved.script())?);
+        self.edit(Saved { tree, shown: dynamo_sim::Place::Trunk, ..saved });
+        self.selection_mut().show(look);
+        Ok(())
+    }
+}
