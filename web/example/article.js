@@ -7,6 +7,13 @@
   const PATIENCE = 15_000;
   /** Scrolling has ended when nothing has moved for this many ms. Safari has no `scrollend`. */
   const STILL = 120;
+  /** The fields of a `setup` line. */
+  const SETTINGS = `nodes n r w mode not-found coordinator driven ring-poll-every seed names scale positions key-positions
+    strategy tokens partitions weights zones client-zones latency zone-latency latencies loss copies zone-delay disk-write
+    disk-read client-timeout retries answer-within deadline read-repair detector probe-every hint-scan-every exchange-every
+    engine flush-every buffer-write versions clock-pairs tombstone-life foreground-target health-window background-slices
+    hinted-handoff max-hint-window gc-grace gossip-every transfer-retry seeds
+    sloppy rf replication-factor num-tokens anti-entropy replica-timeout duplicates conflict`.split(/\s+/);
 
   /**
    * Unlike `disabled`, this lets a button keep the keyboard focus.
@@ -33,15 +40,17 @@
   };
 
   /**
-   * Writes the value of each named choice into the `setup` line.
+   * Writes the value of each named choice into the `setup` line. A setting that it lacks is added.
    * @param {string} script
    * @param {HTMLSelectElement[]} choices
    */
-  const withChoices = (script, choices) => script.replace(/^\s*setup .*/m, (setup) =>
-    setup.replace(/([\w-]+)=\S+/g, (field, name) => {
-      const choice = choices.find((select) => select.name === name);
-      return choice ? `${name}=${choice.value}` : field;
-    }));
+  const withChoices = (script, choices) => choices.reduce((text, { name, value, options }) => {
+    const field = new RegExp(`^(\\s*setup(?: .*)? ${CSS.escape(name)}=)\\S+`, "m");
+    if (field.test(text)) return text.replace(field, (_, start) => start + value);
+    if (!SETTINGS.includes(name) || [...options].some((option) => option.dataset.queue)) return text;
+    if (/^\s*setup\b/m.test(text)) return text.replace(/^\s*setup\b[^#\n]*?(?=\s*(?:#|$))/m, (setup) => `${setup} ${name}=${value}`);
+    return text.replace(/^\s*(?:(?:dynamo |#).*\n\s*)*/, (head) => `${head}setup ${name}=${value}\n`);
+  }, script);
 
   /** @param {HTMLElement} figure */
   const connect = (figure) => {
@@ -196,6 +205,7 @@
       showError(new Error(detail.message));
     });
     chooseDefaults();
+    if (playground.script && withChoices(playground.script, choices) !== playground.script) restart();
     update();
   };
 

@@ -33,7 +33,7 @@ export interface DynamoPlaygroundAttributes {
   /** The live view beside the ring. */
   view?: "replicas" | "versions" | "messages" | "merkle" | "gossip" | "load" | "traffic";
   /** What the stage shows: one key, all keys or gossip. */
-  mode?: "key" | "keys" | "gossip";
+  mode?: "key" | "keys" | "merkle" | "gossip";
   /** The default follows the system. */
   theme?: "light" | "dark";
   /** What a reader can do: everything, play and seek, or only look. The default is `all` in free play, else `time`. */

@@ -1,6 +1,7 @@
 //! The panels: forms that change the run, and tools that look into it.
 
 pub mod answer;
+pub(crate) mod bar;
 pub mod cluster;
 pub mod commands;
 pub mod compare;

@@ -21,6 +21,7 @@ mod walk;
 use dynamo_scene::Pick;
 use dynamo_scene::svg::Picture;
 use dynamo_session::selection::tab::Tab;
+use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Select;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::sight::Sight;
@@ -97,8 +98,11 @@ pub fn Views(props: &ViewsProps) -> Html {
     };
     // What was chosen in a view applies to one key of one document.
     let key = format!("{opened} {step:?} {}", shown.focus.as_ref().map_or("", |key| key.as_str()));
-    // What free play adds to a view could answer a question of a lesson that was put aside.
-    let is_free = *has_modes && dispatch.session().document.study().is_none();
+    // What free play adds to a view could answer a question of a lesson that was put aside, and an
+    // author has to see what students will.
+    let session = dispatch.session();
+    let is_authoring = session.selection.tool == Some(Tool::Steps);
+    let is_free = *has_modes && session.document.study().is_none() && !is_authoring;
     let body = match (selected, shown.report.clone()) {
         (Tab::Replicas, _) => replicas::replicas(&shown),
         (Tab::Versions, _) => html! { <versions::Versions {key} {shown} /> },

@@ -5,7 +5,7 @@ use dynamo_sim::Script;
 
 use crate::{Block, Lesson};
 
-const OPTIONS: &str = "expected a view option: mode key, mode keys, mode gossip, chart hashing, chart latency, clocks A vs B, \
+const OPTIONS: &str = "expected a view option: mode key, mode keys, mode merkle, mode gossip, chart hashing, chart latency, clocks A vs B, \
     compare SETTING=VALUE, trees before-repair, traffic FIELD=VALUE ..., health off, \
     contexts, quorums, layout stage, layout side, solution STEP";
 const SETTINGS: &str = "expected a setting to compare with: versions=dotted, versions=clocks, \
@@ -90,7 +90,7 @@ fn check(name: &str, value: &str) -> Result<(), String> {
     };
     match (name, value) {
         ("chart", "hashing" | "latency") | ("trees", "before-repair") | ("health", "off") => Ok(()),
-        ("layout", "stage" | "side") | ("mode", "key" | "keys" | "gossip") => Ok(()),
+        ("layout", "stage" | "side") | ("mode", "key" | "keys" | "merkle" | "gossip") => Ok(()),
         ("solution", _) if value.parse::<usize>().is_ok_and(|it| it > 0) => Ok(()),
         ("messages" | "contexts" | "quorums", "") => Ok(()),
         ("clocks", _) if value.contains(" vs ") => Ok(()),

@@ -198,10 +198,8 @@ impl Search {
         for (id, record) in trace.iter_from(first).take(last - first) {
             match &record.event {
                 TraceEvent::Noted { node, fact: Fact::NoRoom } => {
-                    if Write::behind(trace, id).and_then(|write| write.repairer()) == Some(nodes[0])
-                    {
-                        full = full.or(Some((id, *node)));
-                    }
+                    let repairer = Write::behind(trace, id).and_then(|write| write.repairer());
+                    full = full.or((repairer == Some(nodes[0])).then_some((id, *node)));
                 }
                 TraceEvent::Noted { node, fact } if *node == nodes[0] => match fact {
                     Fact::KeyRepaired { key: it, .. } if *it == key && full.is_none() => {
@@ -330,6 +328,7 @@ impl Search {
                         format!("{shared} with {} keys equal, checked with {hashes}", self.shared)
                     }
                     0 => format!("{shared} equal, checked with {hashes}"),
+                    2.. if noun == "key" && found >= all => format!("All {shared} had to be copied"),
                     2.. if found >= self.shared => {
                         format!("All {} keys{trees} had to be copied", self.shared)
                     }

@@ -178,6 +178,7 @@ impl Session {
         self.follow_adding();
         self.follow_replay(before);
         self.follow_step(before);
+        self.follow_listed_step(before);
         self.separate_lesson(before);
         self.follow_answers(before);
         self.sync_comparison();

@@ -9,6 +9,7 @@ pub mod node;
 pub mod pair;
 pub mod phrase;
 pub mod replay;
+pub mod rings;
 pub mod sight;
 pub mod trees;
 pub mod watch;

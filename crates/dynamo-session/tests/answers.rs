@@ -6,7 +6,6 @@ use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Playback, Select, Session};
 use dynamo_session::shown::sight::{Frame, Sight};
-use dynamo_session::trace::replay::Replay;
 use dynamo_sim::explain::Question;
 use dynamo_sim::{EventId, Moment, Run, Time};
 
@@ -119,7 +118,7 @@ fn a_quorum_with_required_primaries_is_always_called_sloppy() {
     for put in ["c1.1", "c1.2"] {
         assert_says(&explanation(&session, put), "Sloppy quorum");
     }
-    let replay = Replay::find(&session.document.run, &question(&session, "c1.1"));
+    let replay = session.find_replay(&question(&session, "c1.1"));
     assert_eq!(replay.expect("a replay").setting, "no required primaries");
 }
 

@@ -184,7 +184,7 @@ fn power_buttons_take_turns_and_never_make_a_hosts_line_fail() {
             embed.queue.switch(command);
             embed.render();
         }
-        assert_eq!(embed.queue.waiting_nodes().contains(&NodeId(1)), gap == 0);
+        assert!(embed.queue.waiting_nodes().is_empty(), "the earlier calls catch up");
         embed.queue("crash n1 n2\nrestart n3\nget basket");
         embed.finish();
         assert_eq!(embed.settled, ["tea", "tea"]);
@@ -199,6 +199,24 @@ fn power_buttons_take_turns_and_never_make_a_hosts_line_fail() {
     plain.queue("restart n3");
     plain.finish();
     assert!(plain.settled[0].contains("n3"), "without the buttons, it is the host's mistake");
+}
+
+#[test]
+fn a_figure_with_quorums_rests_on_a_stale_read_and_keeps_its_times() {
+    let text = "setup textbook r=1 w=1 sloppy=off\ncrash n3\nput basket milk\nrestart n3";
+    let [plain, with_quorums] = [false, true].map(|has_quorums| {
+        let mut embed = Embed::new(text, "&t=end");
+        embed.queue.has_quorums = has_quorums;
+        embed.queue("get basket via n3");
+        embed.finish();
+        let rest = caption(&embed.session.poster().unwrap_or(embed.session.clone()));
+        embed.queue("get basket via n3");
+        embed.finish();
+        (rest, script(&embed.session), embed.settled)
+    });
+    assert!(plain.0.contains("repair"), "{}", plain.0);
+    assert!(!with_quorums.0.contains("repair"), "{}", with_quorums.0);
+    assert_eq!((plain.1, plain.2), (with_quorums.1, with_quorums.2));
 }
 
 #[test]

@@ -29,6 +29,7 @@ mod predictions;
 mod presses;
 mod races;
 mod released;
+mod replay;
 mod sentences;
 mod session;
 mod status;

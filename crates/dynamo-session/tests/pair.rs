@@ -6,7 +6,6 @@ use dynamo_session::document::Comparison;
 use dynamo_session::session::{Action, Branching, Clock, Input, Navigate, Playback, Session};
 use dynamo_session::tour::famous;
 use dynamo_session::trace::order::Way;
-use dynamo_sim::script::Setting;
 use dynamo_sim::until::Condition;
 use dynamo_sim::{Command, Moment, Place, Saved, Time, TraceEvent};
 
@@ -37,41 +36,25 @@ fn until(name: &'static str, node: Option<u16>) -> Action {
     Action::Playback(Playback::RunUntil(Condition { name, node: node.map(NodeId) }))
 }
 
-#[test]
-fn a_fork_is_the_same_run_until_one_thing_is_changed_and_then_a_branch_beside_it() {
-    let before = page();
-    let forked = before.clone().reduce(at(500_000)).reduce(Branching::Fork);
-    assert!(forked.document.is_about_to_fork() && forked.document.tree.branches().is_empty());
-    let two = forked.reduce(Action::Now(Input::Verbatim(Command::Set(Setting::W(1)))));
-    assert_eq!((two.document.place, comparison(&two).place), (Place::Branch(0), Place::Trunk));
-    assert!(comparison(&two).is_first, "what was stands before what it becomes");
-    assert_eq!(
-        script(&two),
-        script(&before).replace("at 1s restart", "at 500ms set w=1\nat 1s restart")
-    );
-    assert_eq!(comparison(&two).run.get().script().to_string(), script(&before));
-    let one = two.clone().reduce(Branching::Part);
-    assert!(one.document.comparison.is_none());
-    assert_eq!(
-        (&one.document.tree, one.document.place),
-        (&two.document.tree, two.document.place),
-        "both stay"
-    );
-    let same = two.reduce(Action::Undo);
-    assert!(same.document.is_about_to_fork() && same.document.tree.branches().is_empty());
+/// A crash of n2 at 500 ms on a branch, beside the original run.
+fn compared() -> Session {
+    page().reduce(at(500_000)).reduce(crash(2)).reduce(Branching::Compare(Place::Trunk))
 }
 
 #[test]
-fn at_the_end_of_an_own_run_a_fork_leaves_that_run_as_it_is() {
-    let page = page().reduce(Navigate::NewRun(Box::default())).reduce(at(1_000_000));
-    let page = page.reduce(Branching::Fork).reduce(crash(1));
-    assert_eq!((page.document.place, comparison(&page).place), (Place::Branch(0), Place::Trunk));
-    assert!(page.document.tree.trunk().lines.is_empty());
+fn a_branch_is_drawn_after_its_original_and_both_outlast_the_comparison() {
+    let two = compared();
+    assert_eq!((two.document.place, comparison(&two).place), (Place::Branch(0), Place::Trunk));
+    assert!(comparison(&two).is_first);
+    assert_eq!(comparison(&two).run.get().script().to_string(), script(&page()));
+    let one = two.reduce(Branching::Part);
+    assert!(one.document.comparison.is_none());
+    assert_eq!((&one.document.tree, one.document.place), (&two.document.tree, two.document.place));
 }
 
 #[test]
 fn two_runs_go_on_in_step_and_stop_at_the_events_of_either() {
-    let page = page().reduce(at(500_000)).reduce(Branching::Fork).reduce(crash(2));
+    let page = compared();
     let mut page = page.reduce(Playback::Toggle);
     let mut frames = 0;
     while page.player.is_playing() {
@@ -100,7 +83,7 @@ fn two_runs_go_on_in_step_and_stop_at_the_events_of_either() {
 
 #[test]
 fn acts_go_to_the_run_that_was_chosen_last_and_the_order_of_the_two_stays() {
-    let page = page().reduce(at(500_000)).reduce(Branching::Fork).reduce(crash(2));
+    let page = compared();
     let other = page.clone().reduce(Branching::Swap);
     assert_eq!((other.document.place, comparison(&other).place), (Place::Trunk, Place::Branch(0)));
     assert!(!comparison(&other).is_first);

@@ -5,6 +5,7 @@ mod authoring;
 mod editing;
 mod lecture;
 mod released;
+mod students;
 
 use dynamo_lessons::Act;
 use dynamo_scene::steps::explanation::Reason;
@@ -209,7 +210,7 @@ fn explained(script: &str) -> (Session, Vec<Reason>, Option<Replay>) {
     let question = Question::Event(last.expect("a response"));
     let reasons = why::Story::of(run, None, &question).reasons;
     assert!(reasons.len() <= 4 && reasons.is_sorted_by(|one, other| one.moment < other.moment));
-    (session.reduce(Explain::Why(question.clone())), reasons, Replay::find(run, &question))
+    (session.reduce(Explain::Why(question.clone())), reasons, session.find_replay(&question))
 }
 
 fn outlined(reason: &Reason) -> [Vec<u16>; 2] {
@@ -231,7 +232,7 @@ fn a_stale_read_is_explained_by_quorums_that_do_not_overlap() {
     assert_eq!(session.reduce(Playback::Page(Way::Back)).playhead(), reasons[1].moment);
     let replay = replay.expect("a strict quorum rejects the put");
     assert_eq!(replay.variant.name(), dynamo_words::health::STRICT);
-    assert!(session.reduce(Explain::Replay(replay)).document.comparison.is_some());
+    assert!(session.reduce(Explain::Replay(replay)).replay().is_some());
 }
 
 #[test]

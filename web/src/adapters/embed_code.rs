@@ -79,7 +79,7 @@ impl Embedding {
         let mut run =
             Self::new(Kind::Run(beginning), fragment, title.as_deref().unwrap_or(say::page::NAME));
         (run.defaults.start, run.defaults.mode) =
-            (Options::BEGINNING.into(), session.mode().name().into());
+            (Options::BEGINNING.into(), session.selection.topic().name().into());
         if document.is_as_described() {
             run.defaults.description = outline::description(trunk);
         }

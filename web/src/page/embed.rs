@@ -17,6 +17,7 @@ use dynamo_session::host::figure::is_unplayed;
 use dynamo_session::selection::panel::Panel;
 use dynamo_session::selection::tab::Tab;
 use dynamo_session::selection::tool::Tool;
+use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Action, Navigate, Playback, Select, Session};
 use dynamo_session::shown::Shown;
 use dynamo_words as say;
@@ -43,9 +44,10 @@ use crate::lesson::grading::use_grading;
 use crate::lesson::score::Credit;
 use crate::lesson::slide::presented;
 use crate::lesson::step::LessonStep;
+use crate::panels::bar::{Bar, use_width};
 use crate::panels::cluster::{ClusterControls, Part};
 use crate::panels::exercise;
-use crate::panels::modes::{ModeControls, Modes};
+use crate::panels::modes::{ModeControls, Modes, Place};
 use crate::panels::replay;
 use crate::panels::selected::selection_bar;
 use crate::panels::totals::Totals;
@@ -128,6 +130,7 @@ pub fn Embed(props: &EmbedProps) -> Html {
             !study.tasks.is_empty() && !session.results(study).is_complete(study)
         });
     let (has_fields, is_open) = use_more(session, shown);
+    let width = use_width(has_fields);
     let on_open = use_callback(open.setter(), |what: Open, open| open.set(Some(what)));
 
     let report = shown.chart().filter(|_| is_timed && !is_text_only);
@@ -232,6 +235,13 @@ pub fn Embed(props: &EmbedProps) -> Html {
     // `is_all` includes lessons, which decide for themselves what a student may break.
     let power = remote.power().filter(|_| !is_all);
     let quorums = figure::quorums(session, shown).filter(|_| view.is_none());
+    // The tour changes the mode by itself, and keeps the buttons of One key.
+    let action_bar = Bar { topic: if has_modes { topic } else { Topic::OneKey }, width };
+    let mode = |place| {
+        let topic = if place == Place::Bar { action_bar.topic } else { topic };
+        html! { <ModeControls shown={shown.in_turn()} {topic} {place} /> }
+    };
+    let cluster = |part| html! { <ClusterControls shown={shown.clone()} can_reset=false bar={action_bar} {part} {topic} /> };
     let parts = Parts {
         header: html! {
             if is_timed || heading.is_some() || description.is_some() {
@@ -270,10 +280,10 @@ pub fn Embed(props: &EmbedProps) -> Html {
         notice: notes.unwrap_or_default(),
         actions: html! {
             if has_row {
-                <Write shown={shown.clone()} row={Row { has_fields, is_open, place }} faults={html! { <ClusterControls shown={shown.clone()} can_reset=false part={Part::Faults} {topic} /> }}>
+                <Write shown={shown.clone()} row={Row { bar: action_bar, is_open, place }} faults={html! { <>{ mode(Place::Bar) }{ cluster(Part::Faults) }</> }}>
                     <Modes {topic} />
-                    <ModeControls shown={shown.in_turn()} {topic} />
-                    <ClusterControls shown={shown.clone()} can_reset=false part={Part::Rest} {topic} />
+                    { mode(if has_modes { Place::More } else { Place::Column }) }
+                    { cluster(Part::Rest) }
                     <div class="actions">
                         { quiet(Tool::All.name(), dispatch.callback(Select::Tool(Some(Tool::All)))) }
                         { quiet(say::controls::RESET, reset(&dispatch)) }

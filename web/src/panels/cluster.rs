@@ -14,6 +14,7 @@ use dynamo_words as say;
 use settings::Settings;
 
 use crate::kit::prelude::*;
+use crate::panels::bar::Bar;
 use crate::panels::replay;
 use crate::state::store::use_dispatch;
 
@@ -40,6 +41,9 @@ pub struct ClusterProps {
     pub part: Part,
     /// The mode of free play.
     pub topic: Topic,
+    /// In an embed, it decides which part a button belongs to.
+    #[prop_or_default]
+    pub(crate) bar: Option<Bar>,
 }
 
 /// The controls. They are rendered again only when what they show changes.

@@ -12,6 +12,7 @@ use dynamo_session::trace::index::FIRST_WORKLOAD_KEY;
 
 use crate::kit::fields::Choice;
 use crate::kit::prelude::*;
+use crate::panels::cluster::group;
 use crate::state::store::use_dispatch;
 
 /// The props of [`Modes`].
@@ -55,12 +56,43 @@ pub struct ModeProps {
     pub shown: Shown,
     /// The current mode.
     pub topic: Topic,
+    /// Where they are.
+    #[prop_or_default]
+    pub place: Place,
+}
+
+/// Where the controls of a mode are.
+#[derive(Clone, Copy, Default, PartialEq)]
+pub enum Place {
+    /// All of them are together.
+    #[default]
+    Column,
+    /// An embed's row of actions has the first experiment.
+    Bar,
+    /// Its More has the others.
+    More,
+}
+
+impl Place {
+    /// Whether it has a control, given whether that belongs to the first experiment.
+    fn has(self, is_first: bool) -> bool {
+        self == Place::Column || is_first == (self == Place::Bar)
+    }
+
+    /// Controls in a row under a heading. The bar has only the controls.
+    fn group(self, name: &str, controls: Vec<Html>) -> Html {
+        match self {
+            Place::Bar => controls.into_iter().collect(),
+            _ if controls.is_empty() => Html::default(),
+            _ => group(name, Html::default(), html! { <div class="mode-row">{ for controls }</div> }),
+        }
+    }
 }
 
 /// The question that a mode answers, and its controls. Those of One key are the request form.
 #[component]
-pub fn ModeControls(ModeProps { shown, topic }: &ModeProps) -> Html {
-    let dispatch = use_dispatch();
+pub fn ModeControls(ModeProps { shown, topic, place }: &ModeProps) -> Html {
+    let (dispatch, place) = (use_dispatch(), *place);
     let Some(key) = shown.focus.clone().or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok()) else {
         return Html::default();
     };
@@ -71,8 +103,8 @@ pub fn ModeControls(ModeProps { shown, topic }: &ModeProps) -> Html {
             let has_traffic = shown.run.index().loads.at(shown.view.moment).is_some();
             let groups = html! {
                 <>
-                    { members::nodes_and_keys(shown, &key, &dispatch) }
-                    if !has_traffic { <ring::RingSettings shown={shown.clone()} focus={key} /> }
+                    { members::nodes_and_keys(shown, &key, &dispatch, place) }
+                    if !has_traffic && place.has(false) { <ring::RingSettings shown={shown.clone()} focus={key} /> }
                 </>
             };
             ("mode", "Where does each key live?", groups)
@@ -80,18 +112,16 @@ pub fn ModeControls(ModeProps { shown, topic }: &ModeProps) -> Html {
         Topic::Merkle => (
             "mode is-merkle",
             "How do replicas find what they missed?",
-            merkle::steps(shown, &key, &dispatch),
+            merkle::steps(shown, &key, &dispatch, place),
         ),
         Topic::Gossip => (
             "mode",
             "Who knows what, with nobody in charge?",
-            members::nodes(shown, &key, &dispatch),
+            members::nodes(shown, &key, &dispatch, place),
         ),
     };
+    if place == Place::Bar {
+        return groups;
+    }
     html! { <section {class} aria-label={question}><h2>{ question }</h2>{ groups }</section> }
-}
-
-/// A row of controls with equal widths.
-fn row(controls: impl IntoIterator<Item = Html>) -> Html {
-    html! { <div class="mode-row">{ for controls }</div> }
 }

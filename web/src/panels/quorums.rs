@@ -4,11 +4,12 @@ mod meeting;
 
 use std::fmt::Write;
 
-use dynamo_core::{Key, Replica};
+use dynamo_core::{Key, Replica, RequestId};
 use dynamo_scene::letters::hue;
 use dynamo_scene::replicas::{Row, rows};
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::index::FIRST_WORKLOAD_KEY;
+use dynamo_sim::account::{Account, Attempt, Contact};
 use itertools::Itertools;
 use yew::prelude::*;
 
@@ -49,13 +50,17 @@ pub fn drawing(shown: &Shown, has_verdict: bool) -> Html {
         html! { <div class={classes!("quorum-bracket", name, colour, worst)} /> }
     };
     let rows = rows(view, &key);
+    let account = get.request.and_then(|get| Account::of(run.trace(), view, get));
+    let replies = account.as_ref().and_then(Account::decisive).map(Attempt::responders);
+    let replies = replies.unwrap_or_default();
     let (mut groups, mut text, mut align) = (Vec::new(), String::new(), "");
     for (has_put, has_get) in order {
         let is_member = |it: &&Replica| (put.has(it.node), get.has(it.node)) == (has_put, has_get);
         let mut members = Vec::new();
         for replica in nodes.iter().filter(is_member) {
             let row = rows.iter().find(|it| it.node == replica.node);
-            members.push(node(shown, &key, *replica, row, &mut text));
+            let reply = replies.iter().copied().find(|contact| contact.replica.node == replica.node);
+            members.push(node(shown, &key, *replica, row, reply, &mut text));
         }
         if members.is_empty() {
             continue;
@@ -107,8 +112,16 @@ fn label(side: &Side, name: char, needed: u8, verb: &str, responded: &str) -> St
     }
 }
 
-/// One node with the versions that it holds. The same is added to `text` in words.
-fn node(shown: &Shown, key: &Key, replica: Replica, row: Option<&Row>, text: &mut String) -> Html {
+/// One node with the versions that it holds, after those of its `reply` if it has been repaired
+/// since. The same is added to `text` in words.
+fn node(
+    shown: &Shown,
+    key: &Key,
+    replica: Replica,
+    row: Option<&Row>,
+    reply: Option<&Contact>,
+    text: &mut String,
+) -> Html {
     let name = shown.view.name(replica.node);
     let is_down = !shown.view.nodes.get(&replica.node).is_some_and(|it| it.is_up());
     let owner = replica.hint().map(|it| format!("for {}", shown.view.name(it)));
@@ -121,6 +134,13 @@ fn node(shown: &Shown, key: &Key, replica: Replica, row: Option<&Row>, text: &mu
         if is_down { " is down and" } else { "" },
         if letters.is_empty() { "nothing" } else { &letters },
     );
+    let is_held = |put: &RequestId| versions.iter().any(|version| version.put == *put);
+    let outdated = reply.map(|contact| &contact.returned).filter(|puts| !puts.iter().all(is_held));
+    let answered = outdated.map(|puts| {
+        let name = |put: &RequestId| Some(shown.names().version(shown.version(key, *put)?));
+        let _ = write!(text, "It replied with {}. ", puts.iter().filter_map(name).join(", "));
+        html! { <>{ for puts.iter().take(MOST_VERSIONS).map(|put| version(shown, key, *put)) }{ "→" }</> }
+    });
     let class = classes!(
         "quorum-node",
         is_down.then_some("is-down"),
@@ -130,6 +150,7 @@ fn node(shown: &Shown, key: &Key, replica: Replica, row: Option<&Row>, text: &mu
     html! {
         <div {class}>
             <b>{ name }</b>
+            { answered }
             if older > 0 { <span>{ format!("+{older}") }</span> }
             { for versions[older..].iter().map(|it| version(shown, key, it.put)) }
             if let Some(owner) = owner { <small>{ owner }</small> }

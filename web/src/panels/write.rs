@@ -28,6 +28,7 @@ use crate::kit::pane::pane;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::panels::answer::Answer;
+use crate::panels::bar::Bar;
 use crate::panels::dropped::Dropped;
 use crate::panels::{merge, replay};
 use crate::state::store::use_dispatch;
@@ -77,23 +78,12 @@ impl Piece {
 /// The state of the row of actions.
 #[derive(Clone, PartialEq)]
 pub struct Row {
-    /// Whether it has room for the client and the value.
-    pub has_fields: bool,
+    /// What it has room for.
+    pub(crate) bar: Bar,
     /// Whether More is open.
     pub is_open: UseStateHandle<bool>,
     /// Gives the row and the panel of More their places.
     pub place: Callback<(Html, Html), Html>,
-}
-
-impl Row {
-    /// The pieces in the row, and those under More.
-    fn pieces(&self) -> [&'static [Piece]; 2] {
-        use Piece::{Client, Delete, Get, Key, Put, Value};
-        match self.has_fields {
-            true => [&[Client, Value, Put, Get], &[Key, Delete]],
-            false => [&[Put, Get], &[Client, Key, Value, Delete]],
-        }
-    }
 }
 
 /// The form for a put, a get or a delete, with the answer below.
@@ -203,7 +193,7 @@ pub fn Write(props: &WriteProps) -> Html {
             nodes={node_labels(&turn.view)} form={form.clone()} errors={errors.clone()} />
     };
     let known = use_memo(shown.run.clone(), Known::of);
-    let (id, pieces) = (*client, Piece::ALL);
+    let (id, pieces) = (*client, Vec::new());
     let merge = merge::offer(shown, &dispatch, id, select_client).filter(|_| !is_unread);
     let can_merge = merge.is_some();
     let is_main = !can_merge && !props.can_fold;
@@ -227,11 +217,13 @@ pub fn Write(props: &WriteProps) -> Html {
     let body = match &props.row {
         None => {
             let result = pane("write-result", result, merge.unwrap_or_default());
-            let pieces = if is_folded { Piece::FOLDED } else { pieces };
+            let pieces = if is_folded { Piece::FOLDED } else { Piece::ALL }.to_vec();
             html! { <>{ heading }<form class="form" onsubmit={submit}>{ request(pieces) }{ options }</form>{ faults }{ result }</> }
         }
         Some(row) => {
-            let ([first, rest], more, is_open) = (row.pieces(), row.is_open.clone(), *row.is_open);
+            let (more, is_open) = (row.is_open.clone(), *row.is_open);
+            let (first, rest): (Vec<Piece>, _) =
+                Piece::ALL.iter().partition(|piece| row.bar.has_piece(**piece));
             // The result is under More, but a loss must be seen without it.
             let stored = last.filter(|last| matches!(last.ended, Some((_, Ended::Stored, _))));
             let put = stored.map(|last| last.started.request);
@@ -240,7 +232,7 @@ pub fn Write(props: &WriteProps) -> Html {
                 <>
                 if let Some(put) = put { <Dropped shown={shown.clone()} {put} /> }
                 <div class="action-row">
-                    <form class="form" onsubmit={submit}>{ request(first) }</form>
+                    <form class="form" onsubmit={submit.clone()}>{ request(first) }</form>
                     { faults }{ merge.unwrap_or_default() }
                     <button type="button" class="button" aria-expanded={is_open.to_string()} aria-controls="more-panel"
                         onclick={move |_| more.set(!is_open)}>{ "More" }</button>
@@ -249,7 +241,7 @@ pub fn Write(props: &WriteProps) -> Html {
             };
             let panel = html! {
                 <div id="more-panel" class="pane"><div class="pane-body more-panel">
-                    <div class="form">{ request(rest) }{ options }</div>
+                    <form class="form" onsubmit={submit}>{ request(rest) }{ options }</form>
                     { pane("write-result", result, Html::default()) }
                     { props.children.clone() }
                 </div></div>

@@ -3,6 +3,7 @@
 
 mod cautions;
 mod change;
+mod controls;
 mod fields;
 mod goal;
 mod question;

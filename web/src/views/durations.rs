@@ -35,7 +35,7 @@ pub fn durations(shown: &Shown) -> Html {
     let row = |class, name: String, micros: u64| {
         // Scaled here, because a long latency in microseconds would overflow the bar's arithmetic.
         let part = (micros * 1_000 / most.max(1)) as u32;
-        html! { <tr {class}><th scope="row">{ name }</th>{ bar("", part, part, 1_000) }<td>{ time(micros as f64) }</td></tr> }
+        html! { <tr {class}><th scope="row">{ name }</th>{ bar("", part, 1_000) }<td>{ time(micros as f64) }</td></tr> }
     };
     let rows = |request: &&RequestView| {
         let (started, end) = (&request.started, request.ended.as_ref().map_or(0, |it| it.2.0));

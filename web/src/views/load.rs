@@ -2,11 +2,10 @@
 //! modulo hashing (4.2). During a fault, it begins with the keys at risk.
 
 use dynamo_core::NodeId;
-use dynamo_scene::node_class;
 use dynamo_scene::overview::shares::automatic_scale;
 use dynamo_scene::overview::{Forecast, Placement, share};
 use dynamo_scene::words::overview::{counted, unit};
-use dynamo_session::shown::Shown;
+use dynamo_session::shown::{Shown, rings};
 use dynamo_sim::View;
 use dynamo_words::number;
 
@@ -25,7 +24,7 @@ const MOST_FLOWS: usize = 12;
 #[derive(PartialEq, Properties)]
 pub struct LoadProps {
     pub shown: Shown,
-    /// Whether this is free play, which compares numbers of tokens.
+    /// Whether this is free play, which compares the ring with others that it could be.
     pub is_free: bool,
 }
 
@@ -66,16 +65,19 @@ pub fn Load(LoadProps { shown, is_free }: &LoadProps) -> Html {
         ),
         _ => Html::default(),
     };
-    let has_shares = *is_free && placement.outage.is_none();
+    let can_rehash = *is_free && dispatch.session().document.can_rehash(&view.ring);
+    let earlier = use_memo((shown.run.clone(), view.ring.clone(), *is_free), |_| {
+        (!is_free).then(|| rings::earlier(&shown.run, view))
+    });
     html! {
         <>
             { summary(sentences(view, &placement)) }
             { outage(view, &placement, &dispatch) }
-            if has_shares { <Shares ring={view.ring.clone()} can_rehash={dispatch.session().document.can_rehash(&view.ring)} /> }
-            if !has_shares { { loads(view, &placement, &dispatch) } } else if keys > 0 { { sample(view, &placement, &dispatch) } }
-            if *is_free { { automatic_scale(&shown.run.get().script().setup).map(tag::hint) } }
+            if placement.outage.is_none() { <Shares ring={view.ring.clone()} earlier={Option::clone(&earlier)} {can_rehash} /> }
+            { counts(view, &placement, &dispatch) }
+            { automatic_scale(&shown.run.get().script().setup).map(tag::hint) }
             { moves }
-            <p class="hint no-print">{ "Select a key to follow its versions, or a node to see its keys." }</p>
+            if *is_free { { tag::hint("Select a key to follow its versions, or a node to see its keys.") } }
         </>
     }
 }
@@ -103,56 +105,35 @@ fn sentences(view: &View, placement: &Placement) -> String {
     format!("Of {keys}, a node stores at least {least} and at most {most}.")
 }
 
-/// The key counts without bars, which would seem to contradict the shares above them.
-fn sample(view: &View, placement: &Placement, dispatch: &Dispatch) -> Html {
+/// Each node's keys and share. While the stage shows a change, it has the count before that, too.
+/// There are no bars, which would seem to contradict those of the shares.
+fn counts(view: &View, placement: &Placement, dispatch: &Dispatch) -> Html {
     let (inventory, n) = (&placement.inventory, view.ring.replicas(view.founding.n()));
-    let count = |id: &NodeId| {
-        let keys = inventory.load(*id).keys;
-        (keys > 0 || view.ring.member(*id).is_some())
-            .then(|| html! { <li>{ node(dispatch, *id) }{ " " }<b>{ keys }</b></li> })
+    let keys = inventory.spokes.len();
+    let count = |&id: &NodeId| {
+        let now = inventory.load(id).keys;
+        let gain = placement.shown_rebalance().map_or(0, |change| change.gain(id));
+        let before = u32::try_from(i64::from(now) - gain).unwrap_or(0);
+        let count = if before == now { now.to_string() } else { format!("{before} → {now}") };
+        let owned = format!("{}%", share(&view.ring, id));
+        (now + before > 0 || view.ring.member(id).is_some()).then(|| {
+            html! { <li>{ node(dispatch, id) }{ " " }<b>{ count }</b>{ " " }<small title="Its share of the ring">{ owned }</small></li> }
+        })
     };
     let copies = if n > 1 { ", and the next nodes also store copies" } else { "" };
     html! {
         <div class="key-counts">
-            <p><b>{ format!("Your {} × {}", number::keys(inventory.spokes.len()), counted(n.into(), "replica")) }</b></p>
+            <p><b>{ format!("{} × {}, and shares", number::keys(keys), counted(n.into(), "replica")) }</b></p>
             <ul class="plain">{ for view.nodes.keys().filter_map(count) }</ul>
-            { tag::hint(format!("Counts differ from shares: the sample is small{copies}.")) }
+            if keys > 0 { { tag::hint(format!("Counts differ from shares: the sample is small{copies}.")) } }
         </div>
-    }
-}
-
-/// A row for each node. While the stage shows a change, it has the count before that, too.
-fn loads(view: &View, placement: &Placement, dispatch: &Dispatch) -> Html {
-    let counts = |id: &NodeId| {
-        let now = placement.inventory.load(*id).keys;
-        let gain = placement.shown_rebalance().map_or(0, |it| it.gain(*id));
-        (*id, now, u32::try_from(i64::from(now) - gain).unwrap_or(0))
-    };
-    let is_listed = |it: &(NodeId, u32, u32)| it.1 + it.2 > 0 || view.ring.member(it.0).is_some();
-    let rows: Vec<_> = view.nodes.keys().map(counts).filter(is_listed).collect();
-    let most = rows.iter().map(|it| it.1.max(it.2)).max().unwrap_or(0);
-    let row = |&(id, now, before): &(NodeId, u32, u32)| {
-        html! {
-            <tr>
-                <th scope="row">{ node(dispatch, id) }</th>
-                { bar(node_class(id), now, before, most) }
-                <td>{ if before == now { now.to_string() } else { format!("{before} → {now}") } }</td>
-                <td class="hint">{ format!("{}%", share(&view.ring, id)) }</td>
-            </tr>
-        }
-    };
-    html! {
-        <table class="load">
-            <thead><tr><th colspan="3" scope="col">{ "Keys on each node" }</th><th scope="col" class="hint" title="The share of the ring that it owns">{ "ring" }</th></tr></thead>
-            <tbody>{ for rows.iter().map(row) }</tbody>
-        </table>
     }
 }
 
 fn comparison(title: String, ring: u32, modulo: Option<u32>) -> Html {
     let most = ring.max(modulo.unwrap_or(0));
     let row = |name: &str, class, count: u32| {
-        html! { <tr><th scope="row">{ name }</th>{ bar(class, count, count, most) }<td>{ count }</td></tr> }
+        html! { <tr><th scope="row">{ name }</th>{ bar(class, count, most) }<td>{ count }</td></tr> }
     };
     html! {
         <table class="load moves">

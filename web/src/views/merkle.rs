@@ -6,7 +6,6 @@ use dynamo_core::Key;
 use dynamo_scene::search::Search;
 use dynamo_scene::steps::Repair;
 use dynamo_scene::svg::Picture;
-use dynamo_scene::words::instant;
 use dynamo_session::commands::merkle::too_many_tokens;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::sight::Sight;
@@ -17,7 +16,6 @@ use super::bar::bar;
 use super::figure::{button, figure, sight, use_figure};
 use super::summary::nothing;
 use crate::kit::prelude::*;
-use crate::words::inspect::against_copy;
 
 /// The latest search, for an animated export or a poster.
 pub fn draw(sight: &Sight, size: (f64, f64)) -> Option<Picture> {
@@ -92,11 +90,7 @@ fn Trees(TreesProps { shown, scope }: &TreesProps) -> Html {
     html! {
         <>
             <div ref={node} class="figure trees" tabindex="0" role="group" aria-label="Merkle trees">{ figure(picture, label, draw, false) }</div>
-            if scope == Scope::Cluster {
-                <div class="figure-bar tree-notes">{ cost(search, events) }{ legend(search, shown) }{ for buttons }</div>
-            } else {
-                <div class="figure-bar">{ for buttons }<span class="hint">{ note(search, shown) }</span></div>
-            }
+            <div class="figure-bar tree-notes">{ cost(search, events) }{ legend(search, shown) }{ for buttons }</div>
         </>
     }
 }
@@ -106,10 +100,15 @@ fn cost(search: &Search, events: usize) -> Option<Html> {
     let sent = search.exchange.as_ref().filter(|_| search.is_over(events))?.bytes() as u32;
     let copy = search.bytes as u32;
     let row = |name: &str, class, bytes: u32| {
-        html! { <tr><th scope="row">{ name }</th>{ bar(class, bytes, bytes, sent.max(copy)) }<td>{ format!("{bytes} bytes") }</td></tr> }
+        html! { <tr><th scope="row">{ name }</th>{ bar(class, bytes, sent.max(copy)) }<td>{ format!("{bytes} bytes") }</td></tr> }
+    };
+    let thousandths = u64::from(sent) * 1_000 / u64::from(copy.max(1));
+    let name = match sent < copy {
+        true => format!("Sent: {}.{}%", thousandths / 10, thousandths % 10),
+        false => "Sent".into(),
     };
     Some(
-        html! { <table class="load"><tbody>{ row("Sent", "by-tree", sent) }{ row("A full copy", "by-copy", copy) }</tbody></table> },
+        html! { <table class="load"><tbody>{ row(&name, "by-tree", sent) }{ row("A full copy", "by-copy", copy) }</tbody></table> },
     )
 }
 
@@ -126,20 +125,5 @@ fn legend(search: &Search, shown: &Shown) -> Html {
     match exchange.is_some_and(|exchange| exchange.bytes() >= search.bytes) {
         true => html! { <p>{ "A tree saves bytes only if many keys are equal." }</p> },
         false => html! { <p class="tree-legend">{ search.legend(&shown.view) }</p> },
-    }
-}
-
-/// The one line below the trees of a lesson or a figure.
-fn note(search: &Search, shown: &Shown) -> String {
-    match &search.exchange {
-        Some(exchange) if search.is_over(shown.events) => {
-            let (bytes, at) = (exchange.bytes(), instant(exchange.at));
-            format!("{bytes} bytes sent at {at}: {}.", against_copy(bytes, search.bytes))
-        }
-        None if shown.view.settings.config.exchange_every.is_none() => {
-            say::views::ANTI_ENTROPY_OFF.into()
-        }
-        None if search.differs() => say::narration::PLAY_TO_REPAIR.into(),
-        _ => String::new(),
     }
 }

@@ -82,7 +82,7 @@ fn risks(view: &View, inventory: &Inventory, outage: &Outage, dispatch: &Dispatc
             _ => continue,
         };
         let count = count(dispatch, keys.to_string(), outage.example(inventory, risk));
-        rows.push(row(name, [bar(risk.class(), keys, keys, most), count]));
+        rows.push(row(name, [bar(risk.class(), keys, most), count]));
     }
     let title = match outage.is_partition {
         true => format!("Keys by copies that {} can reach", outage.client),

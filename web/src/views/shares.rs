@@ -1,10 +1,11 @@
-//! Compares the nodes' shares of the ring with one hashed token, and with virtual nodes (4.2).
+//! Compares the nodes' shares of the ring with those of other rings (4.2).
 
-use dynamo_core::{Ring, Shared, Strategy};
+use dynamo_core::{Member, Ring, Shared, Strategy};
 use dynamo_scene::node_class;
 use dynamo_scene::overview::share;
 use dynamo_scene::overview::shares::{MANY_TOKENS, heaviest, spread, with_one_hashed_token};
 use dynamo_session::session::{Action, Input};
+use dynamo_words::number;
 
 use crate::kit::prelude::*;
 use crate::kit::tag;
@@ -16,60 +17,70 @@ const LETTER: f64 = 4.0;
 #[derive(PartialEq, Properties)]
 pub struct SharesProps {
     pub ring: Shared<Ring>,
+    /// The rings that the run has had. Without them, it has those that the cluster could have,
+    /// which would answer the questions of a lesson.
+    pub earlier: Option<Vec<Shared<Ring>>>,
     /// Whether the run can be replayed with hashed tokens.
     pub can_rehash: bool,
 }
 
 #[component]
-pub fn Shares(SharesProps { ring, can_rehash }: &SharesProps) -> Html {
+pub fn Shares(SharesProps { ring, earlier, can_rehash }: &SharesProps) -> Html {
     let onclick = use_dispatch().callback::<MouseEvent>(Action::InTurn(Input::Tokens(1)));
     let mut replay = can_rehash.then(|| tag::button("link", "Try it", onclick));
-    let mut rows = vec![("1 hashed token".to_string(), with_one_hashed_token(ring))];
-    for tokens in [8, MANY_TOKENS] {
-        rows.push((
-            format!("{tokens} tokens"),
-            ring.with_strategy(Strategy::RandomRanges { tokens }).ok(),
-        ));
-    }
-    let is_current = |other: &Ring| {
-        other.strategy() == ring.strategy()
-            && ring
-                .members()
-                .iter()
-                .all(|member| other.share(member.node) == ring.share(member.node))
+    let mut rows = match earlier {
+        Some(rings) => rings.iter().map(|other| Ring::clone(other)).collect(),
+        None => alternatives(ring),
     };
-    if !rows.iter().any(|(_, other)| other.as_ref().is_some_and(is_current)) {
-        let name = match ring.strategy() {
-            Strategy::RandomRanges { tokens: 1 } if ring.layout().even => {
-                "1, spaced by hand".into()
-            }
-            Strategy::RandomRanges { tokens: tokens @ 2.. } => format!("{tokens} tokens"),
-            _ => "This ring".into(),
-        };
-        rows.push((name, Some(Ring::clone(ring))));
+    let is_current = |other: &Ring| {
+        let has_share = |member: &Member| other.share(member.node) == ring.share(member.node);
+        other.strategy() == ring.strategy() && ring.members().iter().all(has_share)
+    };
+    // The current ring is the last that the run has had, even if it has had it before.
+    rows.retain(|other| earlier.is_none() || !is_current(other));
+    if !rows.iter().any(is_current) {
+        rows.push(Ring::clone(ring));
     }
-    let row = |(name, other): (String, Option<Ring>)| {
-        let other = other?;
-        let is_current = is_current(&other);
-        let result = match heaviest(ring) {
+    let has_resized = rows.iter().any(|other| other.members().len() != ring.members().len());
+    let row = |other: &Ring| {
+        let is_current = is_current(other);
+        let size = has_resized.then(|| format!(", {}", number::nodes(other.members().len())));
+        let result = match heaviest(ring).filter(|member| other.member(member.node).is_some()) {
             Some(member) => {
-                format!("{}: {}%", ring.layout().name(member.node), share(&other, member.node))
+                format!("{}: {}%", ring.layout().name(member.node), share(other, member.node))
             }
-            None => spread(&other),
+            None => spread(other),
         };
-        Some(html! {
+        html! {
             <li aria-current={is_current.then_some("true")}>
-                <p>{ name }{ if is_current { " (now)" } else { " " } }{ replay.take() }</p>
+                <p>{ name(other) }{ size }{ if is_current { " (now)" } else { " " } }{ replay.take() }</p>
                 <p>{ result }</p>
-                { bar(&other, ring) }
+                { bar(other, ring) }
             </li>
-        })
+        }
     };
     html! {
         <div class="shares">
             <p><b>{ "Shares of the ring" }</b></p>
-            <ul class="plain">{ for rows.into_iter().filter_map(row) }</ul>
+            <ul class="plain">{ for rows.iter().map(row) }</ul>
         </div>
+    }
+}
+
+/// The same members with one hashed token, and with virtual nodes.
+fn alternatives(ring: &Ring) -> Vec<Ring> {
+    let with_tokens = |tokens| ring.with_strategy(Strategy::RandomRanges { tokens }).ok();
+    [with_one_hashed_token(ring), with_tokens(8), with_tokens(MANY_TOKENS)].into_iter().flatten().collect()
+}
+
+fn name(ring: &Ring) -> String {
+    match ring.strategy() {
+        Strategy::RandomRanges { tokens: 1 } if ring.layout().even => "1, spaced by hand".into(),
+        Strategy::RandomRanges { .. } if !ring.layout().tokens.is_empty() => "Listed tokens".into(),
+        Strategy::RandomRanges { tokens: 1 } => "1 hashed token".into(),
+        Strategy::RandomRanges { tokens } => format!("{tokens} tokens"),
+        Strategy::RandomOwners { .. } => "Strategy 2".into(),
+        Strategy::EqualShares { .. } => "Strategy 3".into(),
     }
 }
 

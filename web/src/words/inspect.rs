@@ -22,17 +22,6 @@ pub fn holder(view: &View, holder: &Holder) -> String {
     text
 }
 
-/// The size of an exchange, compared with that of a full copy.
-pub fn against_copy(bytes: usize, copy: usize) -> String {
-    if bytes >= copy {
-        return format!(
-            "more than the {copy} bytes of data, because a tree pays off only with many keys"
-        );
-    }
-    let thousandths = bytes * 1_000 / copy.max(1);
-    say::trees::against_copy(thousandths / 10, thousandths % 10, copy)
-}
-
 /// How the view of a node differs from the actual state, a sentence for each difference.
 fn differences(view: &View, focus: Option<&Key>, node: NodeId) -> Vec<String> {
     let versions = Letters::of(view, focus);

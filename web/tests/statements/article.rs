@@ -1,5 +1,6 @@
 //! The article's figures, for more choices than a browser has time for.
 
+use dynamo_core::collections::sorted;
 use dynamo_session::address::options::with_options;
 use dynamo_session::host::RequestResult;
 use dynamo_session::host::queue::{Next, Queue};
@@ -54,6 +55,7 @@ fn the_quorums_drawing_agrees_with_the_read_for_every_r_and_w() {
         assert_eq!(result.values, expected, "{after}");
         assert_eq!(after.contains("The get failed"), result.outcome != "ok", "{after}");
         assert_eq!(after.contains("The put failed: 2 of W = 3"), w == 3, "{after}");
+        assert_eq!(after.contains("It replied with A"), r < 3 || !is_n1_down, "{after}");
         let has_met = after.contains("the two met in");
         assert!(!has_met || result.values == ["milk, tea"], "{after}");
         assert!(has_met || r + w <= 3 || w == 3 || result.outcome != "ok", "{after}");
@@ -64,16 +66,35 @@ fn the_quorums_drawing_agrees_with_the_read_for_every_r_and_w() {
 fn a_node_joins_the_ring_with_every_number_of_tokens() {
     let [_, controls, script] =
         parts(ARTICLE, r#"<figure id="ring"*<select*script='*'"#).expect("the figure");
-    let lines: Vec<_> =
-        controls.lines().filter_map(|line| parts(line, r#"data-queue="*""#)).collect();
-    let ([join], choices) = lines.split_last().expect("a button");
-    assert_eq!(choices.len(), 3);
-    let start = with_options(opened(script), "#t=end&mode=keys");
-    for [choice] in choices {
-        let mut session = start.clone();
-        press(&mut session, choice);
-        assert!(caption(&session).contains("even out the shares"), "{}", caption(&session));
-        press(&mut session, join);
+    let choices: Vec<_> = controls.lines().filter_map(|it| parts(it, r#"value="*""#)).collect();
+    assert_eq!(choices.len(), 4);
+    let spreads = choices.iter().map(|[tokens]| {
+        let script = script.replace("tokens=1 ", &format!("tokens={tokens} "));
+        let mut session = with_options(opened(&script), "#t=end&mode=keys");
+        let state = shown(&session, session.playhead());
+        let placement = state.run.placement(&state.view, None).clone();
+        assert!(placement.rebalance.is_none(), "nothing has moved before the join");
+        press(&mut session, "join n6");
         assert!(caption(&session).starts_with("n6 got"), "{}", caption(&session));
-    }
+        let loads = || state.view.nodes.keys().map(|node| placement.inventory.load(*node).keys);
+        loads().max().unwrap_or(0) - loads().min().unwrap_or(0)
+    });
+    let spreads: Vec<u32> = spreads.collect();
+    assert!(spreads[3] < spreads[0], "the text says that keys spread more evenly: {spreads:?}");
+}
+
+#[test]
+fn the_quorums_figure_has_fallbacks_once_its_quorum_is_sloppy() {
+    let [_, script] = parts(ARTICLE, r#"<figure id="quorum"*script='*'"#).expect("the figure");
+    let mut session = with_options(opened(script), "#t=end");
+    let result = press(&mut session, "crash n1 n2\nset mode=sloppy\nput basket jam via n3");
+    assert_eq!(result.expect("a result").outcome, "ok");
+}
+
+#[test]
+fn the_script_of_the_figures_knows_every_field_of_a_setup() {
+    let [list] = parts(include_str!("../../example/article.js"), "const SETTINGS = `*`").unwrap();
+    let fields = dynamo_sim::script::SETTINGS.iter().filter(|spec| spec.field.is_some());
+    let expected = fields.flat_map(|spec| spec.keywords()).chain(["sloppy"]);
+    assert_eq!(sorted(list.split_whitespace().collect()), sorted(expected.collect()));
 }

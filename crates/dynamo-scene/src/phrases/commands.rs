@@ -1,8 +1,10 @@
 //! Commands in words: what each does, and why one cannot be carried out.
 
+use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use dynamo_core::MessageKind;
 use dynamo_sim::script::{Command, Cut, MessageFault, Rate, Workload};
 use dynamo_sim::trace::Refused;
 use dynamo_words as say;
@@ -89,7 +91,8 @@ pub(crate) fn command_words(command: &Command, names: Names<'_>) -> Option<Strin
                 MessageFault::Deliver => "delivered at once",
             };
             let way = say::cut::from_to(names.endpoint(message.from), names.endpoint(message.to));
-            Some(say::caption::message_touched(format_args!("a message {way} is {fate}")))
+            let noun = if message.kind == MessageKind::Write { "write" } else { "message" };
+            Some(format!("The next {noun} {way} for {} will be {fate}.", message.request.client))
         }
     }
 }

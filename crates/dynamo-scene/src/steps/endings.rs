@@ -126,7 +126,8 @@ impl Endings {
                 self.announce(line, at, node, end);
             }
             Fact::TombstoneStays { ref key, node: voter } if !at.is_loaded => {
-                if self.vetoes.insert((voter, key.clone())) && !self.extend_veto(at, key, voter) {
+                let is_new = self.vetoes.insert((voter, key.clone()));
+                if is_new && !self.extend_veto(at, key, voter) {
                     let keys = Vec::from([key.clone()]);
                     self.announce(line, at, node, End::TombstonesStay { keys, voter });
                 }

@@ -66,6 +66,7 @@ impl Note {
         let (mut target, mut note) = (None, Note { text: text.trim().into(), ..Note::default() });
         for word in tag.split(' ').filter(|it| *it != "step") {
             match (word.split_once('='), target) {
+                (Some(("mode", "merkle")), _) => note.view = "merkle".into(),
                 (Some(("mode", name)), _) => note.mode = Some(Mode::named(name)?),
                 (Some(("view", name)), _) => note.view = name.into(),
                 (Some(("part", name)), _) => {

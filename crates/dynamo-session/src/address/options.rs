@@ -6,6 +6,7 @@ use dynamo_words as say;
 use crate::document::route::{part, unknown, variant_name};
 use crate::selection::Mode;
 use crate::selection::tab::Tab;
+use crate::selection::topic::Topic;
 use crate::session::{Action, Branching, Playback, Select, Session, Touring};
 use crate::tour::chapter::Chapter;
 use crate::trace::stops::script;
@@ -18,10 +19,13 @@ pub fn view(name: &str) -> Action {
     Tab::named(name).map_or_else(unknown, |view| Select::View(view).into())
 }
 
-/// The action that selects a mode of the stage by its name.
+/// The action that selects a mode by its name. Merkle is stored as a view.
 pub fn mode(name: &str) -> Action {
-    let unknown = || Action::Fail(unknown("mode", name, &Mode::ALL.map(Mode::name)));
-    Mode::named(name).map_or_else(unknown, |mode| Select::Mode(mode).into())
+    match Topic::named(name) {
+        Some(Topic::Merkle) => Select::View(Tab::Merkle).into(),
+        Some(topic) => Select::Mode(topic.look().mode).into(),
+        None => Action::Fail(unknown("mode", name, &Topic::ALL.map(Topic::name))),
+    }
 }
 
 /// The action for `t=end`. A lesson has none, because its end answers its questions.

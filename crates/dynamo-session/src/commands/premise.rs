@@ -173,7 +173,7 @@ fn label(name: &'static str) -> &'static str {
 }
 
 /// A setting in a title: `W = 3`, `strict`, `read-repair=off`.
-fn described(name: &str, value: &str) -> String {
+fn described(name: &'static str, value: &str) -> String {
     match (name, value) {
         ("n" | "r" | "w", _) => format!("{} = {value}", name.to_ascii_uppercase()),
         ("mode", _) => value.into(),

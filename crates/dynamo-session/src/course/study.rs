@@ -5,10 +5,11 @@ use std::rc::Rc;
 use dynamo_core::{Key, wire};
 use dynamo_lessons::practice::Problem;
 use dynamo_lessons::{Act, Block, Event, Inline, Lesson, Step, Target, plain};
-use dynamo_sim::script::{Line, Trigger};
+use dynamo_sim::script::Line;
 use dynamo_sim::{Command, EventId, Moment, Place, Script, Setup, Time};
 
 use crate::course::task::{Practice, Task};
+use crate::trace::order::last_key;
 use crate::trace::shared::SharedRun;
 use crate::trace::stops;
 
@@ -204,8 +205,7 @@ impl Study {
         };
         let step = self.lesson.steps.get(step)?;
         if let Some(stop) = step.stop() {
-            let is_past = |it: &&Line| matches!(it.trigger, Trigger::At(at) if at <= stop);
-            return self.lesson.script.lines.iter().rev().filter(is_past).find_map(key);
+            return last_key(&self.lesson.script, stop);
         }
         let Act::Goal(goal) = &step.act else { return None };
         let requested = goal.solution.iter().find_map(key);

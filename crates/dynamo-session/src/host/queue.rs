@@ -2,7 +2,9 @@
 //!
 //! A command's time depends only on those before it, so they tell one story at any pace.
 
+use dynamo_check::audit::Anomaly;
 use dynamo_core::{ClientId, Duration, NodeId};
+use dynamo_scene::steps::Kind;
 use dynamo_sim::script::{MAX_COMMANDS, Trigger};
 use dynamo_sim::{Command, Moment, ParseError, Script, Setup, Time};
 
@@ -10,7 +12,7 @@ use super::{RequestResult, check_directable, explain};
 use crate::session::{Action, Input, Session};
 use crate::trace::order::last_command;
 use crate::trace::shared::SharedRun;
-use crate::trace::stops::script;
+use crate::trace::stops::{self, script};
 
 /// The calls of `queue` that have not ended, oldest first.
 #[derive(Default)]
@@ -23,6 +25,8 @@ pub struct Queue {
     client: Option<ClientId>,
     /// Whether the reader can switch nodes, so that the host cannot know which are up.
     has_power: bool,
+    /// Whether the figure is about its quorums, so that a stale read matters more than its repair.
+    pub has_quorums: bool,
 }
 
 struct Call {
@@ -157,6 +161,8 @@ impl Queue {
 
     /// What to do in this state of the page. Call it after each change, until it returns `None`.
     pub fn advance(&mut self, session: &Session, is_visible: bool) -> Option<Next> {
+        // Whoever presses a power button wants to see its effect, so the earlier calls catch up.
+        let is_visible = is_visible && self.waiting_nodes().is_empty();
         let is_playing = session.player.is_playing();
         if is_playing {
             self.resume();
@@ -166,6 +172,9 @@ impl Queue {
         }
         let turn = self.turn(session);
         if session.playhead() < turn {
+            if let Some(stale) = self.stale_read(session).filter(|end| *end <= session.playhead()) {
+                return Some(Next::Show(Box::new(session.skipped_to(turn).with_poster(stale))));
+            }
             return self.approach(session, turn, is_visible).map(Box::new).map(Next::Show);
         }
         if matches!(self.state, State::Begun | State::Playing) {
@@ -188,6 +197,17 @@ impl Queue {
         }
         let line = call.lines.remove(0);
         Some(self.begin(without_idle_time(session, turn), line))
+    }
+
+    /// The picture of the playing get, if the figure rests there and not on its read repair.
+    fn stale_read(&self, session: &Session) -> Option<Moment> {
+        let run = &session.document.run;
+        let request = session.player.request().filter(|_| self.has_quorums)?;
+        let is_stale = self.client == Some(request.client)
+            && run.audit().flag(request, usize::MAX)?.anomaly != Anomaly::LostWrite;
+        let mut steps = run.index().steps.all().iter().filter(|step| step.kind == Kind::Request);
+        let step = steps.find(|step| is_stale && step.requests.contains(&request))?;
+        Some(stops::step(run, step))
     }
 
     fn turn(&mut self, session: &Session) -> Moment {

@@ -91,6 +91,7 @@ impl StepView {
         for (name, value) in options {
             it.step = Some(step);
             match (name.as_str(), value.as_str()) {
+                ("mode", "merkle") => it.tab = Some(Tab::Merkle),
                 ("mode", _) => mode = Mode::named(&value),
                 ("messages", _) => it.tab = Some(Tab::Messages),
                 ("chart", "latency") => it.tab = Some(Tab::Traffic),

@@ -3,6 +3,7 @@
 use dynamo_core::Key;
 use dynamo_sim::Moment;
 
+use super::look::Look;
 use super::tab::Tab;
 use super::{Mode, Selection};
 
@@ -29,6 +30,31 @@ impl Topic {
         self.mode().map_or(Tab::Merkle.label(), Mode::label)
     }
 
+    /// Its name in `mode=`.
+    pub fn name(self) -> &'static str {
+        self.mode().map_or("merkle", Mode::name)
+    }
+
+    /// The topic with this name, in any case.
+    pub fn named(name: &str) -> Option<Topic> {
+        Topic::ALL.into_iter().find(|topic| topic.name().eq_ignore_ascii_case(name))
+    }
+
+    /// The topic that a mode and a view stand for.
+    pub fn of(look: Look) -> Topic {
+        match look.mode {
+            _ if look.view == Some(Tab::Merkle) => Topic::Merkle,
+            Mode::Key => Topic::OneKey,
+            Mode::Keys => Topic::AllKeys,
+            Mode::Gossip => Topic::Gossip,
+        }
+    }
+
+    /// How links and scripts store it.
+    pub fn look(self) -> Look {
+        self.mode().map_or(Look::of(Mode::Key).with(Tab::Merkle), Look::of)
+    }
+
     fn mode(self) -> Option<Mode> {
         match self {
             Topic::OneKey => Some(Mode::Key),
@@ -42,12 +68,7 @@ impl Topic {
 impl Selection {
     /// The topic that the mode and the view stand for.
     pub fn topic(&self) -> Topic {
-        match self.mode {
-            _ if self.view == Some(Tab::Merkle) => Topic::Merkle,
-            Mode::Key => Topic::OneKey,
-            Mode::Keys => Topic::AllKeys,
-            Mode::Gossip => Topic::Gossip,
-        }
+        Topic::of(self.look())
     }
 
     pub(crate) fn show_topic(&mut self, topic: Topic, now: Moment) {

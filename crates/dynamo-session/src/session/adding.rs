@@ -14,6 +14,7 @@ impl Session {
             if let Some(step) = after.filter(|_| !is_there) {
                 next.go_to(step);
             }
+            next.wait_for_repair();
             next.selection_mut().tool = None;
             next.adding_to = Some(next.handle());
         })

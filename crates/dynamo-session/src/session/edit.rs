@@ -8,7 +8,9 @@ use crate::course::outline::{self, Outline};
 use crate::document::Edit;
 use crate::document::rearrange::Rearranged;
 use crate::selection::look::Look;
+use crate::selection::tool::Tool;
 use crate::trace::order::{self, Way};
+use crate::trace::stops;
 
 impl Session {
     /// The commands of the step with this index.
@@ -132,6 +134,20 @@ impl Session {
         if !self.player.is_playing() && self.player.stop().is_none() && !self.is_live() {
             self.pending.keeps_look = false;
         }
+    }
+
+    /// In the list of steps, each step has the key and the news that it will have for students.
+    pub(super) fn follow_listed_step(&mut self, before: &Session) {
+        let place = |session: &Session| {
+            let is_listing = session.selection.tool == Some(Tool::Steps);
+            is_listing.then(|| session.current_step())?
+        };
+        let Some(index) = place(self).filter(|index| place(before) != Some(*index)) else { return };
+        let run = self.document.run.clone();
+        let key = order::last_key(run.get().script(), stops::step(&run, &run.index().steps.all()[index]));
+        let selection = self.selection_mut();
+        selection.focus = key.or(selection.focus.take());
+        selection.entered = Moment::default();
     }
 
     /// Between steps that look alike, the user's own choice stays.

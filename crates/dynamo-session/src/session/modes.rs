@@ -6,6 +6,7 @@ use super::Session;
 use crate::commands::merkle::{Experiment, MerkleStep, Pair};
 use crate::commands::presets::Preset;
 use crate::selection::topic::Topic;
+use crate::trace::order;
 use crate::trace::stops::Stop;
 
 impl Session {
@@ -27,6 +28,7 @@ impl Session {
             return Err("Finish the lesson’s exercise first.".into());
         }
         self.finish_step();
+        self.wait_for_repair();
         let Some(key) = self.preset_key() else { return Ok(()) };
         let (run, view) = (self.document.run.clone(), self.view());
         let experiment = Experiment::of(&run, &view, &key);
@@ -50,6 +52,18 @@ impl Session {
         }
         self.selection_mut().lend_focus(key, pair.key);
         Ok(())
+    }
+
+    /// After its last step, a repair still compares with other peers, and would undo a new fault.
+    pub(super) fn wait_for_repair(&mut self) {
+        let (now, run) = (self.playhead(), self.document.run.clone());
+        let steps = &run.index().steps;
+        let mut ends = steps.endings().iter().filter(|ending| ending.is_of_manual_repair());
+        if let Some(end) = ends.find(|ending| ending.moment > now).map(|ending| ending.moment)
+            && steps.all()[steps.over(now)..].iter().all(|step| step.start > end)
+        {
+            self.player.move_to(Moment::at(order::next_millisecond(end.time)));
+        }
     }
 
     /// Until its ping is answered, the coordinator suspects the replica that missed a write, and

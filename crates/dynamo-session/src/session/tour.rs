@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use dynamo_core::NodeId;
+use dynamo_scene::steps::Subject;
 use dynamo_sim::{Moment, View};
 
 use super::{Input, Interrupts, Merge, Session};
@@ -171,6 +172,14 @@ impl Session {
             Step::Open(example) => {
                 self.play_example(example)?;
                 self.guide(chapter);
+                // The tour has shown how a replica misses a write, so it begins where that is over.
+                let steps = self.document.run.index().steps.all();
+                if let Some(index) = steps.iter().position(|step| step.subject == Subject::Restart) {
+                    let look = self.selection.look();
+                    self.go_to(index);
+                    self.selection_mut().show(look);
+                    self.play();
+                }
             }
         }
         Ok(())

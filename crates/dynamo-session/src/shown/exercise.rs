@@ -7,10 +7,11 @@ mod cluster;
 mod messages;
 mod requests;
 
-use dynamo_lessons::{Act, Block, Step};
+use dynamo_lessons::{Act, Block, Lesson, Step};
 use dynamo_sim::script::{Line, OperationCommand};
 use dynamo_sim::{Command, Script, View};
 
+use crate::course::outline::Outline;
 use crate::session::Action;
 use crate::trace::shared::SharedRun;
 
@@ -66,6 +67,16 @@ pub fn controls(
         }
     }
     row.controls
+}
+
+/// The labels of the controls with which students begin an exercise of an outline.
+pub fn labels(outline: &Outline, exercise: usize, run: &SharedRun) -> Option<Vec<String>> {
+    let (lesson, section) = (outline.markdown(run).parse::<Lesson>().ok()?, outline.section_of(exercise));
+    let step = lesson.steps.get(section)?;
+    let Act::Goal(goal) = &step.act else { return None };
+    let run = SharedRun::play_beyond(lesson.script_at(section), goal.from.time);
+    let view = run.get().view_at(goal.from);
+    Some(controls(step, &run, &view, &Entries::new()).into_iter().map(|(label, _)| label).collect())
 }
 
 /// Whether the solution of a step has a blind write, and its controls therefore that switch.

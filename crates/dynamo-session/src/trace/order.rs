@@ -1,9 +1,9 @@
 //! The order of a run's commands, steps and events.
 
-use dynamo_core::RequestId;
+use dynamo_core::{Key, RequestId};
 use dynamo_scene::steps::{Kind, Step, lines};
 use dynamo_sim::script::{Line, OperationCommand, Trigger};
-use dynamo_sim::{Command, EventId, Moment, Time, TraceEvent};
+use dynamo_sim::{Command, EventId, Moment, Script, Time, TraceEvent};
 
 use crate::trace::shared::SharedRun;
 use crate::trace::stops::{self, Awaited, Stop};
@@ -120,6 +120,15 @@ pub fn follow_ups(run: &SharedRun, boundaries: &[Moment]) -> Vec<RequestId> {
         }
     }
     all
+}
+
+/// The key of a script's last request up to a moment.
+pub fn last_key(script: &Script, until: Moment) -> Option<Key> {
+    let is_past = |line: &&Line| matches!(line.trigger, Trigger::At(at) if at <= until);
+    script.lines.iter().rev().filter(is_past).find_map(|line| match &line.command {
+        Command::Operation(operation) => Some(operation.key.clone()),
+        _ => None,
+    })
 }
 
 /// The commands of the step with this index.

@@ -11,8 +11,7 @@ use dynamo_core::{ClientId, NodeId, Strictness, Versioning};
 use dynamo_session::commands::offers::{obstacle, slow_replica};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::commands::proposal;
-use dynamo_session::commands::versioning::with_versioning;
-use dynamo_session::session::{Action, Navigate, Session};
+use dynamo_session::session::{Action, Replaying, Session};
 use dynamo_sim::trace::Refused;
 use dynamo_sim::{Command, Setup, View};
 use itertools::Itertools;
@@ -82,11 +81,7 @@ impl Click {
             Click::AddNode => preset(Preset::AddNode)?,
             Click::Sloppy(true) => command("set mode=sloppy"),
             Click::Sloppy(false) => command("set mode=strict"),
-            Click::LastWriteWins(is_on) => {
-                let versions = if is_on { Versioning::Newest } else { Versioning::Dotted };
-                let saved = with_versioning(session.autosave(), versions).expect("a valid setup");
-                Action::Navigate(Navigate::Edit(Box::new(saved)))
-            }
+            Click::LastWriteWins(is_on) => Replaying::LastWriteWins(is_on).into(),
         })
     }
 

@@ -128,9 +128,9 @@ fn angle(picture: &Picture, at: Point) -> f64 {
     let x = picture.size.width / 2.0;
     let mut nodes = [1, 2, 3].map(|node| picture.node(NodeId(node)));
     nodes.sort_by(|one, other| one.y.total_cmp(&other.y));
-    let square = |node: Point| (node.x - x).powi(2) + node.y.powi(2);
+    let square = |node: Point| (node.x - x) * (node.x - x) + node.y * node.y;
     let y = (square(nodes[2]) - square(nodes[0])) / (2.0 * (nodes[2].y - nodes[0].y));
-    (at.x - x).atan2(y - at.y)
+    libm::atan2(at.x - x, y - at.y)
 }
 
 #[test]

@@ -229,6 +229,7 @@ texts! {
     #[deprecated = "The page no longer shows this text."]
     mod views;
 
+    ANTI_ENTROPY_OFF = "Anti-entropy is off, so the nodes do not exchange these trees.";
     SUPERSEDES = "supersedes";
     SELECT_TWO = "Select two versions to compare their clocks.";
     compare_version(letter) = "Compare version {letter}";
@@ -389,6 +390,7 @@ texts! {
     #[deprecated = "The page no longer shows this text."]
     mod caption;
 
+    message_touched(message) = "Message fault injected: {message}.";
     A_TOMBSTONE = "a tombstone";
     HEALED = "The network is healed: all links deliver messages again.";
     IN_ITS_WRITE_BUFFER = "in its write buffer";
@@ -523,6 +525,7 @@ texts! {
     #[deprecated = "The page no longer shows this text."]
     mod trees;
 
+    against_copy(whole, tenths, copy) = "{whole}.{tenths}% of a full transfer of {copy} bytes";
     TITLE = "Merkle trees";
     NO_TREES = "None: this node stores no keys as a primary replica.";
     BESIDE = "Compare with";

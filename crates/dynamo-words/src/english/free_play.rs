@@ -71,7 +71,6 @@ texts! {
     PRIMES = "A suffix such as '2 marks a new counter of the same node, as after a restart.";
 
     ONE_REPLICA = "With N = 1 there is no second replica to compare with.";
-    ANTI_ENTROPY_OFF = "Anti-entropy is off, so the nodes do not exchange these trees.";
 
     NO_CHANGE = "Membership has not changed. When a node joins or leaves, gossip spreads the update.";
     SPREADING = "Gossip is spreading it.";

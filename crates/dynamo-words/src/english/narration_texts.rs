@@ -37,7 +37,6 @@ texts! {
     GC_VOTE = "GC vote";
     GC = "GC";
 
-    PLAY_TO_REPAIR = "Press Play to watch anti-entropy repair the difference.";
 
     hint_for(owner) = "hint for {owner}";
     ALL_HINTS = "Hints for all keys";

@@ -131,7 +131,6 @@ texts! {
     /// Merkle trees.
     mod trees + deprecated;
 
-    against_copy(whole, tenths, copy) = "{whole}.{tenths}% of a full transfer of {copy} bytes";
 }
 
 texts! {

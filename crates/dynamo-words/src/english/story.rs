@@ -26,7 +26,6 @@ texts! {
     change_requested_at(change, via) = "An administrator requests {change} through {via}.";
     told_to_gossip(node, peer) = "{node} will gossip with {peer} next.";
     setting_changed(setting) = "Setting changed: {setting}.";
-    message_touched(message) = "Message fault injected: {message}.";
     CUT_FROM = " from ";
 }
 

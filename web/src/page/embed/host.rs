@@ -1,8 +1,11 @@
 //! What an embed does for the page around it: it follows commands, asks for a height and prints.
 
+use std::cell::RefCell;
+
 use dynamo_session::address::options;
 use dynamo_session::course::study::Reader;
-use dynamo_session::session::{Action, Playback, Session};
+use dynamo_session::selection::topic::Topic;
+use dynamo_session::session::{Action, Playback, Select, Session};
 use dynamo_session::shown::cover;
 use dynamo_sim::link::Link;
 use gloo_utils::{document, window};
@@ -13,7 +16,7 @@ use crate::kit::hooks::{find, use_size, use_window_event};
 use crate::kit::prelude::*;
 use crate::kit::scheduler;
 use crate::page::clicker;
-use crate::platform::frame::{field, number, tell, use_messages};
+use crate::platform::frame::{field, number, tell, text_option, use_messages};
 use crate::platform::theme::Theme;
 use crate::state::store::Dispatch;
 
@@ -29,8 +32,9 @@ const SLIDE: i32 = 560;
 #[hook]
 pub fn use_commands(dispatch: &Dispatch, theme: &UseStateHandle<Theme>) {
     let (dispatch, theme) = (dispatch.clone(), theme.clone());
+    let mode = use_mut_ref(|| text_option("mode").as_deref().and_then(Topic::named));
     use_messages(move |message| match field(&message, "subject").as_string().as_deref() {
-        Some("dynamo.set") => set(&dispatch, &theme, &message),
+        Some("dynamo.set") => set(&dispatch, &theme, &mode, &message),
         _ if message == "slide:start" && !clicker::is_on() => set_playing(&dispatch, true),
         _ if message == "slide:stop" => set_playing(&dispatch, false),
         _ => {}
@@ -38,8 +42,13 @@ pub fn use_commands(dispatch: &Dispatch, theme: &UseStateHandle<Theme>) {
 }
 
 /// Does what the page around this one asks for: `{ play, t, step, mode, view, theme }`, each of which may
-/// be missing.
-fn set(dispatch: &Dispatch, theme: &UseStateHandle<Theme>, asked: &JsValue) {
+/// be missing. `mode` is the one that it has asked for last.
+fn set(
+    dispatch: &Dispatch,
+    theme: &UseStateHandle<Theme>,
+    mode: &RefCell<Option<Topic>>,
+    asked: &JsValue,
+) {
     let follow = |name: &str, expected: &str, apply: &dyn Fn(JsValue) -> Option<()>| {
         let value = field(asked, name);
         if !value.is_undefined() && !value.is_null() && apply(value).is_none() {
@@ -65,7 +74,13 @@ fn set(dispatch: &Dispatch, theme: &UseStateHandle<Theme>, asked: &JsValue) {
         link.bookmark.map(|bookmark| dispatch.dispatch(Playback::Seek(bookmark.moment)))
     });
     follow("mode", "a name such as \"keys\"", &|name| {
-        name.as_string().map(|name| dispatch.dispatch(options::mode(&name)))
+        let name = name.as_string()?;
+        // The Merkle view ends with `mode=merkle`, but outlasts a mode if `view` has chosen it.
+        match Topic::named(&name).map(|topic| (mode.replace(Some(topic)), topic)) {
+            Some((Some(Topic::Merkle), topic)) => dispatch.dispatch(Select::Topic(topic)),
+            _ => dispatch.dispatch(options::mode(&name)),
+        }
+        Some(())
     });
     follow("view", "a name such as \"replicas\"", &|name| {
         name.as_string().map(|name| dispatch.dispatch(options::view(&name)))

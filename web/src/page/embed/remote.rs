@@ -80,6 +80,12 @@ fn has_power() -> bool {
     parameter("power").is_some()
 }
 
+fn new_queue() -> Queue {
+    let mut queue = Queue::new(has_power());
+    queue.has_quorums = parameter("quorums").is_some();
+    queue
+}
+
 impl Remote {
     fn new(dispatch: &Dispatch, embed: UseForceUpdateHandle) -> Remote {
         let session = dispatch.session();
@@ -89,7 +95,7 @@ impl Remote {
             dispatch: dispatch.clone(),
             embed,
             reported: Reported::at(&session).into(),
-            queue: Queue::new(has_power()).into(),
+            queue: new_queue().into(),
             ids: Array::new(),
             reading: Cell::default(),
             is_acting: Cell::default(),
@@ -210,7 +216,7 @@ impl Remote {
     }
 
     fn abort(&self) {
-        self.queue.replace(Queue::new(has_power()));
+        self.queue.replace(new_queue());
         while self.ids.length() > 0 {
             replies::aborted(self.ids.shift());
         }

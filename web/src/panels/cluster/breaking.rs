@@ -20,6 +20,7 @@ use crate::kit::hooks::{find, focus_first};
 use crate::kit::pane::reveal_start;
 use crate::kit::prelude::*;
 use crate::kit::tag;
+use crate::panels::bar::Fault;
 use crate::panels::status::{ClusterStatus, Place};
 use crate::state::store::Dispatch;
 
@@ -35,16 +36,20 @@ pub struct Breaking {
 
 impl Breaking {
     pub fn of(props: &ClusterProps, key: &Key) -> Breaking {
-        let ClusterProps { shown, can_reset, part, topic } = props;
+        let ClusterProps { shown, can_reset, part, topic, bar } = props;
         let (view, loads) = (&shown.view, &shown.run.index().loads);
         let preset = |name: &str, preset| Offer::preset(name, shown, key, preset);
-        let has_faults = matches!(part, Part::All | Part::Faults);
+        let has = |fault| match bar {
+            Some(bar) => bar.has_fault(fault) == (*part == Part::Faults),
+            // On a phone, the status has only small buttons.
+            None if fault == Fault::Restart => *part == Part::Faults,
+            None => *part != Part::Rest,
+        };
         let mut all = Vec::new();
-        if has_faults {
+        if has(Fault::Crash) {
             all.push(preset(say::controls::CRASH, Preset::CrashReplica).shortened("Crash"));
         }
-        // On a phone, the status has only small buttons.
-        if *can_reset && *part == Part::Faults {
+        if has(Fault::Restart) {
             let press = match view
                 .nodes
                 .iter()
@@ -61,15 +66,13 @@ impl Breaking {
             let slow = offers::slow_replica(view, key).map_or_else(none, Press::Do);
             all.push(Offer::new("Slow a replica", slow).shortened("Slow"));
         }
-        if has_faults {
+        if has(Fault::Partition) {
             all.push(match view.links.cuts.is_empty() {
                 true => preset(say::controls::PARTITION, Preset::Partition),
                 false => Offer::new(say::controls::HEAL, Press::Do(Command::Heal)),
             });
         }
-        // An embed's row of faults has no room for it.
-        let has_conflict = if *can_reset { has_faults } else { props.is_grouped() };
-        if has_conflict && *topic == Topic::OneKey {
+        if has(Fault::Conflict) && *topic == Topic::OneKey {
             all.push(preset(say::controls::CONFLICT, Preset::Conflict).shortened("Conflict"));
         }
         if props.is_grouped() && *topic == Topic::OneKey {

@@ -7,22 +7,23 @@ use dynamo_session::commands::presets::Preset;
 use dynamo_session::shown::Shown;
 use dynamo_words as say;
 
-use super::row;
+use super::Place;
 use crate::kit::prelude::*;
-use crate::panels::cluster::group;
 use crate::panels::cluster::offer::{Offer, Press};
 use crate::state::store::Dispatch;
 
-pub fn nodes(shown: &Shown, key: &Key, dispatch: &Dispatch) -> Html {
-    group("Membership", Html::default(), row(buttons(shown, key, dispatch, true)))
+pub fn nodes(shown: &Shown, key: &Key, dispatch: &Dispatch, place: Place) -> Html {
+    place.group("Membership", buttons(shown, key, dispatch, place, true))
 }
 
-pub fn nodes_and_keys(shown: &Shown, key: &Key, dispatch: &Dispatch) -> Html {
+pub fn nodes_and_keys(shown: &Shown, key: &Key, dispatch: &Dispatch, place: Place) -> Html {
     // With fewer keys than nodes, a join has next to nothing to move.
     let has_keys = shown.view.minted.len() > shown.view.nodes.len();
-    let mut all = buttons(shown, key, dispatch, has_keys);
-    all.insert(0, Offer::new("Add keys", Press::AddKeys).main_if(!has_keys).html(dispatch));
-    group("Keys and nodes", Html::default(), row(all))
+    let mut all = buttons(shown, key, dispatch, place, has_keys);
+    if place.has(true) {
+        all.insert(0, Offer::new("Add keys", Press::AddKeys).main_if(!has_keys).html(dispatch));
+    }
+    place.group("Keys and nodes", all)
 }
 
 /// The member that is selected, or else the newest.
@@ -31,10 +32,13 @@ pub fn chosen(shown: &Shown) -> Option<NodeId> {
     removable(&shown.view, selected)
 }
 
-fn buttons(shown: &Shown, key: &Key, dispatch: &Dispatch, is_main: bool) -> Vec<Html> {
-    let add = Offer::preset(say::controls::ADD_NODE, shown, key, Preset::AddNode);
-    let mut all = vec![add.main_if(is_main).html(dispatch)];
-    if let Some(node) = chosen(shown) {
+fn buttons(shown: &Shown, key: &Key, dispatch: &Dispatch, place: Place, is_main: bool) -> Vec<Html> {
+    let mut all = Vec::new();
+    if place.has(true) {
+        let add = Offer::preset(say::controls::ADD_NODE, shown, key, Preset::AddNode);
+        all.push(add.main_if(is_main).html(dispatch));
+    }
+    if let Some(node) = chosen(shown).filter(|_| place.has(false)) {
         let name = format!("Remove {}", shown.view.name(node));
         all.push(Offer::preset(&name, shown, key, Preset::RemoveNode(node)).html(dispatch));
     }

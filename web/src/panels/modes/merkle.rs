@@ -5,31 +5,35 @@ use dynamo_session::commands::merkle::{Experiment, MerkleStep, too_many_tokens};
 use dynamo_session::session::{Action, Input};
 use dynamo_session::shown::Shown;
 
-use super::row;
+use super::Place;
 use crate::kit::fields::switch;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::panels::cluster::group;
 use crate::panels::cluster::offer::{Offer, Press};
 use crate::state::store::Dispatch;
 
-pub fn steps(shown: &Shown, key: &Key, dispatch: &Dispatch) -> Html {
+pub fn steps(shown: &Shown, key: &Key, dispatch: &Dispatch, place: Place) -> Html {
     if !dispatch.session().has_shortcuts() {
         return tag::hint("Finish the lesson’s exercise to try this.");
     }
     let experiment = Experiment::of(&shown.run, &shown.view, key);
     let button = |name, step| {
         let press = experiment.obstacle(step).map_or(Press::Merkle(step), Press::Blocked);
-        Offer::new(name, press).main_if(experiment.next() == step).html(dispatch)
+        let offer = Offer::new(name, press).main_if(experiment.next() == step);
+        place.has(step != MerkleStep::Wipe).then(|| offer.html(dispatch))
     };
     let node = experiment.target.as_ref().map_or("one".into(), |pair| shown.view.name(pair.behind));
     let is_periodic = shown.view.settings.config.exchange_every.is_some();
     let toggle = Action::InTurn(Input::Merkle(MerkleStep::Periodic));
     let mut first = vec![button("Add keys", MerkleStep::AddKeys)];
     if too_many_tokens(&shown.view).is_some() {
+        // The bar has no room for both, and keys can wait until they make one tree.
+        first.truncate(usize::from(place != Place::Bar));
         first.insert(0, button("Use 1 token", MerkleStep::OneToken));
     }
-    let step = |name: &str, controls: Vec<Html>| group(name, Html::default(), row(controls));
+    let step = |name: &str, controls: Vec<Option<Html>>| {
+        place.group(name, controls.into_iter().flatten().collect())
+    };
     Html::from_iter([
         step("1 Store data", first),
         step(
@@ -43,7 +47,7 @@ pub fn steps(shown: &Shown, key: &Key, dispatch: &Dispatch) -> Html {
             "3 Anti-entropy",
             vec![
                 button("Compare trees", MerkleStep::Compare),
-                switch("Periodic", is_periodic, dispatch.callback(toggle)),
+                place.has(false).then(|| switch("Periodic", is_periodic, dispatch.callback(toggle))),
             ],
         ),
     ])

@@ -1,6 +1,6 @@
 //! The part of Share that builds an embed: its options, its code and a preview.
 
-use dynamo_session::selection::Mode;
+use dynamo_session::selection::topic::Topic;
 use dynamo_words as say;
 use gloo_timers::callback::Timeout;
 
@@ -92,7 +92,7 @@ pub fn Builder(BuilderProps { embedding, copied, is_run }: &BuilderProps) -> Htm
         };
         if *kind != Kind::Practice {
             let starts = [(Options::BEGINNING, first), (Options::CURRENT, current)];
-            let mut modes = Mode::ALL.map(|it| (it.name(), it.label())).to_vec();
+            let mut modes = Topic::ALL.map(|it| (it.name(), it.label())).to_vec();
             if *kind == Kind::Lesson {
                 modes.insert(0, ("", "Automatic"));
             }

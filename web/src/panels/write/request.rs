@@ -16,7 +16,7 @@ use crate::kit::tag;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct RequestProps {
-    pub(crate) pieces: &'static [Piece],
+    pub(crate) pieces: Vec<Piece>,
     pub known: Rc<Known>,
     pub client: UseStateHandle<ClientId>,
     pub form: FormState,
@@ -68,7 +68,7 @@ pub fn Request(props: &RequestProps) -> Html {
     html! {
         <>
             <div class={classes!("request-fields", is_long.then_some("is-long"), has_long_key.then_some("has-long-key"), length.map(|_| "grows"), is_open.then_some("is-open"))}>
-                <Target pieces={*pieces} known={known.clone()} client={client.clone()} form={form.clone()} error={errors.key.clone()} />
+                <Target pieces={pieces.clone()} known={known.clone()} client={client.clone()} form={form.clone()} error={errors.key.clone()} />
                 if has(Piece::Value) { { Field { id: "put-value", label: say::play::VALUE, error: errors.value.as_deref(), ..Field::default() }.around(html! {
                     <>
                     <textarea id="put-value" class="input" rows={lines.clamp(1, 5).to_string()} enterkeyhint="send" {onkeydown} {onblur} autocomplete="off" spellcheck="false"

@@ -37,7 +37,7 @@ impl Known {
 
 #[derive(PartialEq, Properties)]
 pub struct TargetProps {
-    pub(crate) pieces: &'static [Piece],
+    pub(crate) pieces: Vec<Piece>,
     pub known: Rc<Known>,
     pub client: UseStateHandle<ClientId>,
     pub form: FormState,

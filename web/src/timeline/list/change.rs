@@ -1,9 +1,9 @@
 //! The part of the open step that changes what happens in it, and how it is shown.
 
 use dynamo_core::Value;
-use dynamo_session::selection::Mode;
 use dynamo_session::selection::look::Look;
 use dynamo_session::selection::tab::Tab;
+use dynamo_session::selection::topic::Topic;
 use dynamo_sim::script::{OperationCommand, OperationKind};
 use dynamo_sim::{Command, Script, Setup};
 use yew::prelude::*;
@@ -114,6 +114,7 @@ pub fn Change(ChangeProps { fields, index, commands, look }: &ChangeProps) -> Ht
     };
     let own = Tab::of(look.mode);
     let views = own.iter().copied().chain(look.view.filter(|it| !own.contains(it)));
+    let (topic, views) = (Topic::of(look), views.filter(|view| *view != Tab::Merkle));
     let views = [("", "Default")].into_iter().chain(views.map(|it| (it.label(), it.label())));
     let label = if draft.is_value { "Value" } else { "Commands" };
     html! {
@@ -130,8 +131,10 @@ pub fn Change(ChangeProps { fields, index, commands, look }: &ChangeProps) -> Ht
                     </div>
                 }
                 <div class="grid">
-                    { choice("step-mode", "Mode", Mode::ALL.map(|it| (it.name(), it.label())).to_vec(), look.mode.name(), |_, name| Look::of(Mode::named(name).unwrap_or_default())) }
-                    { choice("step-view", "View", views.collect(), look.view.map_or("", Tab::label), |look, name| Look { view: Tab::named(name), ..look }) }
+                    { choice("step-mode", "Mode", Topic::ALL.map(|it| (it.name(), it.label())).to_vec(), topic.name(), |_, name| Topic::named(name).unwrap_or_default().look()) }
+                    if topic != Topic::Merkle {
+                        { choice("step-view", "View", views.collect(), look.view.map_or("", Tab::label), |look, name| Look { view: Tab::named(name), ..look }) }
+                    }
                 </div>
             </form>
         </details>

@@ -6,6 +6,7 @@ use dynamo_session::course::outline::{Item, Outline, Role};
 use dynamo_session::trace::shared::SharedRun;
 use yew::prelude::*;
 
+use super::controls::Controls;
 use super::fields::Fields;
 use super::goal::Goal;
 use crate::kit::fields::{Field, use_select};
@@ -157,6 +158,7 @@ pub fn QuestionForm(props: &QuestionFormProps) -> Html {
             if steps.len() > 1 {
                 parts.push(select("first", "Students take over at", begins, &first, steps));
             }
+            parts.push(html! { <Controls key="controls" outline={outline.clone()} run={run.clone()} {index} /> });
             parts.push(text("hint", "Tip", &question.hint, "Optional", |it| &mut it.question.hint));
         }
     }

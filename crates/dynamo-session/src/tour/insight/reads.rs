@@ -141,8 +141,8 @@ pub(super) fn repair(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
             "The coordinator of a get compares all replies, and sends the latest version to any replica that lacks it. This *read repair* reaches only keys that somebody reads.",
         ),
         Subject::TreesDiffer | Subject::AntiEntropy => Insight::new(
-            "Replicas find differences by themselves",
-            "In a *Merkle tree*, each hash is a fingerprint of all keys below it. Replicas compare hashes from the root down, following only those that differ. This *anti-entropy* runs in the background, even for keys that nobody reads.",
+            "A few hashes find the stale key",
+            "In a *Merkle tree*, each hash is a fingerprint of all keys below it. Replicas compare hashes from the root down, following only those that differ. An operator or a timer starts this *anti-entropy*, which needs no reader.",
         ),
         _ => return None,
     })
