@@ -8,8 +8,14 @@ use crate::integration::driver::{after, command, shown};
 
 fn groups(session: &Session, moment: Moment, part: Part) -> Groups {
     let shown = shown(session, moment);
-    Groups::of(&ClusterProps { shown, can_reset: true, part, bar: None, topic: session.selection.topic() })
-        .expect("a key")
+    Groups::of(&ClusterProps {
+        shown,
+        can_reset: true,
+        part,
+        bar: None,
+        topic: session.selection.topic(),
+    })
+    .expect("a key")
 }
 
 /// Yew skips a component whose props are equal.

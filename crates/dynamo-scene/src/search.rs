@@ -328,7 +328,9 @@ impl Search {
                         format!("{shared} with {} keys equal, checked with {hashes}", self.shared)
                     }
                     0 => format!("{shared} equal, checked with {hashes}"),
-                    2.. if noun == "key" && found >= all => format!("All {shared} had to be copied"),
+                    2.. if noun == "key" && found >= all => {
+                        format!("All {shared} had to be copied")
+                    }
                     2.. if found >= self.shared => {
                         format!("All {} keys{trees} had to be copied", self.shared)
                     }

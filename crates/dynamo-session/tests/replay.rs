@@ -113,9 +113,14 @@ fn a_change_of_the_quorum_is_offered_only_after_requests_and_until_the_next_comm
 
 #[test]
 fn a_replay_opens_at_the_first_result_that_differs() {
-    let session = offered(&clicked(&[DOG, "crash n3", "crash n2", CAT, GET, "set mode=strict"]));
+    let put = "c1 put basket milk";
+    let lines = [put, "crash n3", "crash n2", put, "c1 get basket", "set mode=strict"];
+    let session = offered(&clicked(&lines));
     let text = opening(&session);
-    assert!(text.starts_with("First difference: put B. In the replay, the put is unconf"), "{text}");
+    assert!(
+        text.starts_with("First difference: put B. In the replay, the put is unconf"),
+        "{text}"
+    );
     let Comparison { sides: [own, replay], neighbours, .. } = Comparison::of(&session).unwrap();
     assert_eq!([own.title, replay.title], ["Your run: sloppy", "Replay: strict"]);
     assert!(own.result.unwrap().1.starts_with("Succeeded"));
@@ -153,7 +158,10 @@ fn a_merge_under_last_write_wins_says_that_typed_values_stay() {
 fn every_way_back_finds_the_run_as_it_was() {
     let own = clicked(&[DOG, "crash n3", CAT, "set w=3"]);
     let open = offered(&own);
-    assert_eq!((open.text(), open.autosave().to_string()), (own.text(), own.autosave().to_string()));
+    assert_eq!(
+        (open.text(), open.autosave().to_string()),
+        (own.text(), own.autosave().to_string())
+    );
     for exit in [Replaying::Close.into(), Action::from(Select::Close)] {
         let back = open.reduce(exit);
         assert!(back.replay().is_none());

@@ -111,7 +111,7 @@ journey("with the keyboard alone: settings, a load of clients, and a new run fro
   await openTool(page, "Settings");
   await choose(page, "Storage engine", "Append-only");
   await choose(page, "Reconciliation", "Last write");
-  await push(page, "button", "Replay the same actions");
+  await push(page, "button", "Replay");
   assert.match(await text(page), /^dynamo 1\n[^]*\nsetup .*engine=log versions=lww\n[^]*workload clients=2/);
 });
 
@@ -156,13 +156,6 @@ journey("with the keyboard alone: time, branches and two runs", { frame: 0 }, as
   assert.deepEqual(await branches(page), []);
   await page.keyboard.press("Control+z");
   assert.deepEqual(await branches(page), ["two are dead"]);
-
-  // Two runs: a copy, one change, play both.
-  await page.keyboard.press("f");
-  await page.getByRole("group", { name: "The ring of “Unmodified copy”" }).waitFor();
-  await crash(page, "n1", activate);
-  await openTool(page, "Branches and comparison");
-  await page.getByRole("row", { name: "n1 up down" }).waitFor();
 });
 
 journey("with the keyboard alone: why, and a counterexample", async ({ page }) => {

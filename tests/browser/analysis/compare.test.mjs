@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { journey } from "../helpers/journey.mjs";
 import { crash } from "../helpers/nodes.mjs";
-import { back, branches, card, clean, fits, moment, notice, rested, seek, settled, text, tool, trace } from "../helpers/page.mjs";
+import { back, branches, card, clean, fits, moment, rested, seek, settled, text, tool, trace } from "../helpers/page.mjs";
 
 const COUNTS = "Totals so far";
 const DIFFERENCES = "Current differences";
@@ -13,6 +13,11 @@ const head = (page, name) => page.getByRole("group", { name: "Apply actions to" 
 const table = (page, name) => page.getByRole("table", { name });
 const rows = (page, name) =>
   table(page, name).locator("tbody tr").evaluateAll((rows) => rows.map((row) => [...row.children].map((it) => it.textContent)));
+
+async function compareWithOriginal(page, press = (control) => control.click()) {
+  await tool(page, "Branches and comparison");
+  await press(page.getByRole("button", { name: "Compare with “Original run”" }));
+}
 
 // What the table counts, counted in the trace of the run that acts go to.
 async function counted(page) {
@@ -33,19 +38,13 @@ async function counted(page) {
   };
 }
 
-journey("a copy, one change, and both go on together: counts and marks differ as the traces do", { frame: 0 }, async ({ page }) => {
+journey("a branch and its original go on together: counts and marks differ as the traces do", { frame: 0 }, async ({ page }) => {
   const before = await text(page);
   await seek(page, 50_000);
-  await tool(page, "Branches and comparison");
-  await page.getByRole("button", { name: "Compare with a copy" }).click();
-  await notice(page).getByText("The two runs are identical so far.").waitFor();
-  assert.equal(await rings(page).count(), 2);
-  assert.deepEqual(await rows(page, DIFFERENCES), [["Both runs are in the same state."]]);
-  assert.ok((await rows(page, COUNTS)).every((row) => row.at(-1) === "="));
-  assert.equal(await rings(page).getByText("≠").count(), 0);
-
   // One change: a second node of the key dies.
   await crash(page, "n2");
+  await compareWithOriginal(page);
+  assert.equal(await rings(page).count(), 2);
   await page.getByRole("group", { name: "Apply actions to" }).getByRole("button", { name: "crash n2", pressed: true }).waitFor();
   await rested(page);
   await seek(page, 50_000);
@@ -117,12 +116,11 @@ journey("a run is compared with its branch, and W makes the difference", { viewp
 });
 
 const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true, colorScheme: "dark" };
-journey("on a phone: a copy, a crash, one ring at a time, the tables, nothing over the side", PHONE, async ({ page }) => {
+journey("on a phone: a crash, one ring at a time, the tables, nothing over the side", PHONE, async ({ page }) => {
   await seek(page, 50_000);
-  await tool(page, "Branches and comparison");
-  await page.getByRole("button", { name: "Compare with a copy" }).tap();
   await crash(page, "n2", (control) => control.tap());
   await rested(page);
+  await compareWithOriginal(page, (control) => control.tap());
   await page.getByRole("group", { name: "The ring of “crash n2”" }).waitFor();
   assert.equal(await rings(page).count(), 1);
   await head(page, "Original run").tap();
@@ -136,19 +134,19 @@ journey("on a phone: a copy, a crash, one ring at a time, the tables, nothing ov
   await fits(page);
 });
 
-journey("runs that differ in two settings have a row for each", { hash: "#free" }, async ({ page }) => {
-  await page.evaluate(() => dynamo.act("c1 put basket milk"));
-  await tool(page, "Branches and comparison");
-  await page.getByRole("button", { name: "Compare with a copy" }).click();
+journey("runs that differ in two settings have a row for each", async ({ page }) => {
+  await seek(page, 50_000);
   for (const line of ["set r=1", "set w=1"]) await page.evaluate((line) => dynamo.act(line), line);
+  await compareWithOriginal(page);
   await rested(page);
   assert.equal((await rows(page, DIFFERENCES)).filter(([what]) => what === "Setting").length, 2);
 });
 
-journey("the tables of a comparison break no word", { hash: "#free", viewport: { width: 1024, height: 700 } }, async ({ page }) => {
-  await tool(page, "Branches and comparison");
-  await page.getByRole("button", { name: "Compare with a copy" }).click();
-  await table(page, COUNTS).getByText("Unmodified copy").waitFor();
+journey("the tables of a comparison break no word", { viewport: { width: 1024, height: 700 } }, async ({ page }) => {
+  await seek(page, 50_000);
+  await crash(page, "n2");
+  await compareWithOriginal(page);
+  await table(page, COUNTS).getByText("Original run").waitFor();
   const broken = await page.locator(".twin-run, .twins tbody th").evaluateAll((all) => all.flatMap(({ firstChild }) =>
     [...firstChild.data.matchAll(/\w+/g)].filter(({ 0: word, index }) => {
       const range = new Range();

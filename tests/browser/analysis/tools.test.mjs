@@ -54,7 +54,9 @@ journey("a replay on a smaller cluster names the actions that no longer apply", 
   await openAt(page, "setup nodes=5\nat 0s crash n5\nuntil 2s", 1_000_000);
   await tool(page, "Settings");
   await page.getByLabel("Nodes", { exact: true }).fill("3");
-  await button(page, "Replay the same actions").click();
+  await button(page, "Replay").click();
+  await page.getByText(/“crash n5” is refused: there is no n5/i).waitFor();
+  await button(page, "Continue from the replay").click();
   await page.locator(".caption").getByText(/was rejected. There is no n5/).waitFor();
   assert.match(await text(page), /nodes=3 .*\nat 0s crash n5\n/);
 });

@@ -34,6 +34,14 @@ hostJourney("the manual's whole figure works on another site, and styles nothing
   });
 });
 
+hostJourney("a choice applies although the script has no such field, unless its name is no setting", async (visit) => {
+  const html = SNIPPET.replaceAll("https://HOST/", visit.url).replace(" w=2", "").replace("<small>", "<select name=size><option>1</select><small>");
+  await hosted(visit, { html }, async (page) => {
+    await page.getByLabel("W =").selectOption("3");
+    await expect(page.frameLocator("iframe").locator(".quorums")).toContainText("W = 3 confirmed the put");
+  });
+});
+
 journey("after a failed download, a figure says so, and a retry plays what was pressed", { hash: "chapter.html", blank: true }, async ({ page, url, problems }) => {
   await page.route("**/*.wasm", (route) => route.abort());
   await page.goto(url);

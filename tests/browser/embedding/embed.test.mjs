@@ -92,14 +92,6 @@ journey("axe finds nothing in a frame, in both themes", EMBED, async ({ page }) 
   await cleanInBothThemes(page);
 });
 
-journey("in a frame there is no room for two runs", EMBED, async ({ page }) => {
-  await page.getByRole("heading", { name: "The write that survives" }).click();
-  await page.keyboard.press("f");
-  await page.keyboard.press("ArrowRight");
-  await page.waitForFunction(() => dynamo.moment().micros > 0);
-  assert.equal(await ring(page).count(), 1);
-});
-
 journey("a frame wears the theme that its address asks for, and does not remember it", { hash: "?embed&theme=dark" }, async ({ page, url }) => {
   await page.locator("html[data-theme=dark]").waitFor();
   await page.goto(url.replace("&theme=dark", ""));

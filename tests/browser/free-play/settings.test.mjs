@@ -125,13 +125,15 @@ journey("what holds for a whole run begins a new one, without the acts or with t
   const acts = await text(page);
   await page.getByRole("combobox", { name: "Storage engine" }).selectOption("log");
   await page.getByRole("combobox", { name: "Reconciliation" }).selectOption("lww");
-  await page.getByRole("button", { name: "Replay the same actions" }).click();
+  await button(page, "Replay").click();
+  await button(page, "Continue from the replay").click();
   const same = await text(page);
-  assert.match(same, /engine=log versions=lww\n/);
-  const lines = (text) => text.split("\n").filter((line) => /^(at|when) /.test(line));
-  assert.deepEqual(lines(same), lines(acts));
+  assert.match(same, /loss=0.1 .*engine=log versions=lww\n/);
+  const commands = (text) => [...text.matchAll(/^at \S+ (?!set loss)(.*)/gm)].map(([, command]) => command);
+  assert.deepEqual(commands(same), commands(acts));
   await undo(page);
   assert.equal(await text(page), acts);
+  await allSettings(page);
   await page.getByRole("combobox", { name: "Storage engine" }).selectOption("buffered");
   await page.getByRole("button", { name: "Start new run" }).click();
   // As it is set at this moment: with the loss.

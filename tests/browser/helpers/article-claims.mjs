@@ -27,7 +27,7 @@ export const CLAIMS = {
     },
     { "With one token each, the new node takes keys from n4, and nothing else moves.": [/n6 got \d+ keys from n4\. Nothing else moved/] },
     // With 128 tokens.
-    { "Choose 128, and the shares of the ring even out.": [/17–23%, against 3–30%/] },
+    { "Choose 128, and the keys spread more evenly.": [/ tokens=128 /, /(^n\d: up; (1[5-9]|2\d|3[0-2]) keys\n){5}/m] },
     { "A newcomer then takes a little from everyone.": [/n6 got \d+ keys from 5 nodes/] },
   ],
   quorum: [

@@ -96,10 +96,10 @@ export const SCENES = {
   },
   "compare": async (page) => {
     await seek(page, 50_000);
-    await page.keyboard.press("f");
     await page.evaluate(() => dynamo.act("crash n2"));
     await seek(page, 400_000);
     await tool(page, "Branches");
+    await page.getByRole("button", { name: "Compare with “Original run”" }).click();
   },
   "why": async (page) => {
     await seek(page, 200_000);

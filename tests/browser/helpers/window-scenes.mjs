@@ -111,6 +111,14 @@ async function panels(page, look) {
   }
 }
 
+async function replay(page, look) {
+  await openAt(page, "setup textbook\ncrash n2 n3\nput pet dog\nset mode=strict", END);
+  await more(page);
+  await button(page, "What if it had been strict all along?").click();
+  await button(page, "Previous").waitFor();
+  await look("the first difference");
+}
+
 const EXAMPLE = "#open=the-write-that-survives";
 const SHARED = [["the tour", "#chapter=handoff", tour], ["free play", "#free", freePlay], ["the merge", "#free", merge], ["a lesson", "#lesson=the-hint-that-comes-home&step=3", lesson], ["risks and steps", "#free", panels]];
 
@@ -128,6 +136,7 @@ export const SCENES = [
     await yourWork(page);
     await look("the documents");
   }],
+  ["a replay", "#free", replay],
   ["the views", EXAMPLE, views],
   ["each tool", EXAMPLE, async (page, look) => {
     await button(page, "Tools").click();

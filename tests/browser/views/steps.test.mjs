@@ -79,5 +79,5 @@ journey("Why? draws its steps one by one, and replays with the setting that help
     await expect(caption(page)).toHaveText(/no node|overlap/i);
     await expect(card(page).locator(".chain-row").first()).toBeHidden();
     await card(page).getByRole("button", { name: "Replay with a strict quorum" }).click();
-    await expect(page.locator(".twin-side")).toHaveCount(2);
+    await expect(page.locator(".replay-name")).toContainText(["Your run: sloppy", "Replay: strict"]);
   });

@@ -116,7 +116,7 @@ pub fn Page(props: &PageProps) -> Html {
         || is_wide && regions.panel == Some(Part::Card);
     let is_visible = regions.find(|part| matches!(part, Part::Tool(_))).is_some();
     let size = if is_wide { Size::Stage(is_staged) } else { Size::Window(fills_window) };
-    let status = shown.status.clone().filter(|_| has_controls);
+    let status = shown.status.clone().filter(|_| has_controls && !wanted.has_replay);
     let parts = Parts {
         header: html! {
             <>

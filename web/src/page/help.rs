@@ -71,7 +71,7 @@ pub fn Help(props: &HelpProps) -> Html {
                 </section>
                 <section>
                     { tag::heading(say::header::KEYS) }
-                    { switch("Single-key shortcuts, such as F, K and P", shortcuts::are_on(), on_switch) }
+                    { switch("Single-key shortcuts, such as K and P", shortcuts::are_on(), on_switch) }
                     <dl class="keys">
                         { for words::KEYS.iter().map(|(key, what)| html! {
                             <><dt><kbd>{ *key }</kbd></dt><dd>{ *what }</dd></>

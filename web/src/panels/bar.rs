@@ -50,7 +50,8 @@ impl Bar {
             (Topic::OneKey, Piece::Put | Piece::Get) | (Topic::Gossip, Piece::Put) => true,
             (Topic::OneKey, Piece::Client | Piece::Value) => is_roomy,
             (Topic::OneKey, Piece::Key) => self.width == Width::Key,
-            (Topic::AllKeys | Topic::Gossip, Piece::Put | Piece::Get) => is_roomy,
+            (Topic::Gossip, Piece::Get) => is_roomy,
+            (Topic::AllKeys, Piece::Put | Piece::Get) => self.width >= Width::Conflict,
             _ => false,
         }
     }
@@ -60,9 +61,7 @@ impl Bar {
         match (self.topic, fault) {
             (Topic::Merkle, _) => false,
             (topic, Fault::Conflict) => topic == Topic::OneKey && self.width >= Width::Conflict,
-            (Topic::AllKeys, Fault::Restart) | (Topic::Gossip, Fault::Partition) => {
-                self.width >= Width::Fields
-            }
+            (Topic::AllKeys | Topic::Gossip, Fault::Partition) => self.width >= Width::Fields,
             _ => true,
         }
     }

@@ -13,6 +13,8 @@ use dynamo_session::trace::index::FIRST_WORKLOAD_KEY;
 use dynamo_words as say;
 use settings::Settings;
 
+use crate::kit::hooks::find;
+use crate::kit::pane::reveal_end;
 use crate::kit::prelude::*;
 use crate::panels::bar::Bar;
 use crate::panels::replay;
@@ -51,7 +53,8 @@ pub struct ClusterProps {
 pub fn ClusterControls(props: &ClusterProps) -> Html {
     let session = use_dispatch().session();
     // A wide page has the offer in place of the result, which elsewhere is out of view.
-    let offer = (props.part == Part::Rest).then(|| session.replay_offer(&props.shown.in_turn().view));
+    let offer =
+        (props.part == Part::Rest).then(|| session.replay_offer(&props.shown.in_turn().view));
     let groups = Groups::of(props).map(|groups| Groups { offer: offer.flatten(), ..groups });
     groups.map(|groups| html! { <Controls ..groups /> }).unwrap_or_default()
 }
@@ -95,7 +98,12 @@ impl ClusterProps {
 #[component]
 fn Controls(Groups { settings, offer, breaking, part }: &Groups) -> Html {
     let dispatch = use_dispatch();
-    let offer = offer.clone().map(|offer| replay::offer(offer, &dispatch)).unwrap_or_default();
+    use_effect_with(offer.clone(), |offer| {
+        if let Some(element) = offer.as_ref().and_then(|_| find(".group > .what-if")) {
+            reveal_end(&element);
+        }
+    });
+    let offer = offer.as_ref().map(|offer| replay::offer(offer, &dispatch)).unwrap_or_default();
     match part {
         Part::All | Part::Rest => html! {
             <section class="cluster" aria-label={say::controls::NAME}>

@@ -84,7 +84,9 @@ impl Place {
         match self {
             Place::Bar => controls.into_iter().collect(),
             _ if controls.is_empty() => Html::default(),
-            _ => group(name, Html::default(), html! { <div class="mode-row">{ for controls }</div> }),
+            _ => {
+                group(name, Html::default(), html! { <div class="mode-row">{ for controls }</div> })
+            }
         }
     }
 }

@@ -59,7 +59,8 @@ pub fn drawing(shown: &Shown, has_verdict: bool) -> Html {
         let mut members = Vec::new();
         for replica in nodes.iter().filter(is_member) {
             let row = rows.iter().find(|it| it.node == replica.node);
-            let reply = replies.iter().copied().find(|contact| contact.replica.node == replica.node);
+            let reply =
+                replies.iter().copied().find(|contact| contact.replica.node == replica.node);
             members.push(node(shown, &key, *replica, row, reply, &mut text));
         }
         if members.is_empty() {

@@ -21,9 +21,14 @@ const SIDE_BY_SIDE: f64 = 640.0;
 const DELAY: u32 = 30;
 
 /// Says that a change of the quorum applies from now on, and offers to replay with it.
-pub fn offer(Offer { statement, question, premise }: Offer, dispatch: &Dispatch) -> Html {
-    let onclick = dispatch.callback::<MouseEvent>(Replaying::Open(premise));
-    html! { <div class="what-if"><p>{ statement }</p>{ tag::button("button is-small is-main", question, onclick) }</div> }
+pub fn offer(offer: &Offer, dispatch: &Dispatch) -> Html {
+    html! { <div class="what-if"><p>{ &offer.statement }</p>{ button(offer, dispatch) }</div> }
+}
+
+/// The button of that offer alone.
+pub fn button(offer: &Offer, dispatch: &Dispatch) -> Html {
+    let onclick = dispatch.callback::<MouseEvent>(Replaying::Open(offer.premise.clone()));
+    tag::button("button is-small is-main what-if-button", &offer.question, onclick)
 }
 
 /// The open replay.
@@ -51,7 +56,7 @@ fn Replay(ReplayProps { open }: &ReplayProps) -> Html {
         }
     });
     let comparison = use_memo(open.clone(), |_| Comparison::of(&dispatch.session()));
-    let button = |class, name: &str, action: Replaying| {
+    let exit = |class, name: &str, action: Replaying| {
         tag::button(class, name, dispatch.callback::<MouseEvent>(action))
     };
     let (heading, body) = match &*comparison {
@@ -84,8 +89,8 @@ fn Replay(ReplayProps { open }: &ReplayProps) -> Html {
         <section class="replay" ref={node} aria-label="Replay">
             <div class="replay-head">
                 <h2 tabindex="-1" data-focus="replay">{ heading }</h2>
-                if comparison.is_some() { { button("button", "Continue from the replay", Replaying::Adopt) } }
-                { button("button is-main", "Back to your run", Replaying::Close) }
+                if comparison.is_some() { { exit("button", "Continue from the replay", Replaying::Adopt) } }
+                { exit("button is-main", "Back to your run", Replaying::Close) }
             </div>
             { body }
         </section>

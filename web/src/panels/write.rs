@@ -10,6 +10,7 @@ use dynamo_scene::replicas::latest_request;
 use dynamo_session::commands::forms::{OperationErrors, OperationForm, Verb};
 use dynamo_session::commands::proposal;
 use dynamo_session::selection::Mode;
+use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Action, Input, Select};
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::index::FIRST_WORKLOAD_KEY;
@@ -196,7 +197,8 @@ pub fn Write(props: &WriteProps) -> Html {
     let (id, pieces) = (*client, Vec::new());
     let merge = merge::offer(shown, &dispatch, id, select_client).filter(|_| !is_unread);
     let can_merge = merge.is_some();
-    let is_main = !can_merge && !props.can_fold;
+    let has_other_mode = props.row.as_ref().is_some_and(|row| row.bar.topic != Topic::OneKey);
+    let is_main = !can_merge && !props.can_fold && !has_other_mode;
     let heading = match props.can_fold {
         true => fold_heading(&form.key, is_unfolded),
         false => html! { <h2>{ "Request" }</h2> },
@@ -207,16 +209,23 @@ pub fn Write(props: &WriteProps) -> Html {
     let faults = props.faults.clone().unwrap_or_default();
     // Only the wide page has the quorum's controls in view together with the result.
     let is_wide = props.faults.is_none() && props.row.is_none();
-    let what_if = is_wide.then(|| session.replay_offer(&turn.view)).flatten();
-    let offer = offer.or(what_if.map(|what_if| replay::offer(what_if, &dispatch)));
+    let (mut change, mut footer) = (Html::default(), merge.clone());
+    match is_wide.then(|| session.replay_offer(&turn.view)).flatten() {
+        Some(what_if) if can_merge || props.can_fold => change = replay::offer(&what_if, &dispatch),
+        Some(what_if) => {
+            change = html! { <p class="what-if">{ &what_if.statement }</p> };
+            footer = Some(replay::button(&what_if, &dispatch));
+        }
+        None => {}
+    }
     let result = offer.unwrap_or_else(|| {
         html! {
-            <>{ warning.unwrap_or_default() }if has_result { <Answer shown={shown.clone()} client={id} {on_edit} /> }</>
+            <>{ change }{ warning.unwrap_or_default() }if has_result { <Answer shown={shown.clone()} client={id} {on_edit} /> }</>
         }
     });
     let body = match &props.row {
         None => {
-            let result = pane("write-result", result, merge.unwrap_or_default());
+            let result = pane("write-result", result, footer.unwrap_or_default());
             let pieces = if is_folded { Piece::FOLDED } else { Piece::ALL }.to_vec();
             html! { <>{ heading }<form class="form" onsubmit={submit}>{ request(pieces) }{ options }</form>{ faults }{ result }</> }
         }

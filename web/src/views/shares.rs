@@ -70,7 +70,10 @@ pub fn Shares(SharesProps { ring, earlier, can_rehash }: &SharesProps) -> Html {
 /// The same members with one hashed token, and with virtual nodes.
 fn alternatives(ring: &Ring) -> Vec<Ring> {
     let with_tokens = |tokens| ring.with_strategy(Strategy::RandomRanges { tokens }).ok();
-    [with_one_hashed_token(ring), with_tokens(8), with_tokens(MANY_TOKENS)].into_iter().flatten().collect()
+    [with_one_hashed_token(ring), with_tokens(8), with_tokens(MANY_TOKENS)]
+        .into_iter()
+        .flatten()
+        .collect()
 }
 
 fn name(ring: &Ring) -> String {

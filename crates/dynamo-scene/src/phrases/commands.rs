@@ -92,7 +92,7 @@ pub(crate) fn command_words(command: &Command, names: Names<'_>) -> Option<Strin
             };
             let way = say::cut::from_to(names.endpoint(message.from), names.endpoint(message.to));
             let noun = if message.kind == MessageKind::Write { "write" } else { "message" };
-            Some(format!("The next {noun} {way} for {} will be {fate}.", message.request.client))
+            Some(format!("{}’s next {noun} {way} will be {fate}.", message.request.client))
         }
     }
 }

@@ -20,6 +20,8 @@ use crate::svg::Picture;
 
 const MARGIN: f64 = 10.0;
 const CELL: f64 = 24.0;
+/// A lower picture, as in an embed, moves its rows together.
+const LOW: f64 = 280.0;
 /// The most siblings on a replica's card, and the most keys that are dots below a branch.
 const SIBLINGS: usize = 3;
 const DOTS: usize = 12;
@@ -69,8 +71,13 @@ impl Search {
         let headline = fitted(&headline, large * 0.86, room);
         it.canvas.text("heading", Point::new(MARGIN, large), &headline, large, Anchor::Start);
         let rows = self.levels.len() as f64 + 1.0;
-        let mut y = if left > MARGIN { 66.0 } else { 58.0 };
-        let step = f64::from((((height - y - 76.0) / rows) as u32).clamp(68, 128));
+        // Rows can be close together only if their headings stand beside them.
+        let (mut y, least_step) = match left > MARGIN {
+            true if height < LOW => (50.0, 42),
+            true => (66.0, 68),
+            false => (58.0, 68),
+        };
+        let step = f64::from((((height - y - 76.0) / rows) as u32).clamp(least_step, 128));
 
         let differs = self.differs();
         let pairs = [Some(self.roots), self.other_roots];
@@ -118,7 +125,7 @@ impl Search {
             from = next;
         }
         if let Some((_, had)) = self.had.as_ref().filter(|it| is_past(Some(it.0), events)) {
-            y = it.replicas(trace, had, y + step * 0.8);
+            y = it.replicas(trace, had, y + (step * 0.8).max(40.0));
         } else {
             y += 30.0;
         }

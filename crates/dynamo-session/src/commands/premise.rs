@@ -113,7 +113,10 @@ impl Premise {
             count if count > MOST_NAMED => {
                 ["Your run".into(), format!("Replay: {count} other settings")]
             }
-            _ => [format!("Your run: {}", own.join(", ")), format!("Replay: {}", replayed.join(", "))],
+            _ => [
+                format!("Your run: {}", own.join(", ")),
+                format!("Replay: {}", replayed.join(", ")),
+            ],
         }
     }
 }
@@ -197,7 +200,9 @@ fn value_set_by(command: &Command, name: &str) -> Option<String> {
         {
             let (number, tokens, partitions) = match *strategy {
                 Strategy::RandomRanges { tokens } => (1, Some(tokens), None),
-                Strategy::RandomOwners { tokens, partitions } => (2, Some(tokens), Some(partitions)),
+                Strategy::RandomOwners { tokens, partitions } => {
+                    (2, Some(tokens), Some(partitions))
+                }
                 Strategy::EqualShares { partitions } => (3, None, Some(partitions)),
             };
             let value = match name {

@@ -161,7 +161,8 @@ impl Document {
     fn add(&mut self, commands: &[(Moment, Command)]) -> Result<(), String> {
         for (at, command) in commands {
             let Contents { tree, place, run, comparison, .. } = &mut self.0;
-            *place = branching::act(Rc::make_mut(tree), *place, *at, command.clone()).map_err(words::unfit)?;
+            *place = branching::act(Rc::make_mut(tree), *place, *at, command.clone())
+                .map_err(words::unfit)?;
             comparison.iter_mut().for_each(|other| other.follow(*place, *at, command));
             if commands.len() <= FEW {
                 *run = run.with_command(*at, command.clone());

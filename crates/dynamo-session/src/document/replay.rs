@@ -7,6 +7,7 @@ mod difference;
 
 use dynamo_core::{Key, RequestId};
 use dynamo_scene::steps::{Step, lines};
+use dynamo_scene::words::Names;
 use dynamo_sim::{Moment, Time, View};
 
 use super::rearrange::Rearranged;
@@ -105,7 +106,7 @@ fn turns(runs: &[SharedRun; 2], is_left_out: &[bool]) -> Vec<Turn> {
         let earlier_end = turns.last().map_or(replay.start(), |turn| turn.ends[1]);
         let twin_end = twin.map_or(earlier_end, |twin| order::end_of_turn(replay, twin));
         turns.push(Turn {
-            label: step.label.clone(),
+            label: label(own, step),
             requests: step.requests.clone(),
             key: step.key.clone().or_else(|| turns.last()?.key.clone()),
             start: step.start,
@@ -114,6 +115,17 @@ fn turns(runs: &[SharedRun; 2], is_left_out: &[bool]) -> Vec<Turn> {
         });
     }
     turns
+}
+
+/// The label of a step, with the letter of its version if it is a put.
+fn label(run: &SharedRun, step: &Step) -> String {
+    let puts = run.index().puts(step.key.as_ref());
+    match puts.iter().position(|put| step.requests == [*put]) {
+        Some(number) => {
+            format!("{} {}", step.label, Names::of_setup(&run.get().script().setup).version(number))
+        }
+        None => step.label.clone(),
+    }
 }
 
 impl Replayed {

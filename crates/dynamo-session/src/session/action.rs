@@ -56,7 +56,9 @@ macro_rules! from_subjects {
         }
     )*};
 }
-from_subjects!(Navigate, Playback, Clock, Select, Explain, Branching, Replaying, Touring, Presenting);
+from_subjects!(
+    Navigate, Playback, Clock, Select, Explain, Branching, Replaying, Touring, Presenting
+);
 
 /// What an action ends before it applies. Each variant includes those above it.
 #[derive(Clone, Copy, PartialEq, PartialOrd)]

@@ -144,7 +144,8 @@ impl Session {
         };
         let Some(index) = place(self).filter(|index| place(before) != Some(*index)) else { return };
         let run = self.document.run.clone();
-        let key = order::last_key(run.get().script(), stops::step(&run, &run.index().steps.all()[index]));
+        let key =
+            order::last_key(run.get().script(), stops::step(&run, &run.index().steps.all()[index]));
         let selection = self.selection_mut();
         selection.focus = key.or(selection.focus.take());
         selection.entered = Moment::default();

@@ -8,6 +8,7 @@ use dynamo_sim::script::Setting;
 use super::{Input, Session};
 use crate::document::activity::Activity;
 use crate::document::file::extensible;
+use crate::document::player::Habits;
 use crate::tour::chapter::Chapter;
 use crate::tour::staged;
 use crate::tour::suggestion::Step;
@@ -46,11 +47,11 @@ impl Session {
         let (mut start, mut last) = (copy.playhead(), Vec::new());
         while let Some(Step::Do(stages)) = copy.suggestion().map(|next| next.step) {
             copy.skip_to_result();
-            if stages == [[Command::Heal]] {
-                start = copy.playhead();
-            }
             last.clone_from(&stages);
             copy.give(Input::Stages(stages))?;
+            if last == [[Command::Heal]] {
+                start = copy.playhead();
+            }
         }
         copy.skip_to_result();
         // The last get also repairs a replica. Its repetition shows only what is left.
@@ -62,6 +63,8 @@ impl Session {
         self.simulate_to(copy.playhead().time);
         self.pause_at(start);
         self.play_to(copy.playhead());
+        // As one action, these steps get fewer captions. Each still has its time to be read.
+        self.player.begin_click(&Habits::default());
         self.present();
         Ok(())
     }

@@ -14,7 +14,8 @@ use crate::trace::order::{self, Way};
 use crate::trace::replay::Replay;
 
 /// What a replay cannot do for the user.
-pub const VALUES_STAY: &str = "Puts keep the values that you typed, whatever their client has read.";
+pub const VALUES_STAY: &str =
+    "Puts keep the values that you typed, whatever their client has read.";
 const ON_A_COPY: &str = "This continues on a copy. The original is under Examples, Your work.";
 
 /// A step of asking "What if?".
@@ -52,8 +53,10 @@ impl Session {
 
     /// The replay that the last commands suggest, in the view where a button applies.
     pub fn replay_offer(&self, view: &View) -> Option<Offer> {
-        let may_offer =
-            self.has_shortcuts() && self.has_status() && self.document.comparison.is_none();
+        let may_offer = self.has_shortcuts()
+            && self.has_status()
+            && self.document.comparison.is_none()
+            && self.replay().is_none();
         let document = self.rest().map_or(&self.document, |rest| &rest.document);
         may_offer.then(|| Offer::of(document.run.get().script(), view))?
     }
@@ -66,7 +69,8 @@ impl Session {
             // The parser knows which settings exclude each other.
             true => variant.apply(&script).to_string().parse().ok(),
             false => {
-                let replayed = self.document.replayed(&Premise::of_variant(variant, &script)).ok()?;
+                let replayed =
+                    self.document.replayed(&Premise::of_variant(variant, &script)).ok()?;
                 Some(replayed.runs[1].get().script().clone())
             }
         })
@@ -160,7 +164,9 @@ impl Session {
     }
 
     fn adopt_replay(&mut self) {
-        let Some((replayed, _)) = self.replay().and_then(|open| open.result.clone()) else { return };
+        let Some((replayed, _)) = self.replay().and_then(|open| open.result.clone()) else {
+            return;
+        };
         self.close_why();
         // Every branch would get the new setup, and with it other results.
         let needs_copy = !self.document.tree.branches().is_empty();

@@ -174,7 +174,8 @@ impl Session {
                 self.guide(chapter);
                 // The tour has shown how a replica misses a write, so it begins where that is over.
                 let steps = self.document.run.index().steps.all();
-                if let Some(index) = steps.iter().position(|step| step.subject == Subject::Restart) {
+                if let Some(index) = steps.iter().position(|step| step.subject == Subject::Restart)
+                {
                     let look = self.selection.look();
                     self.go_to(index);
                     self.selection_mut().show(look);

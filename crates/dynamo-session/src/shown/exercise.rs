@@ -71,7 +71,8 @@ pub fn controls(
 
 /// The labels of the controls with which students begin an exercise of an outline.
 pub fn labels(outline: &Outline, exercise: usize, run: &SharedRun) -> Option<Vec<String>> {
-    let (lesson, section) = (outline.markdown(run).parse::<Lesson>().ok()?, outline.section_of(exercise));
+    let (lesson, section) =
+        (outline.markdown(run).parse::<Lesson>().ok()?, outline.section_of(exercise));
     let step = lesson.steps.get(section)?;
     let Act::Goal(goal) = &step.act else { return None };
     let run = SharedRun::play_beyond(lesson.script_at(section), goal.from.time);

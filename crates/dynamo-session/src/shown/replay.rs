@@ -74,7 +74,7 @@ impl Comparison {
             // A repair or a handoff may have followed the request, and would replace its arrows.
             sight.pick = request.filter(|id| view.requests.get(id).is_some()).map(Pick::Request);
             sight.magnifier = Magnifier::of(session, None);
-            sight.has_shortcuts = false;
+            (sight.is_result, sight.has_shortcuts) = (true, false);
             let result = request.and_then(|id| result(run, view, id));
             Side { title: replayed.titles[side].clone(), result, sight }
         });

@@ -26,6 +26,8 @@ pub struct Sight {
     pub events: usize,
     /// Whether it is one frame of an animation.
     pub is_animated: bool,
+    /// Whether it is the still picture of a result, although no step may end there.
+    pub is_result: bool,
     /// Whether a workload passes too quickly for single messages to be followed.
     pub is_fast: bool,
     /// The mode.
@@ -128,6 +130,7 @@ impl Sight {
             view,
             events,
             is_animated: false,
+            is_result: false,
             is_fast: false,
             mode: selection.mode,
             focus: selection.focus.clone(),
@@ -247,7 +250,8 @@ impl Sight {
         let audit = has_tiles.then(|| self.run.audit());
         let steps = &self.run.index().steps;
         // The still picture of a step shows its result, and does not give away the next one.
-        let is_between_steps = self.is_animated || steps.resting(view.moment).is_none();
+        let is_between_steps =
+            self.is_animated || !self.is_result && steps.resting(view.moment).is_none();
         let drawing = Drawing {
             wait: steps.wait(view.moment).filter(|_| is_between_steps),
             view: &self.drawn(),

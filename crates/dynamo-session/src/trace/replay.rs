@@ -64,20 +64,18 @@ impl Replay {
                 [Variant::Sloppy(true), Variant::Handoff(true), smaller].to_vec()
             }
         };
-        variants.into_iter().filter(|it| it.in_script(&own) != Some(*it)).find_map(
-            |variant| {
-                let script = replayed(variant)?;
-                let delay = script.horizon().max(own.horizon()).since(own.horizon());
-                let until = record.moment.time + delay + SLACK;
-                let (end, result) = outcome(script, until, request, flag.map(|it| it.write))?;
-                Some(Replay {
-                    variant,
-                    setting: setting(variant, state.started.strictness),
-                    result,
-                    span: [Moment::at(state.at), end.max(record.moment)],
-                })
-            },
-        )
+        variants.into_iter().filter(|it| it.in_script(&own) != Some(*it)).find_map(|variant| {
+            let script = replayed(variant)?;
+            let delay = script.horizon().max(own.horizon()).since(own.horizon());
+            let until = record.moment.time + delay + SLACK;
+            let (end, result) = outcome(script, until, request, flag.map(|it| it.write))?;
+            Some(Replay {
+                variant,
+                setting: setting(variant, state.started.strictness),
+                result,
+                span: [Moment::at(state.at), end.max(record.moment)],
+            })
+        })
     }
 }
 

@@ -1,7 +1,8 @@
 //! The limits of automatic playback hold in some cases beyond the tree of first clicks.
 
 use dynamo_core::NodeId;
-use dynamo_session::session::Session;
+use dynamo_session::session::{Session, Touring};
+use dynamo_session::tour::chapter::Chapter;
 
 use crate::integration::driver::checks::times::{events, faults};
 use crate::integration::driver::recording::Recording;
@@ -24,5 +25,19 @@ fn the_times_hold_with_two_faults_and_with_last_write_wins() {
         let recording = Recording::of(&newcomer, action(last, &before));
         let faults = faults(&recording, &events(&newcomer, &recording.rest), true);
         assert!(faults.is_empty(), "{earlier:?}, {last:?}: {faults:?}");
+    }
+}
+
+#[test]
+fn the_tours_longest_steps_take_at_most_fifteen_seconds() {
+    for (chapter, label) in
+        [(Chapter::Conflicts, "replay with timestamps"), (Chapter::Repair, "find one stale key")]
+    {
+        let mut session = after(&Session::default(), Touring::Chapter(chapter));
+        while !session.suggestion().expect("a step").label.starts_with(label) {
+            session = after(&session, Touring::Next);
+        }
+        let recording = Recording::of(&session, Touring::Next.into());
+        assert!(recording.millis() <= 15_000, "{} {:#?}", recording.millis(), recording.texts());
     }
 }

@@ -28,7 +28,7 @@ fn each_listed_step_has_the_key_of_the_students_page() {
         assert_eq!(author.selection.focus, student.selection.focus, "step {step}");
     }
     let dropped = author.reduce(Playback::GoTo(1));
-    assert_eq!(caption(&dropped), "The next write from n1 to n3 for c1 will be dropped.");
+    assert_eq!(caption(&dropped), "c1’s next write from n1 to n3 will be dropped.");
 }
 
 #[test]

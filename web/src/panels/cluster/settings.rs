@@ -38,7 +38,8 @@ impl Settings {
         let (settings, quorum) = (&view.settings, view.quorum());
         let [_, most] = offers::quorum_limits(view);
         let is_covered = || Answers::of(&shown.run.get().script().setup, view).is_some();
-        let is_sloppy = matches!(settings.strictness, Strictness::Sloppy | Strictness::Primaries(_));
+        let is_sloppy =
+            matches!(settings.strictness, Strictness::Sloppy | Strictness::Primaries(_));
         Settings {
             quorum,
             is_weak: quorum.r() + quorum.w() <= quorum.n() && is_covered(),

@@ -32,7 +32,13 @@ pub fn chosen(shown: &Shown) -> Option<NodeId> {
     removable(&shown.view, selected)
 }
 
-fn buttons(shown: &Shown, key: &Key, dispatch: &Dispatch, place: Place, is_main: bool) -> Vec<Html> {
+fn buttons(
+    shown: &Shown,
+    key: &Key,
+    dispatch: &Dispatch,
+    place: Place,
+    is_main: bool,
+) -> Vec<Html> {
     let mut all = Vec::new();
     if place.has(true) {
         let add = Offer::preset(say::controls::ADD_NODE, shown, key, Preset::AddNode);

@@ -47,7 +47,9 @@ pub fn steps(shown: &Shown, key: &Key, dispatch: &Dispatch, place: Place) -> Htm
             "3 Anti-entropy",
             vec![
                 button("Compare trees", MerkleStep::Compare),
-                place.has(false).then(|| switch("Periodic", is_periodic, dispatch.callback(toggle))),
+                place
+                    .has(false)
+                    .then(|| switch("Periodic", is_periodic, dispatch.callback(toggle))),
             ],
         ),
     ])

@@ -84,7 +84,9 @@ impl Replayed {
         let clause = match (returned(own, id), returned(replay, id)) {
             (Some(own), Some(replay)) => format!("the get returns {replay} instead of {own}"),
             _ => match Walkthrough::of(&self.runs[1], replay, id) {
-                Some(steps) => steps.answer.replacen("The ", "the ", 1).trim_end_matches('.').into(),
+                Some(steps) => {
+                    steps.answer.replacen("The ", "the ", 1).trim_end_matches('.').into()
+                }
                 None => "this request is never sent".into(),
             },
         };
@@ -96,17 +98,20 @@ impl Replayed {
         let [own, replay] = &self.views(turn, None);
         let slots = differences(own, replay).into_iter().filter_map(|aspect| match aspect {
             Aspect::Replica(node, key) => Some((node, Slot { store: Store::Main, key })),
-            Aspect::Hint(node, owner, key) => Some((node, Slot { store: Store::Hints(owner), key })),
+            Aspect::Hint(node, owner, key) => {
+                Some((node, Slot { store: Store::Hints(owner), key }))
+            }
             _ => None,
         });
         let (node, slot) = slots.min_by_key(|(_, slot)| Some(&slot.key) != turn.key.as_ref())?;
         let views = self.views(turn, Some(&slot.key));
         let name = views[usize::from(!own.nodes.contains_key(&node))].name(node);
         let clause = match (slot.store, views.each_ref().map(|view| held(view, node, &slot))) {
-            (Store::Main, [own, replay]) => {
-                let [own, replay] = [own, replay].map(|held| held.unwrap_or("nothing".into()));
+            (Store::Main, [Some(own), Some(replay)]) => {
                 format!("{name} stores {replay} instead of {own}")
             }
+            (Store::Main, [_, Some(replay)]) => format!("{name} also stores {replay}"),
+            (Store::Main, [own, None]) => format!("{name} does not store {}", own?),
             (Store::Hints(owner), [_, Some(replay)]) => {
                 format!("{name} holds {replay} as a hint for {}", views[1].name(owner))
             }

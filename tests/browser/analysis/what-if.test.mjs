@@ -1,0 +1,90 @@
+// The run beside its replay under other settings.
+import assert from "node:assert/strict";
+import { expect } from "../helpers/expect.mjs";
+import { journey } from "../helpers/journey.mjs";
+import { ask, button, cleanInBothThemes, fits, rested, text, tool } from "../helpers/page.mjs";
+import { FREE, openAt, perform } from "../helpers/views.mjs";
+
+const PHONE = { ...FREE, viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
+const replay = (page) => page.getByRole("region", { name: "Replay" });
+const rings = (page) => replay(page).locator(".replay-ring svg");
+
+// A put that only fallbacks can confirm, and then a strict quorum.
+async function askAboutStrict(page) {
+  for (const name of ["Put", "Crash a replica", "Crash a replica", "Put"]) await perform(page, name);
+  await page.getByRole("switch", { name: "Sloppy quorum" }).click();
+  await rested(page);
+  const own = await text(page);
+  await button(page, "What if it had been strict all along?").click();
+  await expect(replay(page).getByRole("heading", { level: 2 })).toHaveText("First difference: put B");
+  return own;
+}
+
+journey("a change of the quorum leads to its first difference, and back", FREE, async ({ page }) => {
+  const own = await askAboutStrict(page);
+  await expect(replay(page).getByRole("heading", { level: 3 })).toHaveText([/^Your run: sloppy Succeeded/, /^Replay: strict Unconfirmed/]);
+  await expect(rings(page).first()).toContainText("hint for n3");
+  await expect(rings(page).last()).not.toContainText("hint for");
+  await cleanInBothThemes(page);
+  await page.keyboard.press("ArrowLeft");
+  await expect(replay(page)).toContainText("Step 3 of 4: crash n2");
+  assert.equal(await text(page), own);
+  await page.keyboard.press("Escape");
+  await expect(replay(page)).toHaveCount(0);
+
+  await button(page, "What if it had been strict all along?").click();
+  await button(page, "Continue from the replay").click();
+  assert.match(await text(page), /^setup .*mode=strict/m);
+  assert.doesNotMatch(await text(page), /set mode/);
+  await page.keyboard.press("Control+z");
+  assert.equal(await text(page), own);
+});
+
+journey("a command and a reload both return to the user's run", FREE, async ({ page }) => {
+  await askAboutStrict(page);
+  await page.reload();
+  await button(page, "What if it had been strict all along?").click();
+  await button(page, "Previous").waitFor();
+  await perform(page, "Get");
+  await expect(replay(page)).toHaveCount(0);
+  assert.match(await text(page), /set mode=strict\n.* get basket/);
+});
+
+journey("a phone shows one ring, with a switch", PHONE, async ({ page }) => {
+  await askAboutStrict(page);
+  await expect(rings(page)).toHaveCount(1);
+  await expect(rings(page)).not.toContainText("hint for");
+  await replay(page).getByRole("button", { name: /^Your run/ }).tap();
+  await expect(rings(page)).toContainText("hint for n3");
+  await fits(page);
+  await button(page, "Back to your run").tap();
+  await expect(button(page, "Put")).toBeAttached();
+});
+
+journey("Settings replays with a value that the run has changed, and applies several as one", FREE, async ({ page }) => {
+  await ask(page, "Put", { key: "pet", value: "dog" });
+  await page.getByRole("combobox", { name: /^W\b/ }).selectOption("3");
+  await rested(page);
+  await tool(page, "Settings");
+  await button(page, "Replay").click();
+  await expect(replay(page).getByRole("heading", { level: 3 })).toContainText(["Your run: W = 2", "Replay: W = 3"]);
+  await button(page, "Back to your run").click();
+
+  const before = await text(page);
+  for (const [name, value] of [["n", "5"], ["r", "3"], ["w", "4"]]) await page.locator(`#set-${name}`).fill(value);
+  await button(page, "Apply").click();
+  await rested(page);
+  assert.match(await text(page), /replicas 5\n.*set r=3\n.*set w=4/);
+  await button(page, "Undo").click();
+  assert.equal(await text(page), before);
+});
+
+journey("a sloppy quorum says that it needs hinted handoff", FREE, async ({ page }) => {
+  await openAt(page, "setup textbook hinted-handoff=off", 1);
+  await expect(page.getByText("A sloppy quorum needs hinted handoff")).toBeVisible();
+});
+
+journey("a comparison under traffic has an exit", { hash: "#open=sloppy-against-strict" }, async ({ page }) => {
+  await button(page, "Stop comparing").click();
+  await expect(page.locator(".twin-rings")).toHaveCount(0);
+});
