@@ -4,11 +4,11 @@ import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { crowd, keys, traffic, usual } from "./bench/frames.mjs";
-import { article, click, documents, homework, load, memory, paint, press, risks, seek, why } from "./bench/measures.mjs";
+import { article, click, documents, homework, load, memory, paint, press, replay, risks, seek, why } from "./bench/measures.mjs";
 import { alternate, compare, ROUNDS } from "./bench/rounds.mjs";
 import { launch, serve } from "./helpers/support.mjs";
 
-const MEASURES = { load, press, paint, homework, article, usual, crowd, keys, traffic, click, documents, risks, why, seek, memory };
+const MEASURES = { load, press, paint, homework, article, usual, crowd, keys, traffic, click, documents, risks, why, replay, seek, memory };
 const USAGE = `Usage: node bench.mjs BASELINE_DIST CANDIDATE_DIST [--rounds N] [--measure ${Object.keys(MEASURES).join("|")}]`;
 
 function options() {

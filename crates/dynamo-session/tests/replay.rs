@@ -136,7 +136,8 @@ fn without_one_it_opens_at_a_refusal_a_disk_or_the_largest_change_of_latency() {
     assert!(opening(&refused).contains("“add n6” is refused: "), "{}", opening(&refused));
 
     let hinted = offered(&clicked(&["crash n3", "c1 put basket milk", "set mode=strict"]));
-    assert!(opening(&hinted).ends_with("n4 holds no hint for n3."), "{}", opening(&hinted));
+    let text = opening(&hinted);
+    assert!(text.contains("n4 holds no hint for n3. No result differs"), "{text}");
 
     let slower = offered(&clicked(&[DOG, CAT, GET, "set w=3"]));
     let text = opening(&slower);

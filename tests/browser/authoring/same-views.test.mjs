@@ -16,9 +16,9 @@ const CLICKS = {
 
 // The headlines and numbers of a step. A smaller picture may abbreviate its other labels.
 const figures = (root) => root.evaluate((root) => {
-  const parts = root.querySelectorAll(".headline, [data-id='gossip.count'], .shares li, .key-counts li, .moves tr, .tree-notes tr");
+  const parts = root.querySelectorAll(".headline, .shares li, .key-counts li, .moves tr, .tree-notes tr");
   const trees = root.querySelector(".trees svg")?.getAttribute("aria-label").split(". ")[0];
-  const key = root.querySelector("[data-id='key.name']")?.textContent;
+  const key = root.querySelector(".stage .key-name:not(.other)")?.textContent;
   return [trees, key, ...[...parts].filter((part) => !part.closest(".trees")).map((part) => part.textContent)].filter(Boolean);
 });
 
@@ -49,7 +49,7 @@ for (const [name, clicks] of Object.entries(CLICKS)) {
     const lesson = page.url().split("#")[1].replace(/&step=\d+/, "");
     await opened(page, url.replace("#free", `?embed#${lesson}`));
     for (let step = 1; step <= count; step += 1) {
-      await go(page, `${lesson}&step=${step}`);
+      if (step > 1) await go(page, `${lesson}&step=${step}`);
       await (step === count ? page.getByRole("button", { name: "Option 1" }) : button(page, "See what happens")).click();
       await button(page, "Play").waitFor();
       await expect.poll(() => figures(page.locator("main")), `step ${step}`).toEqual(authored[step - 1]);

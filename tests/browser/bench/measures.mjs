@@ -223,6 +223,26 @@ export const why = (build) => inTab(build, IDLE, async ({ page, throttle }) => {
   return figures;
 });
 
+// The first feedback of a replay, as a multiple of that of a click in the same tab.
+export const replay = (build) => inTab(build, IDLE, async ({ page, throttle }) => {
+  await throttle();
+  const { feedback } = await puts(page);
+  await page.getByRole("switch", { name: "Sloppy quorum" }).click();
+  const times = await page.evaluate(async () => {
+    const { time } = window.bench;
+    const offer = () => [...document.querySelectorAll("button")].find((it) => it.textContent.startsWith("What if"));
+    const close = () => document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "Escape", bubbles: true }));
+    const times = [];
+    for (let round = 0; round < 7; round += 1) {
+      await time(close, offer);
+      times.push(await time(() => offer().click(), () => document.querySelector(".replay") !== null));
+      await time(() => {}, () => document.querySelector(".replay-ring svg") !== null);
+    }
+    return times;
+  });
+  return { "replay, first feedback, in clicks": quantile(times, 0.5) / feedback };
+});
+
 const seekTimes = (page) => page.evaluate(async (targets) => {
   const slider = document.querySelector(".timebar input[type=range]");
   const times = [];

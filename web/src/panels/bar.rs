@@ -44,7 +44,7 @@ pub fn use_width(has_fields: bool) -> Width {
 
 impl Bar {
     /// Whether it has this part of the request form.
-    pub fn has_piece(self, piece: Piece) -> bool {
+    pub(crate) fn has_piece(self, piece: Piece) -> bool {
         let is_roomy = self.width >= Width::Fields;
         match (self.topic, piece) {
             (Topic::OneKey, Piece::Put | Piece::Get) | (Topic::Gossip, Piece::Put) => true,

@@ -55,7 +55,7 @@ fn the_quorums_drawing_agrees_with_the_read_for_every_r_and_w() {
         assert_eq!(result.values, expected, "{after}");
         assert_eq!(after.contains("The get failed"), result.outcome != "ok", "{after}");
         assert_eq!(after.contains("The put failed: 2 of W = 3"), w == 3, "{after}");
-        assert_eq!(after.contains("It replied with A"), r < 3 || !is_n1_down, "{after}");
+        assert_eq!(after.contains("n3A→B"), r < 3 || !is_n1_down, "{after}");
         let has_met = after.contains("the two met in");
         assert!(!has_met || result.values == ["milk, tea"], "{after}");
         assert!(has_met || r + w <= 3 || w == 3 || result.outcome != "ok", "{after}");

@@ -104,7 +104,9 @@ impl Premise {
                 values.push(Values::initial(&script.setup).text(name));
             }
             if values != [value.clone()] || self.fields.len() == 1 {
-                own.push(described(name, &values.join(" then ")));
+                let later = values[1..].join(", ");
+                let later = if later.is_empty() { later } else { format!(" (later {later})") };
+                own.push(described(name, &values[0]) + &later);
                 replayed.push(described(name, value));
             }
         }

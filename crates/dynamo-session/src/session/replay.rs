@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use dynamo_lab::health::variant::Variant;
+use dynamo_scene::words::instant;
 use dynamo_sim::explain::Question;
 use dynamo_sim::trace::loads::has_workload;
 use dynamo_sim::{Moment, Saved, Tree, View};
@@ -189,7 +190,12 @@ impl Session {
                 && !difference.is_stored
             {
                 let note = if replayed.has_stale_values() { VALUES_STAY } else { "" };
-                text = format!("Your steps were replayed, and {}. {note}", difference.clause);
+                let time = replayed.turns[first].ends[1].time;
+                text = format!(
+                    "Your steps were replayed. At {}, {}. {note}",
+                    instant(time),
+                    difference.clause
+                );
             }
         }
         if !script.lines.is_empty() && self.notice.is_none() {

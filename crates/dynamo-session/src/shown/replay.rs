@@ -56,6 +56,11 @@ impl Comparison {
             _ => format!("Step {} of {count}", open.turn + 1),
         };
         let sentence = match (&difference, replayed.change_of_latency(turn)) {
+            (Some(difference), _) if is_opening && difference.is_stored => {
+                let change = replayed.change_of_latency(&replayed.turns[replayed.most_changed()]);
+                let change = change.map(|change| format!(", but {change}")).unwrap_or_default();
+                format!("In the replay, {}. No result differs{change}.", difference.clause)
+            }
             (Some(difference), _) => format!("In the replay, {}.", difference.clause),
             (None, Some(change)) if is_opening => {
                 format!("Only latencies change. At most, {change}.")

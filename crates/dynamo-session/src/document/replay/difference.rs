@@ -57,12 +57,14 @@ impl Replayed {
         };
         let first = self.turns.iter().position(has_other_result);
         let first = first.or_else(|| self.turns.iter().position(|it| self.stored(it).is_some()));
-        if let Some(first) = first {
-            return Verdict::Differs(first);
-        }
+        first.map_or_else(|| Verdict::Same(self.most_changed()), Verdict::Differs)
+    }
+
+    /// The index of the turn whose latency changes most.
+    pub fn most_changed(&self) -> usize {
+        let [own, replay] = &self.last_views();
         let change = |turn: &Turn| Some(largest_change(turn, own, replay)?.micros());
-        let largest = (0..self.turns.len()).max_by_key(|index| change(&self.turns[*index]));
-        Verdict::Same(largest.unwrap_or(0))
+        (0..self.turns.len()).max_by_key(|index| change(&self.turns[*index])).unwrap_or(0)
     }
 
     /// How a turn differs, if it does.
@@ -82,7 +84,9 @@ impl Replayed {
         let key = self.runs[0].index().key_of(id)?;
         let [own, replay] = &self.views(turn, Some(key));
         let clause = match (returned(own, id), returned(replay, id)) {
-            (Some(own), Some(replay)) => format!("the get returns {replay} instead of {own}"),
+            (Some(own), Some(replay)) => {
+                format!("{}’s get returns {replay} instead of {own}", id.client)
+            }
             _ => match Walkthrough::of(&self.runs[1], replay, id) {
                 Some(steps) => {
                     steps.answer.replacen("The ", "the ", 1).trim_end_matches('.').into()

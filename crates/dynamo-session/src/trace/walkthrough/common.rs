@@ -42,7 +42,7 @@ impl Writer<'_> {
         }
         let coordinator = self.endpoint(attempt.coordinator);
         (step.state, step.record) = (State::Done, Some(attempt.began));
-        if let (Some((_, End::Rejected(_))), []) = (attempt.end, &attempt.contacts[..]) {
+        if has_rejected(attempt) {
             step.state = State::Failed;
             step.say("{} rejected it without asking a replica", &[coordinator]);
             let mut avoided = self.primaries.clone();
@@ -61,7 +61,10 @@ impl Writer<'_> {
         } else {
             step.say("{} got it{}", &[coordinator, rest]);
         }
-        if !others.is_empty() {
+        let mut rivals = self.account.attempts.iter().filter(|it| it.coordinator != seen[0]);
+        if !others.is_empty() && rivals.all(has_rejected) {
+            step.say("{} rejected it without asking a replica", &[others]);
+        } else if !others.is_empty() {
             step.say("{} also tried to coordinate", &[others]);
         }
         step
@@ -179,6 +182,7 @@ impl Writer<'_> {
         let chosen: Vec<&Contact> =
             attempt.contacts.iter().filter(|contact| contact.replica.hint().is_some()).collect();
         let restriction = self.account.ruled_out(self.trace, self.view, attempt);
+        let is_answered_get = self.account.is_get() && self.account.success().is_some();
         if let Some(first) = chosen.first() {
             let template = match attempt.end {
                 Some((end, End::Met)) if end < first.asked => "{} after the success",
@@ -190,9 +194,11 @@ impl Writer<'_> {
             step.record = Some(first.asked);
             self.roll_call(&mut step, template, &ids(&chosen));
             self.show_deliveries(&mut step, attempt, &ids(&chosen));
-        } else if self.primaries.iter().all(|node| has_responded(attempt, *node)) {
+        } else if self.primaries.iter().all(|node| has_responded(attempt, *node))
+            && !(is_answered_get && attempt.contacts.iter().any(|it| it.has_timed_out))
+        {
             return step.ending(State::Skipped, "Not needed: every replica responded");
-        } else if self.account.is_get() && self.account.success().is_some() {
+        } else if is_answered_get {
             return step.ending(State::Skipped, "Not needed: enough replicas responded");
         } else if self.primaries.iter().all(|node| self.absence(*node).is_none()) {
             return step;
@@ -289,6 +295,11 @@ impl Writer<'_> {
             step.lines.push(line);
         }
     }
+}
+
+/// Whether a coordinator has rejected the request at once.
+fn has_rejected(attempt: &Attempt) -> bool {
+    matches!(attempt.end, Some((_, End::Rejected(_)))) && attempt.contacts.is_empty()
 }
 
 fn has_responded(attempt: &Attempt, node: NodeId) -> bool {

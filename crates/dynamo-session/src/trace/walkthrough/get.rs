@@ -8,6 +8,7 @@ use dynamo_scene::steps::writes::{Fate, Write};
 use dynamo_sim::EventId;
 use dynamo_sim::account::{Attempt, Contact};
 use dynamo_sim::trace::Ended;
+use dynamo_words as say;
 
 use super::{Line, State, Step, Writer};
 
@@ -27,8 +28,8 @@ impl Writer<'_> {
         let rule = "The coordinator asks all replicas that it does not suspect.";
         let mut ask = self.coordinate(self.step(title, rule), Line::default());
         if let Some(attempt) = self.attempt.filter(|attempt| !attempt.contacts.is_empty()) {
-            let is_asked =
-                attempt.contacts.iter().any(|it| attempt.coordinator == it.replica.node.into());
+            let mut primaries = attempt.contacts.iter().filter(|it| it.replica.hint().is_none());
+            let is_asked = primaries.any(|it| attempt.coordinator == it.replica.node.into());
             let template = if is_asked { "It asked itself and {}" } else { "It asked {}" };
             self.ask(&mut ask, attempt, template);
         }
@@ -144,7 +145,7 @@ impl Writer<'_> {
             };
             return match step.state {
                 _ if self.found().is_none() => step,
-                State::Open => step.ending(State::Open, "Not yet: it waits for late replies"),
+                State::Open => step.ending(State::Open, &self.awaited(attempt)),
                 _ if attempt.contacts.iter().all(agrees) => {
                     step.ending(State::Skipped, "Not needed: the replies were the same")
                 }
@@ -175,6 +176,17 @@ impl Writer<'_> {
             }
         }
         step
+    }
+
+    /// Whose replies the read repair still waits for.
+    fn awaited(&self, attempt: &Attempt) -> String {
+        let silent = attempt.contacts.iter().filter(|contact| contact.response.is_none());
+        let names: Vec<_> = silent.map(|contact| self.view.name(contact.replica.node)).collect();
+        match &names[..] {
+            [] => "Not yet: it waits for late replies".into(),
+            [name] => format!("Not yet: it waits for a late reply from {name}"),
+            names => format!("Not yet: it waits for late replies from {}", say::listed(names)),
+        }
     }
 
     fn repairs(&self, attempt: &Attempt) -> Vec<Repair<'_>> {
