@@ -40,6 +40,7 @@ pub fn explain(source: &Source) -> Outcome<Verdict> {
         lines.push(review.summary.to_string());
         lines.extend(sentences::totals(&story.background));
     }
+    lines.extend(losses(&review));
     lines.push(checks(&review.findings));
     // A title or a key must not break its line, or send commands to the terminal.
     print(
@@ -107,6 +108,17 @@ fn table(rows: &[Row]) -> Vec<String> {
         lines.push(format!("{mark} {:>time_width$}  {name:name_width$}  {text}", time(row)));
     }
     lines
+}
+
+/// What clients have lost, if the protocol is not to blame for it.
+fn losses(review: &Review) -> Option<String> {
+    let is_allowed = review.findings.iter().all(|finding| finding.status != Status::Violated);
+    let lost = match review.summary.lost_writes {
+        0 => return None,
+        1 => "1 acknowledged write".into(),
+        count => format!("{count} acknowledged writes"),
+    };
+    is_allowed.then(|| format!("Clients lost {lost}. Dynamo allows that in a run like this one."))
 }
 
 /// Names the checks that are not ok, the worst first.

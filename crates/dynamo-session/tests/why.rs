@@ -159,3 +159,13 @@ fn the_size_of_the_log_is_not_that_of_the_views() {
     assert!(!log.selection.is_tool_shrunk);
     assert_eq!(log.reduce(Select::Enlarge(true)).selection.enlarged, Some(false));
 }
+
+#[test]
+fn a_get_that_has_given_up_on_a_replica_says_so() {
+    let crashed = clicked(&["c1 put basket a via n1", "crash n3", "c1 get basket via n1"]);
+    assert_says(&explanation(&crashed, "c1.2"), "it waits for a late reply from n3");
+
+    let slow = clicked(&["c1 put basket a via n1", "slow n3 40", "c1 get basket via n1"]);
+    let later = slow.reduce(Playback::Seek(dynamo_sim::Moment::at(dynamo_sim::Time(5_000_000))));
+    assert_says(&explanation(&later, "c1.2"), "Not needed: enough replicas responded");
+}

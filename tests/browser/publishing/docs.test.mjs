@@ -43,13 +43,15 @@ journey("the manual's example of homework gives a package", { hash: GRADES.match
   assert.match(file.suggestedFilename(), /\.zip$/);
 });
 
-hostJourney("the README's iframe shows its run", async ({ browser, origin, url }) => {
+hostJourney("the README's iframe is a cluster with put, get and faults", async ({ browser, origin, url }) => {
   const [iframe] = read("README.md").match(/<iframe.*/);
   const host = await serveText(`<!doctype html>${iframe.replace("https://HOST/", url)}`);
   const { context, page, problems } = await openTab(browser, [origin, host.origin]);
   try {
     await page.goto(host.origin);
-    await page.frameLocator("iframe").getByRole("group", { name: /^The ring/ }).waitFor();
+    const frame = page.frameLocator("iframe");
+    for (const name of [/^Crash/, /^Put$/, /^Get$/]) await frame.getByRole("button", { name }).first().click();
+    await frame.getByText("c1 gets A").first().waitFor();
     assert.deepEqual(problems, []);
   } finally {
     await context.close();

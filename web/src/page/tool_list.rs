@@ -14,8 +14,8 @@ use crate::kit::hooks::{WIDE, use_media};
 use crate::kit::pane::pane;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::platform::location;
 use crate::platform::theme::Theme;
+use crate::platform::{location, manual};
 use crate::state::store::use_dispatch;
 use crate::timeline::bar::present;
 
@@ -30,7 +30,7 @@ pub struct ToolListProps {
     pub on_open: Callback<Open>,
 }
 
-/// The tools in three groups, and the theme.
+/// The tools in three groups, what there is to read, and the theme.
 #[component]
 pub fn ToolList(props: &ToolListProps) -> Html {
     let ToolListProps { mode, theme, on_open } = props;
@@ -96,6 +96,16 @@ pub fn ToolList(props: &ToolListProps) -> Html {
                     </ul>
                 </section>
             }) }
+            <section>
+                { tag::heading("Read") }
+                <ul class="plain">
+                    if let Some(article) = manual::article("tool-name").filter(|_| !is_embedded) { <li>{ article }</li> }
+                    if let Some(href) = manual::address("index.html") {
+                        <li><a class="tool-name" {href} target="_blank">{ "Manual" }</a></li>
+                    }
+                    <li>{ tag::button("tool-name", Tool::Glossary.name(), show(Tool::Glossary)) }</li>
+                </ul>
+            </section>
             <label class="theme">
                 <span>{ say::header::THEME }</span>
                 <select class="input" onchange={wear}>

@@ -110,6 +110,7 @@ fn answers(shown: &Shown, dispatch: &Dispatch, last: &Rc<RefCell<Last>>) -> Html
             { settings::controls(dispatch, &shown.in_turn()) }
             { quorums::drawing(shown, true) }
             <ul class="plain">{ for Risk::QUESTIONS.map(card) }</ul>
+            <p>{ link(Tool::Laboratory, "Which N, R and W should I choose?") }</p>
         </>
     }
 }

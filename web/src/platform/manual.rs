@@ -3,11 +3,16 @@
 
 use yew::prelude::*;
 
-/// A link to a section such as `embedding.html#iframe`, or nothing if this copy has no manual.
+/// The address of a section such as `embedding.html#iframe`, if this copy has a manual.
+pub fn address(section: &str) -> Option<String> {
+    let tag = gloo_utils::document().query_selector("link[rel=help]").ok()??;
+    Some(tag.get_attribute("href")? + section)
+}
+
+/// A link to such a section, or nothing.
 pub fn link(section: &'static str, text: &'static str) -> Html {
-    let tag = gloo_utils::document().query_selector("link[rel=help]").ok().flatten();
-    let Some(folder) = tag.and_then(|it| it.get_attribute("href")) else { return Html::default() };
-    html! { <p class="manual-link"><a href={folder + section} target="_blank">{ text }</a></p> }
+    let Some(href) = address(section) else { return Html::default() };
+    html! { <p class="manual-link"><a {href} target="_blank">{ text }</a></p> }
 }
 
 /// A link to the article, unless this copy is a single file and has nothing beside it.

@@ -134,6 +134,14 @@ fn a_wrong_result_has_its_cause() {
 }
 
 #[test]
+fn the_end_says_what_clients_lost() {
+    let wiped = "/ put cart milk / wipe n2 / wipe n3";
+    let lost = "Clients lost 1 acknowledged write. Dynamo allows that";
+    assert_textbook(&format!("{wiped} / wipe n4"), &[lost]);
+    assert!(!story(&format!("setup textbook {wiped}")).contains("Clients lost"));
+}
+
+#[test]
 fn an_attempt_is_no_result() {
     assert_textbook(
         "/ fill n3 / put cart milk / get cart via n3",

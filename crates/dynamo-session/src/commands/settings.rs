@@ -85,7 +85,15 @@ pub fn help(spec: &SettingSpec, initial: &str) -> String {
     help.split_inclusive(". ").filter(|sentence| !states_default(sentence)).collect()
 }
 
-/// Whether each word of a search begins a word of a setting's label, keywords, choices or group.
+/// What people also call some settings.
+const OTHER_NAMES: [(&str, &str); 4] = [
+    ("nodes", "number of nodes, cluster size"),
+    ("tokens", "number of virtual nodes, vnodes"),
+    ("loss", "packet loss, dropped messages"),
+    ("exchange-every", "Merkle trees"),
+];
+
+/// Whether each word of a search begins a word of a setting's names, keywords, choices or group.
 pub fn matches(spec: &SettingSpec, query: &str) -> bool {
     /// A shorter search, such as “N”, would find most choices and groups.
     const SHORTEST_BROAD: usize = 3;
@@ -101,6 +109,9 @@ pub fn matches(spec: &SettingSpec, query: &str) -> bool {
         }
         for (_, title) in SettingGroup::ALL.iter().filter(|(group, _)| *group == spec.group) {
             known += &format!(" {title}");
+        }
+        for (_, others) in OTHER_NAMES.iter().filter(|(name, _)| *name == spec.name) {
+            known += &format!(" {others}");
         }
     }
     known.make_ascii_lowercase();
@@ -135,6 +146,10 @@ mod tests {
         assert_eq!(found("num_tokens=8"), ["tokens"]);
         assert_eq!(found("timeout cli"), ["client-timeout"]);
         assert_eq!(found("lww"), ["versions"]);
+        assert_eq!(found("virtual nodes"), ["tokens"]);
+        assert_eq!(found("Merkle"), ["exchange-every"]);
+        assert_eq!(found("packet loss"), ["loss"]);
+        assert_eq!(found("number of nodes")[0], "nodes");
         assert!(found("кворум").is_empty());
         assert_eq!(found(" ").len(), SETTINGS.len());
     }

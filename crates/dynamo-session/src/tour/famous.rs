@@ -96,6 +96,38 @@ pub const RUNS: [Famous; 21] = [
     famous!("two-data-centres", "a-local-quorum-does-not-wait-for-the-other-data-centre"),
 ];
 
+/// The names of the examples under the topics of the lessons, in the order of the gallery.
+pub const BY_TOPIC: [(&str, &[&str]); 6] = [
+    (
+        "Availability and hinted handoff",
+        &[
+            "sloppy-against-strict",
+            "the-write-that-survives",
+            "strict-refuses-sloppy-accepts",
+            "the-hint-that-died-with-its-keeper",
+            "the-hint-that-came-home-twice",
+            "hint-window",
+        ],
+    ),
+    ("Partitioning and replication", &["figure-2", "two-data-centres"]),
+    (
+        "Versions and conflicts",
+        &[
+            "two-carts-merged-by-hand",
+            "the-item-that-came-back",
+            "two-halves-of-a-cluster",
+            "figure-3",
+            "the-node-that-forgot",
+        ],
+    ),
+    ("Replica synchronization", &["merkle-repair", "manual-repair", "gc-grace"]),
+    ("Membership and failure detection", &["a-newcomer-moves-in", "replace-a-node"]),
+    (
+        "Trade-offs",
+        &["the-read-that-missed", "the-answer-that-never-came", "a-network-that-cannot-be-trusted"],
+    ),
+];
+
 /// Examples with one decision changed, each under the name of its example and with the label of
 /// its button. They have transcripts too, so their stories are checked like the others.
 const VARIATIONS: [(&str, Famous); 5] = [
@@ -188,7 +220,8 @@ impl Famous {
 
     /// The next example of the gallery.
     pub fn next(self) -> Option<Famous> {
-        RUNS.into_iter().skip_while(|run| run.name != self.name).nth(1)
+        let names = BY_TOPIC.into_iter().flat_map(|(_, names)| names);
+        named(names.skip_while(|name| **name != self.name).nth(1)?)
     }
 
     /// What to try instead, with labels. The original takes the place of a variation that is open,

@@ -1,7 +1,7 @@
 //! The gallery of examples.
 
 use dynamo_session::session::Navigate;
-use dynamo_session::tour::famous::{Famous, RUNS};
+use dynamo_session::tour::famous::{BY_TOPIC, Famous, named};
 use dynamo_words as say;
 use yew::prelude::*;
 
@@ -9,12 +9,19 @@ use super::picture::{Picture, Subject};
 use crate::kit::tag;
 use crate::state::store::Dispatch;
 
-/// A card for each example.
+/// A card for each example, by topic.
 pub fn examples(dispatch: &Dispatch) -> Html {
     html! {
         <div class="gallery">
             { tag::hint(say::share::OPEN_ABOUT) }
-            <ul class="plain gallery-cards">{ for RUNS.iter().map(|run| card(dispatch, *run)) }</ul>
+            { for BY_TOPIC.into_iter().map(|(title, names)| html! {
+                <section>
+                    { tag::heading(title) }
+                    <ul class="plain gallery-cards">
+                        { for names.iter().filter_map(|name| named(name)).map(|run| card(dispatch, run)) }
+                    </ul>
+                </section>
+            }) }
         </div>
     }
 }

@@ -13,6 +13,7 @@ use dynamo_words as say;
 use itertools::Itertools;
 
 use super::picture::{Picture, Subject};
+use super::work::{CREATE, create_lesson};
 use crate::kit::dialog::Dialog;
 use crate::kit::prelude::*;
 use crate::kit::tag;
@@ -50,6 +51,8 @@ pub fn Lessons(props: &LessonsProps) -> Html {
         }
         asked.emit(false);
     });
+    let author = dispatch.clone();
+    let create = Callback::from(move |_: MouseEvent| create_lesson(&author));
     let progress = progress::read();
     html! {
         <div class="gallery contents">
@@ -71,6 +74,7 @@ pub fn Lessons(props: &LessonsProps) -> Html {
                 </section>
             }) }
             <p class="actions">
+                if !location::is_embedded() { { tag::button("button is-small", CREATE, create) } }
                 { tag::button("button is-small", say::author::EDIT, props.on_edit.clone()) }
                 { tag::button("button is-small", say::lesson::FORGET, ask.reform(|_: MouseEvent| true)) }
                 <a class="link" href="?print" target="_blank" rel="noopener">{ say::paper::LINK }</a>

@@ -12,6 +12,12 @@ use crate::platform::frame::object;
 use crate::platform::presentation;
 use crate::state::store::{Dispatch, use_dispatch};
 
+pub(super) const CREATE: &str = "Create a lesson";
+
+pub(super) fn create_lesson(dispatch: &Dispatch) {
+    dispatch.replace(dispatch.session().with_new_lesson());
+}
+
 /// The props of [`YourWork`].
 #[derive(PartialEq, Properties)]
 pub struct YourWorkProps {
@@ -42,7 +48,7 @@ pub fn YourWork(YourWorkProps { on_draft }: &YourWorkProps) -> Html {
                 { tag::hint("Stored in this browser only, which may clear it. Save a file of anything that matters.") }
                 <div class="work-actions">
                     { button("button", say::tool::OPEN, files::choose) }
-                    { button("button is-main", "Create a lesson", |it| it.replace(it.session().with_new_lesson())) }
+                    { button("button is-main", CREATE, create_lesson) }
                 </div>
             </div>
             if all.is_empty() {
