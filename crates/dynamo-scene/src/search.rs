@@ -283,27 +283,27 @@ impl Search {
         self.result(view, events, false)
     }
 
-    /// What the headline says was searched. A second number of keys would contradict the tree's.
-    fn scope(&self) -> (usize, &'static str) {
-        let is_drawn = |key| self.levels[0].cells.iter().any(|(keys, _)| keys.contains(key));
+    /// The keys that the headline says were searched. If a number of keys would contradict that of
+    /// the drawn tree, it counts trees instead.
+    fn searched_keys(&self) -> Option<usize> {
         if !self.counts_one_tree || self.trees < 2 {
-            (self.shared, "key")
-        } else if self.levels.len() > 1
-            && self.overtaken == 0
-            && self.stale.iter().all(|(_, key)| is_drawn(key))
-        {
-            (self.keys(), "key")
-        } else {
-            (self.trees, "tree")
+            return Some(self.shared);
         }
+        let is_drawn = |key| self.levels[0].cells.iter().any(|(keys, _)| keys.contains(key));
+        let shows_all_differences = self.levels.len() > 1
+            && self.overtaken == 0
+            && self.stale.iter().all(|(_, key)| is_drawn(key));
+        shows_all_differences.then(|| self.keys())
     }
 
     fn result(&self, view: &View, events: usize, is_brief: bool) -> String {
         let [one, other] = self.nodes.map(|it| view.name(it));
-        let found = self.stale.len() + self.overtaken;
-        let (all, noun) = self.scope();
-        let shared = count(all, noun, &format!("{noun}s"));
-        let among = if noun == "key" { format!("{all}") } else { shared.clone() };
+        let (found, keys) = (self.stale.len() + self.overtaken, self.searched_keys());
+        let shared = match keys {
+            Some(keys) => count(keys, "key", "keys"),
+            None => count(self.trees, "tree", "trees"),
+        };
+        let among = keys.map_or(shared.clone(), |keys| format!("{keys}"));
         match &self.exchange {
             None if let Some(text) = &self.prerequisite => text.clone(),
             None if self.is_being_written => "A write changes the hashes above its key".into(),
@@ -322,13 +322,13 @@ impl Search {
             Some(exchange @ Exchange { ended: Some((_, ExchangeEnd::Agreed)), .. }) => {
                 let hashes = count(exchange.hashes(), "hash", "hashes");
                 let stale = count(found, "stale key", "stale keys");
-                let trees = if noun == "key" { String::new() } else { format!(" of {shared}") };
+                let trees = if keys.is_some() { String::new() } else { format!(" of {shared}") };
                 match found {
-                    0 if noun != "key" => {
+                    0 if keys.is_none() => {
                         format!("{shared} with {} keys equal, checked with {hashes}", self.shared)
                     }
                     0 => format!("{shared} equal, checked with {hashes}"),
-                    2.. if noun == "key" && found >= all => {
+                    2.. if keys.is_some_and(|keys| found >= keys) => {
                         format!("All {shared} had to be copied")
                     }
                     2.. if found >= self.shared => {

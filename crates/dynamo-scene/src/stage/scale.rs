@@ -159,7 +159,11 @@ fn tag(scene: &Scene<'_>, trail: &Trail, tile: &Tile) -> Option<(Part, String)> 
     // A caption names the sender of a forward or a handoff, although it stores nothing.
     let has_sent = matches!(content.pick, Pick::Node(node)
         if !scene.is_fast && trail.hops.iter().any(|hop| hop.name.from == node.into()));
-    let is_involved = has_sent || role.is_some() || scene.is_picked(&content.pick);
+    let subject = scene.spread.as_ref().and_then(|spread| spread.change.node()).map(Pick::Node);
+    let is_involved = has_sent
+        || role.is_some()
+        || scene.is_picked(&content.pick)
+        || subject.as_ref() == Some(&content.pick);
     let (part, note) = match content.groups[..] {
         _ if content.footer.is_some() => (Part::Coordinator, role),
         [_, ..] => (Part::Holder, role.filter(|_| content.state == State::Down)),

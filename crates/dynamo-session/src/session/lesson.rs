@@ -250,6 +250,14 @@ impl Session {
             && !self.document.study().is_some_and(|it| self.user.grades.is_exercise_open(it))
     }
 
+    /// Refuses a shortcut while it could be such a solution.
+    pub(super) fn require_shortcuts(&self) -> Result<(), String> {
+        match self.has_shortcuts() {
+            true => Ok(()),
+            false => Err("Finish the lesson’s exercise first.".into()),
+        }
+    }
+
     /// Changes the results of the open lesson, unless it is being presented.
     pub(super) fn grade(&mut self, change: &dyn Fn(&mut Results)) {
         if let Some(study) = self.document.study().filter(|_| !self.is_lecture()) {

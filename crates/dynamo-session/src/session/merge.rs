@@ -62,9 +62,7 @@ impl Session {
     }
 
     fn begin_merge(&mut self, get: OperationCommand) -> Result<(), String> {
-        if !self.has_shortcuts() {
-            return Err("Finish the lesson’s exercise first.".into());
-        }
+        self.require_shortcuts()?;
         self.go_to_turn();
         let (view, client) = (self.view(), get.request.client);
         // The status does not change while an action plays, which may be a merge.

@@ -24,9 +24,7 @@ impl Session {
     }
 
     pub(super) fn take_merkle_step(&mut self, step: MerkleStep) -> Result<(), String> {
-        if !self.has_shortcuts() {
-            return Err("Finish the lesson’s exercise first.".into());
-        }
+        self.require_shortcuts()?;
         self.finish_step();
         self.wait_for_repair();
         let Some(key) = self.preset_key() else { return Ok(()) };

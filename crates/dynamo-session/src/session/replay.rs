@@ -120,9 +120,7 @@ impl Session {
     }
 
     pub(super) fn open_replay(&mut self, premise: Premise) -> Result<(), String> {
-        if !self.has_shortcuts() {
-            return Err("Finish the lesson’s exercise first.".into());
-        }
+        self.require_shortcuts()?;
         // Traffic has no turns, so its two runs share a clock.
         if has_workload(self.document.run.get().script()) {
             return match premise.variant {

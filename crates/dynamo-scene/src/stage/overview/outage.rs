@@ -60,9 +60,8 @@ pub(in crate::stage) fn paint_headline(
             Vec::from([Line { font: large, key, ..Line::new("risk", headline, first) }]);
         lines.extend(second.map(|it| Line { font: small, ..Line::new("risk.more", note, it) }));
         for risk in [Risk::Stranded, Risk::Unreachable, Risk::Stale, Risk::One] {
-            if let key @ Some(_) =
-                outage.example(inventory, risk).filter(|_| risk > worst && !scene.is_brief)
-            {
+            let key = outage.example(inventory, risk);
+            if key.is_some() && risk > worst && !scene.is_brief {
                 let words = &predicate(outage, risk)[usize::from(is_short)];
                 let text = format!("{} {words}", outage.count(risk));
                 lines.push(Line {

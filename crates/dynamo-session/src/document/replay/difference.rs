@@ -109,7 +109,7 @@ impl Replayed {
         });
         let (node, slot) = slots.min_by_key(|(_, slot)| Some(&slot.key) != turn.key.as_ref())?;
         let views = self.views(turn, Some(&slot.key));
-        let name = views[usize::from(!own.nodes.contains_key(&node))].name(node);
+        let name = if own.nodes.contains_key(&node) { own.name(node) } else { replay.name(node) };
         let clause = match (slot.store, views.each_ref().map(|view| held(view, node, &slot))) {
             (Store::Main, [Some(own), Some(replay)]) => {
                 format!("{name} stores {replay} instead of {own}")
