@@ -11,6 +11,7 @@ mod magnifier;
 pub mod notes;
 pub mod pair;
 mod pointer;
+pub mod replay;
 pub mod still;
 pub mod summary;
 

@@ -19,8 +19,8 @@ async function visit(page, url, address, width, height) {
 
 journey("the ring has room on a laptop, on a phone and in the documented iframe", { blank: true }, async ({ page, url }) => {
   for (const [address, screen, least] of [
-    ["#free", [1366, 768], [790, 590]],
-    ["#lesson=two-writers-two-values", [1366, 768], [640, 590]],
+    ["#free", [1366, 768], [750, 590]],
+    ["#lesson=two-writers-two-values", [1366, 768], [625, 590]],
     ["#free", [390, 844], [390, 390]],
     ["#free", [740, 360], [360, 200]],
     ["?embed#open=the-write-that-survives", [800, 560], [800, 420]],

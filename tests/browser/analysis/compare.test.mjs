@@ -147,11 +147,12 @@ journey("the tables of a comparison break no word", { viewport: { width: 1024, h
   await crash(page, "n2");
   await compareWithOriginal(page);
   await table(page, COUNTS).getByText("Original run").waitFor();
-  const broken = await page.locator(".twin-run, .twins tbody th").evaluateAll((all) => all.flatMap(({ firstChild }) =>
-    [...firstChild.data.matchAll(/\w+/g)].filter(({ 0: word, index }) => {
+  const broken = await page.locator(".twin-run, .twins tbody th").evaluateAll((all) => all
+    .map((cell) => document.createTreeWalker(cell, NodeFilter.SHOW_TEXT).nextNode())
+    .flatMap((text) => [...text.data.matchAll(/\w+/g)].filter(({ 0: word, index }) => {
       const range = new Range();
-      range.setStart(firstChild, index);
-      range.setEnd(firstChild, index + word.length);
+      range.setStart(text, index);
+      range.setEnd(text, index + word.length);
       return range.getClientRects().length > 1;
     }).map(([word]) => word)));
   assert.deepEqual(broken, []);

@@ -11,15 +11,24 @@ const IN_HEADER = ["Lessons", "Examples", "Laboratory", "Share"];
 const buttons = (part) => part.getByRole("button").allInnerTexts();
 
 for (const [screen, options] of [["a wide screen", {}], ["a phone", PHONE]]) {
-  journey(`on ${screen} Tools has eight entries, and the header's buttons appear once`, { ...FREE, ...options }, async ({ page }) => {
+  journey(`on ${screen} Tools has eight tools and three texts, and the header's buttons appear once`, { ...FREE, ...options }, async ({ page }) => {
     await menu(page).click();
     const list = page.locator(".tool-list");
-    assert.equal(await list.getByRole("listitem").count(), 8);
+    assert.deepEqual((await list.getByRole("listitem").allInnerTexts()).slice(8), ["Read how Dynamo works", "Manual", "Glossary"]);
     const all = [...await buttons(page.getByRole("banner")), ...await buttons(list)].filter(Boolean);
     assert.deepEqual(all, [...new Set(all)]);
     for (const name of ["Free play", ...IN_HEADER]) assert.equal(await button(page, name).count(), 1, name);
   });
 }
+
+journey("the risks lead to the advice, and Lessons to a new lesson", FREE, async ({ page }) => {
+  await button(page, "What can go wrong?").click();
+  await button(page, "Which N, R and W should I choose?").click();
+  await page.locator(".tune").first().waitFor();
+  await button(page, "Lessons").click();
+  await button(page, "Create a lesson").click();
+  await page.getByRole("heading", { name: "Edit steps" }).waitFor();
+});
 
 journey("an embed has no header, so Tools offers its buttons, and dialogs open", { hash: "?embed#free" }, async ({ page }) => {
   for (const name of ["More", "Tools"]) await button(page, name).click();

@@ -29,6 +29,7 @@ async function select(page, step) {
 for (const [name, clicks] of Object.entries(CLICKS)) {
   journey(`${name}: each step has the same headline and figures in the editor, the lesson and the handout`, FREE, async ({ page, url }) => {
     await mode(page, name);
+    if (name === "All keys") for (const view of ["Replicas", "Load"]) await page.getByRole("tab", { name: view }).click();
     for (const click of clicks) await perform(page, click);
     await button(page, "Edit steps").click();
     await field(page, "Title").fill(name);

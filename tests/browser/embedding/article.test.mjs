@@ -68,7 +68,13 @@ journey("each sentence about a figure is true of its run, at any click speed", A
   for (const [id, [start, ...later]] of Object.entries(CLAIMS)) {
     const figure = page.locator(`#${id}`);
     assert.deepEqual((await figure.evaluate(statements)).sort(), CLAIMS[id].flatMap(Object.keys).sort());
-    const frame = await load(figure);
+    let frame = await load(figure);
+    // Another choice restarts the figure in a new frame.
+    const reload = async (change) => {
+      await change();
+      await eventually(() => assert.ok(frame.isDetached()));
+      frame = await load(figure);
+    };
     const steps = figure.locator("button[data-queue]");
     await hold(start, figure, frame);
     for (const step of await steps.all()) {
@@ -85,14 +91,15 @@ journey("each sentence about a figure is true of its run, at any click speed", A
       await hold(later.shift(), figure, frame);
     }
     if (id === "ring") {
-      await figure.getByLabel("Tokens per node").selectOption("128 tokens");
+      await reload(() => figure.getByLabel("Tokens per node").selectOption("128 tokens"));
       await hold(later.shift(), figure, frame);
       await steps.click();
       await hold(later.shift(), figure, frame);
     }
     assert.deepEqual(later, []);
 
-    await button(figure, "Reset").click();
+    const reset = () => button(figure, "Reset").click();
+    await (id === "ring" ? reload(reset) : reset());
     await hold(start, figure, frame);
     await steps.evaluateAll((all) => all.forEach((step) => step.click()));
     await played(steps.last());

@@ -40,7 +40,7 @@ journey("Share embeds a run at its beginning with its description, and previews 
   await field(page, "Controls").selectOption("All");
   const isChosen = async (frame) => {
     await frame.getByRole("heading", { name: title }).waitFor();
-    await button(frame, "Put").waitFor();
+    await button(frame, "Add keys").waitFor();
     await showsMode(frame, "All keys");
     assert.equal(await frame.locator(".embed-description").innerText(), description);
     assert.equal((await moment(frame)).micros, 4_000_000);

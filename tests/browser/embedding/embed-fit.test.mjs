@@ -143,7 +143,8 @@ journey("on a phone, one row puts, crashes, partitions and merges JSON, and the 
     await button(page, name).click();
     await rested(page);
     await expect(ring).toBeVisible();
-    const tops = await row.getByRole("button").evaluateAll((all) => all.map((it) => it.getBoundingClientRect().top));
+    // Merge has a row of its own.
+    const tops = await row.locator("button:visible:not(#merge-open)").evaluateAll((all) => all.map((it) => it.getBoundingClientRect().top));
     assert.equal(new Set(tops).size, 1, `after ${name}`);
   };
   const put = async (client, plan) => {
@@ -153,14 +154,14 @@ journey("on a phone, one row puts, crashes, partitions and merges JSON, and the 
     await press("Put");
     await expect(caption).toContainText(/succeeded|hint/);
   };
-  await expect(row.getByRole("button")).toHaveText(["Put", "Get", "Crash", "Partition", "More"]);
+  await expect(row.getByRole("button")).toHaveText(["Put", "Get", "Crash", "Restart", "Partition", "More"]);
   await press("Partition");
   await put("c1", "pro");
   await put("c2", "team");
   await press("Heal");
   await press("Get");
   await press("Crash a replica");
-  await expect(row.getByRole("button")).toHaveText(["Put", "Get", "Crash", "Partition", "Merge", "More"], { useInnerText: true });
+  await expect(row.getByRole("button")).toHaveText(["Put", "Get", "Crash", "Restart", "Partition", "Merge", "More"], { useInnerText: true });
   await button(page, "Merge siblings").click();
   await page.locator(".merge").getByRole("radio", { name: "team" }).check();
   await press("Put merged value");

@@ -98,7 +98,7 @@ journey("a replica is slowed, and the run is replayed with last write wins, from
   assert.deepEqual(before.slice(-2), ["slow n3 10", "slow n3 1"]);
 
   await page.getByRole("switch", { name: "Last write wins" }).click();
-  await notice(page).getByText("the later timestamp wins").waitFor();
+  await notice(page).getByText("Your steps were replayed").waitFor();
   await expect(button(page, "Create a conflict")).toBeEnabled();
   await perform(page, "Get");
   await expect(answer(page).locator(".version")).toHaveCount(1);

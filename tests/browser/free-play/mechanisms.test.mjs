@@ -17,6 +17,8 @@ journey("a replica that the hint window left stale is repaired from its menu", {
 journey("the check says why deleted data returned", { hash: "#open=gc-grace" }, async ({ page }) => {
   await seek(page, 11_000_000);
   await tool(page, "Checks");
+  await page.getByText(/an old copy outlived the tombstone/).first().waitFor();
+  for (const details of await page.getByText("Details and remedy").all()) await details.click();
   await page.getByText(/collected after gc-grace while n3 still stored the value/).waitFor();
 });
 

@@ -52,7 +52,7 @@ journey("a figure with a Merkle or Load view offers no command", { hash: "?embed
   for (const [view, name] of [["load", "Load"], ["merkle", "Merkle"]]) {
     await page.evaluate((view) => postMessage({ subject: "dynamo.set", view }, "*"), view);
     await page.getByRole("tabpanel", { name }).waitFor();
-    await expect(page.locator(".mode, .shares, .is-remedy")).toHaveCount(0);
+    await expect(page.locator(".mode, .shares button, .is-remedy")).toHaveCount(0);
   }
 });
 

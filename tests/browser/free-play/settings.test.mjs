@@ -182,9 +182,9 @@ journey("several changes apply together, unless one needs a new run", { hash: "#
   await button(page, "Apply").click();
   assert.match(await text(page), /replicas 5\n.*set w=5\n/);
   await page.getByLabel("Nodes", { exact: true }).fill("7");
-  await page.getByText("“Nodes” needs a new run.").waitFor();
+  await page.getByText("“Nodes” needs a replay or a new run.").waitFor();
   assert.ok(await button(page, "Apply").isDisabled());
-  await page.keyboard.press("Enter");
+  await button(page, "Start new run").click();
   assert.match(await text(page), /^dynamo 1\nsetup nodes=7 n=5 r=2 w=5 /);
 });
 

@@ -80,7 +80,7 @@ journey("the same run with a strict quorum shows what each mode costs", { hash: 
   await totals(page).getByText("partition from 10 s to 15 s").waitFor();
   await clean(page);
   await totals(page).getByRole("table", { name: "strict quorum" }).getByRole("button", { name: /failed from 12 s: why\?$/ }).click();
-  await card(page).getByText(/partition/i).first().waitFor();
+  await card(page).getByText(/cut off/).first().waitFor();
   await page.getByText("The ring shows the run with strict quorum").waitFor();
   await page.keyboard.press("Escape");
   await totals(page).waitFor();

@@ -89,8 +89,9 @@ const ELEMENTS = {
     attributes: 'open="merkle-repair" t="3s" controls="all"',
     async check(page, frame) {
       assert.equal((await moment(frame)).micros, 3_000_000);
-      await frame.locator("#put-value").waitFor();
       await isResized(page);
+      await frame.getByRole("button", { name: "More", exact: true }).click();
+      await frame.locator("#put-value").waitFor();
     },
   },
   "045fec5": {

@@ -71,7 +71,8 @@ journey("scaling is direct: keys, tokens, a weight and a removal", { hash: "#fre
   await later(page, 8);
   await caption(page, /^n2 left\. \d+ replicas went to n1, n3, n4 and n5\./);
   assert.equal(await page.locator(".stage .arrow.move:not(.head)").count(), 4);
-  assert.deepEqual(await page.locator(".key-counts button").allTextContents(), ["n1", "n3", "n4", "n5"]);
+  assert.deepEqual(await page.locator(".key-counts button").allTextContents(), ["n1", "n2", "n3", "n4", "n5"]);
+  assert.match(await page.locator(".key-counts li").nth(1).textContent(), /^n2 \d+ → 0 0%$/);
 });
 
 journey("an outage counts the keys at risk for the selected client, and leads to one", { hash: "#free&mode=keys", frame: FAST }, async ({ page }) => {
@@ -139,7 +140,7 @@ journey("every mode, view and chapter can be chosen by a link, and exports show 
   await visit(await page.locator("#share-link").inputValue());
   await isIn(page, "Gossip");
   await visit("#free&mode=all");
-  await notice(page).getByText(/“all”.*key, keys, gossip/).waitFor();
+  await notice(page).getByText(/“all”.*key, keys, merkle, gossip/).waitFor();
   await visit("?embed#open=a-newcomer-moves-in&t=6s");
   await stage(page).getByText("33% moved").waitFor();
   assert.match(await page.evaluate(() => dynamo.picture()), /33% moved/);

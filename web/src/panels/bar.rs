@@ -2,7 +2,6 @@
 
 use dynamo_session::selection::topic::Topic;
 
-use super::write::Piece;
 use crate::kit::hooks::use_media;
 use crate::kit::prelude::*;
 
@@ -20,6 +19,17 @@ pub enum Width {
     Fields,
     Conflict,
     Key,
+}
+
+/// A field or a button of the request form.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Piece {
+    Client,
+    Key,
+    Value,
+    Put,
+    Get,
+    Delete,
 }
 
 /// A button of the group "Break it".

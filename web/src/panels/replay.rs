@@ -1,24 +1,11 @@
-//! "What if?": the offer of a replay, and the run beside that replay.
+//! "What if?": the offer of a replay.
 
-use std::rc::Rc;
-
-use dynamo_scene::words::Tone;
 use dynamo_session::commands::premise::Offer;
-use dynamo_session::session::{OpenReplay, Replaying, Session};
-use dynamo_session::shown::replay::{Comparison, Side};
-use dynamo_session::trace::order::Way;
-use gloo_timers::callback::Timeout;
+use dynamo_session::session::Replaying;
 
-use crate::kit::hooks::use_size;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::stage::still::Still;
-use crate::state::store::{Dispatch, use_dispatch};
-
-/// Two rings need this many pixels.
-const SIDE_BY_SIDE: f64 = 640.0;
-/// The replay waits for so many milliseconds, so that the press is answered first.
-const DELAY: u32 = 30;
+use crate::state::store::Dispatch;
 
 /// Says that a change of the quorum applies from now on, and offers to replay with it.
 pub fn offer(offer: &Offer, dispatch: &Dispatch) -> Html {
@@ -29,94 +16,4 @@ pub fn offer(offer: &Offer, dispatch: &Dispatch) -> Html {
 pub fn button(offer: &Offer, dispatch: &Dispatch) -> Html {
     let onclick = dispatch.callback::<MouseEvent>(Replaying::Open(offer.premise.clone()));
     tag::button("button is-small is-main what-if-button", &offer.question, onclick)
-}
-
-/// The open replay.
-pub fn comparison(session: &Rc<Session>) -> Html {
-    session.replay().cloned().map(|open| html! { <Replay {open} /> }).unwrap_or_default()
-}
-
-#[derive(PartialEq, Properties)]
-struct ReplayProps {
-    open: OpenReplay,
-}
-
-#[component]
-fn Replay(ReplayProps { open }: &ReplayProps) -> Html {
-    let (dispatch, node) = (use_dispatch(), use_node_ref());
-    let (width, _) = use_size(&node);
-    // With room for one ring, the replay is the news.
-    let chosen = use_state_eq(|| 1);
-    use_effect_with(open.result.is_none(), {
-        let dispatch = dispatch.clone();
-        move |is_empty| {
-            let simulate = move || dispatch.dispatch(Replaying::Simulate);
-            let later = is_empty.then(|| Timeout::new(DELAY, simulate));
-            move || drop(later)
-        }
-    });
-    let comparison = use_memo(open.clone(), |_| Comparison::of(&dispatch.session()));
-    let exit = |class, name: &str, action: Replaying| {
-        tag::button(class, name, dispatch.callback::<MouseEvent>(action))
-    };
-    let (heading, body) = match &*comparison {
-        None => (Html::from("Replaying…"), Html::default()),
-        Some(Comparison { heading, label, sentence, note, sides, neighbours }) => {
-            let is_narrow = width < SIDE_BY_SIDE;
-            let side = |(index, side): (usize, &Side)| {
-                let (is_chosen, chosen) = (*chosen == index, chosen.setter());
-                let onclick = is_narrow.then(|| Callback::from(move |_| chosen.set(index)));
-                run(side, onclick, is_chosen)
-            };
-            let turn = |name: &str, way, is_possible: bool| {
-                let onclick = dispatch.callback::<MouseEvent>(Replaying::Turn(way));
-                html! { <button type="button" class="button" aria-disabled={(!is_possible).then_some("true")} {onclick}>{ name }</button> }
-            };
-            let body = html! {
-                <>
-                    <div class={classes!("replay-runs", is_narrow.then_some("is-narrow"))}>{ for sides.iter().enumerate().map(side) }</div>
-                    <div class="replay-foot">
-                        { turn("Previous", Way::Back, neighbours[0]) }
-                        <div><p data-say="text">{ sentence }</p>{ note.map(tag::hint) }</div>
-                        { turn("Next", Way::Forward, neighbours[1]) }
-                    </div>
-                </>
-            };
-            (html! { <><b>{ heading }{ ": " }</b><bdi>{ label }</bdi></> }, body)
-        }
-    };
-    html! {
-        <section class="replay" ref={node} aria-label="Replay">
-            <div class="replay-head">
-                <h2 tabindex="-1" data-focus="replay">{ heading }</h2>
-                if comparison.is_some() { { exit("button", "Continue from the replay", Replaying::Adopt) } }
-                { exit("button is-main", "Back to your run", Replaying::Close) }
-            </div>
-            { body }
-        </section>
-    }
-}
-
-/// A run with its name and its result. If only one ring fits, `onclick` chooses this one.
-fn run(side: &Side, onclick: Option<Callback<MouseEvent>>, is_chosen: bool) -> Html {
-    let result = side.result.as_ref().map(|(tone, text)| {
-        let class = match tone {
-            Tone::Good => "replay-result",
-            Tone::Bad => "replay-result is-bad",
-            Tone::Unknown => "replay-result is-warn",
-        };
-        html! { <span {class}>{ text }</span> }
-    });
-    let name = html! { <><b>{ &side.title }</b>{ " " }{ result }</> };
-    let is_visible = is_chosen || onclick.is_none();
-    html! {
-        <>
-            if onclick.is_some() {
-                <button type="button" class="replay-name" aria-pressed={is_chosen.to_string()} {onclick}>{ name }</button>
-            } else {
-                <h3 class="replay-name">{ name }</h3>
-            }
-            if is_visible { <div class="replay-ring"><Still sight={side.sight.clone()} /></div> }
-        </>
-    }
 }

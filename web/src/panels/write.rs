@@ -29,7 +29,7 @@ use crate::kit::pane::pane;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::panels::answer::Answer;
-use crate::panels::bar::Bar;
+use crate::panels::bar::{Bar, Piece};
 use crate::panels::dropped::Dropped;
 use crate::panels::{merge, replay};
 use crate::state::store::use_dispatch;
@@ -56,17 +56,6 @@ pub struct WriteProps {
     /// Whether it has only Put and Get until the user asks for its fields.
     #[prop_or_default]
     pub can_fold: bool,
-}
-
-/// A field or a button of the form.
-#[derive(Clone, Copy, PartialEq)]
-pub(crate) enum Piece {
-    Client,
-    Key,
-    Value,
-    Put,
-    Get,
-    Delete,
 }
 
 impl Piece {
