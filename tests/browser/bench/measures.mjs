@@ -228,18 +228,14 @@ export const replay = (build) => inTab(build, IDLE, async ({ page, throttle }) =
   await throttle();
   const { feedback } = await puts(page);
   await page.getByRole("switch", { name: "Sloppy quorum" }).click();
-  const times = await page.evaluate(async () => {
-    const { time } = window.bench;
-    const offer = () => [...document.querySelectorAll("button")].find((it) => it.textContent.startsWith("What if"));
-    const close = () => document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "Escape", bubbles: true }));
-    const times = [];
-    for (let round = 0; round < 7; round += 1) {
-      await time(close, offer);
-      times.push(await time(() => offer().click(), () => document.querySelector(".replay") !== null));
-      await time(() => {}, () => document.querySelector(".replay-ring svg") !== null);
-    }
-    return times;
-  });
+  await page.locator(".caption").getByText("Setting changed").waitFor();
+  const times = [];
+  for (let round = 0; round < 7; round += 1) {
+    const offer = await page.getByRole("button", { name: /^What if/ }).elementHandle();
+    times.push(await offer.evaluate((offer) => window.bench.time(() => offer.click(), () => document.querySelector(".replay") !== null)));
+    await page.locator(".replay-ring svg").first().waitFor();
+    await page.getByRole("button", { name: "Back to your run" }).click();
+  }
   return { "replay, first feedback, in clicks": quantile(times, 0.5) / feedback };
 });
 
