@@ -170,7 +170,7 @@ impl Search {
                 keys_below(&both, child, &mut keys);
                 if is_leaf {
                     for key in keys {
-                        let differs = stale.iter().any(|it| it.1 == key)
+                        let differs = stale.iter().any(|(_, found)| *found == key)
                             || open.keys.contains(&key)
                             || overtaken.contains(&key);
                         cells.push((Vec::from([key]), differs));

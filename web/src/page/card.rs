@@ -97,7 +97,7 @@ fn Card(props: &CardProps) -> Html {
                 { props.size.map(|size| size_button(&dispatch, size)) }
             </div>
             // Keyed, because Orca keeps saying the old name of a heading that is reused.
-            if shown.is_explained() { <Explanation {shown} /> } else { <Inspector key={node.map_or(0, |it| usize::from(it.0))} {shown} /> }
+            if shown.is_explained() { <Explanation {shown} /> } else { <Inspector key={node.map_or(0, |NodeId(number)| usize::from(number))} {shown} /> }
         </div></section>
     }
 }
