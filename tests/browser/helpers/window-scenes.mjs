@@ -140,7 +140,7 @@ export const SCENES = [
   ["the views", EXAMPLE, views],
   ["each tool", EXAMPLE, async (page, look) => {
     await button(page, "Tools").click();
-    const names = await page.locator(".tool-name").allTextContents();
+    const names = await page.locator("button.tool-name").allTextContents();
     await look("the list");
     await tools(names)(page, look);
   }],
