@@ -11,7 +11,8 @@ use dynamo_sim::trace::Ended;
 use dynamo_sim::{Moment, View};
 
 use crate::integration::driver::{
-    Case, Dice, after, after_all, aimed, clicked, command, script, submitted, view, with_setup,
+    Case, Dice, after, after_all, aimed, clicked, command, script, submitted, view, view_in_turn,
+    with_setup,
 };
 
 const DOG: &str = "c1 put pet dog";
@@ -216,4 +217,14 @@ fn settings_that_are_applied_together_are_undone_together() {
     let applied = after(&own, Action::InTurn(Input::Settings(commands.to_vec())));
     assert_eq!(<(u8, u8, u8)>::from(view(&applied).quorum()), (5, 3, 4));
     assert_eq!(script(&applied.reduce(Action::Undo)), script(&own));
+}
+
+#[test]
+fn a_replay_that_is_opened_early_keeps_its_offer() {
+    let session = clicked(&[DOG]).reduce(submitted(CAT)).reduce(command("set mode=strict"));
+    let offer = session.replay_offer(&view_in_turn(&session)).expect("an offer");
+    let open = replayed(&session, offer.premise.clone());
+    for session in [open.reduce(Replaying::Close), open] {
+        assert_eq!(session.replay_offer(&view_in_turn(&session)).as_ref(), Some(&offer));
+    }
 }

@@ -29,8 +29,10 @@ journey("a change of the quorum leads to its first difference, and back", FREE, 
   await page.keyboard.press("ArrowLeft");
   await expect(replay(page)).toContainText("Step 3 of 4: crash n2");
   assert.equal(await text(page), own);
+  await expect(button(page, /^What if/)).toHaveCount(0);
   await page.keyboard.press("Escape");
   await expect(replay(page)).toHaveCount(0);
+  await expect(button(page, /^What if/)).toBeFocused();
 
   await button(page, "What if it had been strict all along?").click();
   await button(page, "Continue from the replay").click();
@@ -59,6 +61,12 @@ journey("a phone shows one ring, with a switch", PHONE, async ({ page }) => {
   await fits(page);
   await button(page, "Back to your run").tap();
   await expect(button(page, "Put")).toBeAttached();
+});
+
+journey("a phone on its side shows both rings and the sentence", { ...PHONE, viewport: { width: 734, height: 343 } }, async ({ page }) => {
+  await askAboutStrict(page);
+  await expect(rings(page)).toHaveCount(2);
+  await expect(replay(page).getByText(/^In the replay/)).toBeInViewport({ ratio: 1 });
 });
 
 journey("Settings replays with a value that the run has changed, and applies several as one", FREE, async ({ page }) => {

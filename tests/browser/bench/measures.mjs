@@ -228,7 +228,6 @@ export const replay = (build) => inTab(build, IDLE, async ({ page, throttle }) =
   await throttle();
   const { feedback } = await puts(page);
   await page.getByRole("switch", { name: "Sloppy quorum" }).click();
-  await page.locator(".caption").getByText("Setting changed").waitFor();
   const times = [];
   for (let round = 0; round < 7; round += 1) {
     const offer = await page.getByRole("button", { name: /^What if/ }).elementHandle();
