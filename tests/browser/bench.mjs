@@ -9,6 +9,8 @@ import { alternate, compare, ROUNDS } from "./bench/rounds.mjs";
 import { launch, serve } from "./helpers/support.mjs";
 
 const MEASURES = { load, press, paint, homework, article, usual, crowd, keys, traffic, click, documents, risks, why, replay, seek, memory };
+// The baseline lacks these features, and their budgets are relative to a click.
+const CANDIDATE_ONLY = ["why", "replay"];
 const USAGE = `Usage: node bench.mjs BASELINE_DIST CANDIDATE_DIST [--rounds N] [--measure ${Object.keys(MEASURES).join("|")}]`;
 
 function options() {
@@ -41,10 +43,11 @@ const browser = await launch();
 try {
   print(`median of ${rounds} (min to max)`, "baseline", "candidate", "ratio (budget)");
   for (const name of names) {
-    const samples = await alternate(sites, rounds, (site) => MEASURES[name]({ browser, site }));
-    for (const { label, baseline, candidate, ratio, budget, passes } of compare(...samples)) {
+    const hasBaseline = !CANDIDATE_ONLY.includes(name);
+    const samples = await alternate(hasBaseline ? sites : sites.slice(1), rounds, (site) => MEASURES[name]({ browser, site }));
+    for (const { label, baseline, candidate, ratio, budget, passes } of compare(samples[0], samples.at(-1))) {
       const verdict = budget === Infinity ? "" : `(${budget.toFixed(2)}) ${passes ? "ok" : "OVER BUDGET"}`;
-      print(label, spread(baseline), spread(candidate), `${ratio.toFixed(2)} ${verdict}`);
+      print(label, hasBaseline ? spread(baseline) : "", spread(candidate), `${ratio.toFixed(2)} ${verdict}`);
       if (!passes) process.exitCode = 1;
     }
   }

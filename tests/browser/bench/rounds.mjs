@@ -29,11 +29,11 @@ export function quantile(numbers, share) {
   return low + (high - low) * (at % 1);
 }
 
-// Measures two builds in each round. They take turns going first, so that drift affects both alike.
+// Measures every build in each round. They take turns going first, so that drift affects them alike.
 export async function alternate(builds, rounds, measure) {
-  const samples = [[], []];
+  const [samples, sides] = [builds.map(() => []), [...builds.keys()]];
   for (let round = 0; round < rounds; round += 1) {
-    for (const side of round % 2 === 0 ? [0, 1] : [1, 0]) samples[side].push(await measure(builds[side]));
+    for (const side of round % 2 === 0 ? sides : sides.toReversed()) samples[side].push(await measure(builds[side]));
   }
   return samples;
 }
