@@ -169,3 +169,41 @@ fn a_get_that_has_given_up_on_a_replica_says_so() {
     let later = slow.reduce(Playback::Seek(dynamo_sim::Moment::at(dynamo_sim::Time(5_000_000))));
     assert_says(&explanation(&later, "c1.2"), "Not needed: enough replicas responded");
 }
+
+#[test]
+fn a_replica_that_dropped_the_key_is_named() {
+    let lines =
+        ["c1 put inv:3 ten", "set r=1", "set w=1", "replicas 1", "crash n5", "c1 get inv:3"];
+    let text = explanation(&clicked(&lines), "c1.2");
+    assert_says(&text, "c1’s get missed A because the key’s replicas had changed.");
+    assert_says(&text, "n1 had dropped version A when it ceased to be a replica.");
+}
+
+#[test]
+fn a_rejected_put_waits_for_nobody() {
+    let (put, get) = ("c1 put inv:3 ten", "c1 get inv:3");
+    let lines = ["set mode=strict", put, "crash n2", "crash n1", get, "crash n5", put];
+    let walkthrough = steps(&ask(&clicked(&lines), "c1.3"));
+    let [_, coordinate, .., quorum, _] = &walkthrough.steps[..] else { panic!("too few steps") };
+    assert_eq!([coordinate.state, quorum.state], [State::Failed, State::Skipped]);
+    assert_eq!(coordinate.lines.last().unwrap().to_string(), "It had not noticed n5 down");
+    assert!(quorum.lines.is_empty());
+}
+
+#[test]
+fn a_forward_that_follows_a_rejection_is_no_timeout() {
+    let put = "c1 put user:42 v";
+    let grown = ["join n6", "join n7", "replicas 5", "set w=4", put];
+    let broken = ["crash n6", "crash n5", put, "set mode=strict", put];
+    let text = explanation(&clicked(&[grown, broken].concat()), "c1.3");
+    assert_says(&text, "then n3\nOne of them coordinates: n2 rejected it without asking a replica");
+}
+
+#[test]
+fn a_forwarder_that_gives_up_last_has_not_rejected_the_put() {
+    let put = "c1 put cat tabby";
+    let session = clicked(&["set mode=strict", put, "crash n2", "crash n1", put]);
+    let text = explanation(&session, "c1.2");
+    assert_says(&text, "n3 also tried to coordinate");
+    assert!(!text.contains("rejected"), "{text}");
+}

@@ -88,6 +88,10 @@ impl Inquiry<'_> {
         } else if Evidence::discarded(put, known).is_some() {
             self.overwritten(put);
         } else {
+            if self.has_dropped(flag, shared.node) {
+                let (node, version) = (self.view.name(shared.node), (self.version)(put));
+                self.note(format!("{node} had dropped {version} when it ceased to be a replica."));
+            }
             let is_about_overlap = |it: &Evidence| {
                 matches!(it.reason(), Reason::Missed { gap: Gap::Small(_) | Gap::Zones, .. })
             };
@@ -119,14 +123,24 @@ impl Inquiry<'_> {
 
     /// The record in which a fallback deleted the hint that held a missed write.
     fn handoff(&self, flag: &Flag, fallback: Replica) -> Option<EventId> {
-        let (since, primary) = (self.known.requests.began(flag.write), fallback.hint()?);
+        let handoff = Fact::HintForgotten { owner: fallback.hint()?, key: flag.key.clone() };
+        self.noted_after_storing(flag, fallback.node, handoff)
+    }
+
+    /// Whether a former replica has deleted its copy of a missed write.
+    fn has_dropped(&self, flag: &Flag, node: NodeId) -> bool {
+        let dropped = Fact::ReplicaDropped { key: flag.key.clone() };
+        self.noted_after_storing(flag, node, dropped).is_some()
+    }
+
+    /// The record in which a node noted a fact, between storing a write and the get that missed it.
+    fn noted_after_storing(&self, flag: &Flag, node: NodeId, fact: Fact) -> Option<EventId> {
+        let since = self.known.requests.began(flag.write);
         let records =
             self.run.trace().iter_from(since.0 as usize).take_while(|(id, _)| *id < flag.event);
-        let mut stored =
-            records.skip_while(|(_, record)| !stores(record, fallback.node, flag.write));
-        let handoff = Fact::HintForgotten { owner: primary, key: flag.key.clone() };
-        let handoff = TraceEvent::Noted { node: fallback.node, fact: handoff };
-        stored.find(|(_, record)| record.event == handoff).map(|(id, _)| id)
+        let mut stored = records.skip_while(|(_, record)| !stores(record, node, flag.write));
+        let noted = TraceEvent::Noted { node, fact };
+        stored.find(|(_, record)| record.event == noted).map(|(id, _)| id)
     }
 
     /// What a read returned in place of a delete whose tombstone has been collected.

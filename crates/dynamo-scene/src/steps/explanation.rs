@@ -186,7 +186,7 @@ impl Case<'_> {
                     format!("No node is in both quorums, so the read misses {missed}."),
                 ),
                 false => (
-                    "The write was gone",
+                    "The overlap did not help",
                     format!("{shared} {verb} in both quorums, but did not return {missed}."),
                 ),
             }

@@ -204,6 +204,10 @@ impl Comparison<'_> {
         let state = match self.ended() {
             None => State::Open,
             Some(Ended::Stored | Ended::Found { .. }) => State::Done,
+            Some(_) if steps[1].state == State::Failed && quorum.record.is_none() => {
+                assert!(facts.chosen.is_empty());
+                State::Skipped
+            }
             Some(_) => State::Failed,
         };
         assert_eq!(quorum.state, state);

@@ -7,7 +7,7 @@ use dynamo_core::NodeId;
 use super::fates::{is_outbound, is_request};
 use super::past::Past;
 use super::tally::Tally;
-use super::{Account, Attempt, Claim, End, Halt, Obstacle, Statement};
+use super::{Account, Attempt, Claim, End, Forwarding, Halt, Obstacle, Statement};
 use crate::trace::{EventId, Trace};
 use crate::view::View;
 
@@ -43,7 +43,11 @@ impl Account {
             if next.is_none() && !is_request(message.name.kind) {
                 continue;
             }
-            let is_overdue = next.is_some() || self.ended.is_some();
+            // A node that returns the request ends the wait for its receipt early.
+            let is_returned = next.and_then(|turn| self.turn(past, *turn)).is_some_and(|turn| {
+                matches!(turn.claim, Claim::Forwarded { why: Forwarding::Returned(_), .. })
+            });
+            let is_overdue = (next.is_some() || self.ended.is_some()) && !is_returned;
             for symptom in self.route(past, message, next.map_or(end, |turn| *turn)) {
                 if symptom.claim.is_cause() && (is_overdue || !is_pending(&symptom.claim)) {
                     all.push(past.root(&symptom).unwrap_or(symptom));

@@ -29,7 +29,7 @@ impl Account {
         all
     }
 
-    fn turn(&self, past: Past<'_>, at: EventId) -> Option<Statement> {
+    pub(super) fn turn(&self, past: Past<'_>, at: EventId) -> Option<Statement> {
         let record = past.trace.get(at)?;
         let known = |claim| Statement { claim, proof: at, at };
         let (by, to, choice) = match &record.event {

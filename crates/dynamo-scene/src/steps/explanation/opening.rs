@@ -10,6 +10,8 @@ use dynamo_sim::View;
 
 use crate::steps::naming::{Naming, Style};
 
+const REPLICAS_CHANGED: &str = "the key’s replicas had changed";
+
 /// A wrong result, with the first cause among the grounds of its diagnosis.
 pub fn of_flag(view: &View, flag: &Flag, grounds: &[Ground]) -> String {
     let name = |put| Naming::new(view, Style::Tombstones).of_put(put);
@@ -21,7 +23,8 @@ pub fn of_flag(view: &View, flag: &Flag, grounds: &[Ground]) -> String {
         }
         _ => format!("{client}’s get missed {}", name(flag.write)),
     };
-    match grounds.iter().find_map(cause) {
+    let moved = || grounds.contains(&Ground::RingChanged).then_some(REPLICAS_CHANGED);
+    match grounds.iter().find_map(cause).or_else(moved) {
         Some(cause) => format!("{result} because {cause}."),
         None => result + ".",
     }
@@ -31,11 +34,11 @@ pub fn of_flag(view: &View, flag: &Flag, grounds: &[Ground]) -> String {
 fn cause(ground: &Ground) -> Option<&'static str> {
     Some(match ground {
         Ground::Quorums { .. } | Ground::RingChanged => return None,
-        Ground::Small { .. } => "R and W were too small",
+        Ground::Small { .. } => "the quorums shared no node, which R + W ≤ N allows",
         Ground::Zones => "a quorum stayed within its zone",
         Ground::Sloppy => "a fallback counted in place of a replica",
         Ground::HandedOff { .. } => "a fallback had already handed it off",
-        Ground::Removed(_) | Ground::Resized(_) => "the key’s replicas had changed",
+        Ground::Removed(_) | Ground::Resized(_) => REPLICAS_CHANGED,
         Ground::FormerMember(_) | Ground::Outsider(_) => "a former member took part",
         Ground::Unconfirmed(_) => "that write was not confirmed",
         Ground::DiskLost { is_last: true, .. } => "no copy survived",

@@ -33,12 +33,19 @@ impl Writer<'_> {
             let state = if self.result().is_some() { State::Failed } else { State::Open };
             return Step { state, record: self.result(), ..step };
         };
-        let (mut others, mut seen) = (Line::default(), vec![attempt.coordinator]);
-        for other in &self.account.attempts {
-            if !seen.contains(&other.coordinator) {
-                seen.push(other.coordinator);
-                others.push(self.endpoint(other.coordinator));
+        let (mut earlier, mut others) = (Line::default(), Line::default());
+        let (attempts, mut seen) = (&self.account.attempts, vec![attempt.coordinator]);
+        for rival in attempts.iter().map(|other| other.coordinator) {
+            if !seen.contains(&rival) {
+                seen.push(rival);
+                let mut own = attempts.iter().filter(|other| other.coordinator == rival);
+                let was_earlier = own.all(|own| own.began < attempt.began && has_rejected(own));
+                let line = if was_earlier { &mut earlier } else { &mut others };
+                line.push(self.endpoint(rival));
             }
+        }
+        if !earlier.is_empty() {
+            step.say("{} rejected it without asking a replica", &[earlier]);
         }
         let coordinator = self.endpoint(attempt.coordinator);
         (step.state, step.record) = (State::Done, Some(attempt.began));
@@ -58,13 +65,13 @@ impl Writer<'_> {
                 !matches!(self.absence(*node), None | Some(Claim::Skipped { why: Skip::Tried, .. }))
             });
             self.roll_call(&mut step, "It had given up on {}", &avoided);
+            for claim in self.failure.iter().filter(|_| self.was_rejected()) {
+                self.name_fault(&mut step, "It had not noticed {}", claim);
+            }
         } else {
             step.say("{} got it{}", &[coordinator, rest]);
         }
-        let mut rivals = self.account.attempts.iter().filter(|it| it.coordinator != seen[0]);
-        if !others.is_empty() && rivals.all(has_rejected) {
-            step.say("{} rejected it without asking a replica", &[others]);
-        } else if !others.is_empty() {
+        if !others.is_empty() {
             step.say("{} also tried to coordinate", &[others]);
         }
         step
@@ -249,11 +256,9 @@ impl Writer<'_> {
                     | Claim::GaveUp(_)
             ) {
                 self.note(&mut step, claim);
-            } else if let Claim::Faulty { node, .. } = claim
-                && !self.was_said(claim)
-            {
+            } else {
                 // Only another coordinator has run into this fault.
-                step.say("Missing: {}", &[self.troubled(*node, "", Some(claim))]);
+                self.name_fault(&mut step, "Missing: {}", claim);
             }
         }
         if self.has_failed() {
@@ -262,7 +267,24 @@ impl Writer<'_> {
                 step.lines.push(Line::text(&warning));
             }
         }
+        if self.was_rejected() && self.has_failed() && step.lines.is_empty() {
+            (step.state, step.record) = (State::Skipped, None);
+        }
         step
+    }
+
+    /// Gives a node's fault a line, unless it has been mentioned.
+    fn name_fault(&self, step: &mut Step, template: &str, claim: &Claim) {
+        if let Claim::Faulty { node, .. } = claim
+            && !self.was_said(claim)
+        {
+            step.say(template, &[self.troubled(*node, "", Some(claim))]);
+        }
+    }
+
+    /// Whether it has reached coordinators, but none of them has asked a replica.
+    fn was_rejected(&self) -> bool {
+        self.attempt.is_some() && self.account.attempts.iter().all(has_rejected)
     }
 
     fn count(&self, step: &mut Step, attempt: &Attempt, response: &dyn Fn(&Contact, bool) -> Line) {
