@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { expect } from "../helpers/expect.mjs";
 import { FAST } from "../helpers/frame-clock.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { answer, ask, button, clean, fits, rested, seek, trace } from "../helpers/page.mjs";
+import { answer, ask, button, clean, fits, notice, rested, seek, trace } from "../helpers/page.mjs";
 import { openAt, perform, rendered, view } from "../helpers/views.mjs";
 
 // Opens the merge table for two siblings; null is a tombstone.
@@ -214,6 +214,8 @@ journey("a plain put says which siblings it replaces, and then what it dropped",
   await expect(page.locator(".write .is-main")).toHaveText(["Merge siblings"]);
   await expect(page.getByPlaceholder("Put replaces B and C")).toHaveValue("");
   for (const item of ["nuts", "honey"]) await expect(answer(page).getByText(item)).toBeInViewport({ ratio: 1 });
+  await ask(page, "Put");
+  await expect(notice(page)).toContainText("Enter a value to replace B and C, or merge them.");
   await ask(page, "Put", { value: user({ cart: ["lamp", "rug", "nuts"] }) });
   await expect(answer(page).locator(".dropped")).toHaveText("honey is lost, although c2 added it.");
 });

@@ -130,12 +130,22 @@ pub fn Write(props: &WriteProps) -> Html {
     });
     let n = turn.view.quorum().n();
     let ask = use_callback(
-        (*client, OperationForm { value: value.text.clone(), ..(*form).clone() }, n),
+        (
+            *client,
+            OperationForm { value: value.text.clone(), ..(*form).clone() },
+            n,
+            replaced.clone(),
+        ),
         {
             let (errors, unread, dispatch) = (errors.setter(), unread.setter(), dispatch.clone());
             let more = props.row.as_ref().map_or(&is_unfolded, |row| &row.is_open).setter();
             let on_request = value.on_request.clone();
-            move |verb: Verb, (client, form, n)| {
+            move |verb: Verb, (client, form, n, replaced)| {
+                // The page has emptied the field, so as not to choose a sibling.
+                if let (Verb::Put, "", Some(siblings)) = (verb, form.value.as_str(), replaced) {
+                    let advice = format!("Enter a value to replace {siblings}, or merge them.");
+                    return dispatch.dispatch(Action::Fail(advice));
+                }
                 let request = RequestId { client: *client, operation: 0 };
                 match form.command(verb, request, *n) {
                     Ok(command) => {
@@ -287,7 +297,7 @@ fn hidden_put(siblings: &str, value: &str) -> Html {
     html! {
         <p class="hidden-put" title={value.to_string()}>
             { format!("Put replaces {siblings}") }
-            <span>if value.is_empty() { { " with an empty value" } } else { { " with “" }<bdi translate="no">{ value }</bdi>{ "”" } }</span>
+            <span>if value.is_empty() { { " once you enter a value" } } else { { " with “" }<bdi translate="no">{ value }</bdi>{ "”" } }</span>
         </p>
     }
 }

@@ -150,6 +150,7 @@ pub(super) fn loss(row: &Row, change: &Change) -> Loss {
             format!("{} comes back, although {who} removed it.", words.unwrap_or(subject))
         }
         _ if row.is_key() => format!("{who}’s value is lost."),
+        (Edit::Written, Some(new)) if row.label.is_empty() => format!("{who}’s {new} is dropped."),
         (Edit::Written, Some(new)) => format!("{who}’s {new} for {subject} is dropped."),
         (Edit::Written, None) => format!("{subject} is dropped from {who}’s version."),
         (Edit::Added, new) => {

@@ -187,7 +187,7 @@ fn a_result_says_what_it_loses_or_that_it_is_the_users_own() {
         ),
         ("5 | 6 | 7 | 'n/a'", typed("8"), "8 | c3’s change of the value to “'n/a'” is lost."),
         ("tea | | tea, jam", by(Keep(0)), "deleted | jam is lost, although c2 added it."),
-        ("| red | blue", by(Keep(0)), "red | c2’s “blue” for the value is dropped."),
+        ("| red | blue", by(Keep(0)), "red | c2’s “blue” is dropped."),
         (
             "Call me. | Call me now. | Call me back.",
             typed("Call me back now."),
@@ -390,7 +390,7 @@ fn a_put_names_what_it_dropped_from_the_siblings() {
         ("a, b | a | a, b, c", "a, b, c", "b comes back, although c1 removed it."),
         ("41 | 42 | 42", "43", ""),
         ("41 | 42 | 42", "42", "If the value is a counter, an increment is lost: it should be 43."),
-        ("| red | blue", "dark red", "c2’s “blue” for the value is dropped."),
+        ("| red | blue", "dark red", "c2’s “blue” is dropped."),
         (
             "{'a':1,'b':1} | {'a':2,'b':1} | {'a':1,'b':2}",
             "{'a':2,'b':1}",
