@@ -167,7 +167,9 @@ pub fn LessonStep(props: &StepProps) -> Html {
             { title }
             if study.step == 0 { <Text blocks={lesson.about.clone()} /> }
             // Keyed, so that an opened `<details>` does not stay open in the next step.
-            <><Text key={study.step} blocks={step.text.clone()} /></>
+            if *is_over || !study.has_automatic_text(study.step) {
+                <Text key={study.step} blocks={step.text.clone()} />
+            }
             { prediction(&dispatch, step, study, *is_over, has_points) }
             if is_solved && !is_over { <p class="lesson-reached">{ "You have already solved this exercise." }</p> }
             if is_goal && !is_over { { goal(&dispatch, step, study, points.clone(), children.clone()) } }

@@ -181,8 +181,8 @@ impl Study {
         Some(&self.practice.as_ref()?.problems.get(self.step)?.1)
     }
 
-    /// Whether the text of a step is the run's own caption.
-    pub(super) fn has_automatic_text(&self, step: usize) -> bool {
+    /// Whether the text of a step is the run's own caption, which tells its result.
+    pub fn has_automatic_text(&self, step: usize) -> bool {
         self.captioned.contains(&step)
     }
 

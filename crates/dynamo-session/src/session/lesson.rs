@@ -103,7 +103,7 @@ impl Session {
         }
         let has_acted = self.document.place != Place::Trunk;
         if has_acted && exercise::replaces_attempt(&script, trunk, old.get().script()) {
-            self.say("The lesson continues from its author's solution.".into(), false);
+            self.say_briefly("The lesson continues from its author's solution.".into());
         }
         self.change(Edit::Replace(Tree::new(script), Place::Trunk));
     }
