@@ -268,8 +268,7 @@ impl Search {
     /// Which keys the tree covers, and how to read it.
     pub fn legend(&self, view: &View) -> String {
         if self.shared == 0 {
-            return "Each replica keeps a tree of hashes over its keys. Add keys to see one."
-                .into();
+            return "Each replica keeps a tree of hashes over its keys. These are empty.".into();
         }
         let [from, to] = self.bounds.map(|node| view.name(node));
         let keys = count(self.keys(), "key", "keys");
@@ -329,10 +328,10 @@ impl Search {
                     }
                     0 => format!("{shared} equal, checked with {hashes}"),
                     2.. if keys.is_some_and(|keys| found >= keys) => {
-                        format!("All {shared} had to be copied")
+                        format!("This search had to copy all {shared}")
                     }
                     2.. if found >= self.shared => {
-                        format!("All {} keys{trees} had to be copied", self.shared)
+                        format!("This search had to copy all {} keys{trees}", self.shared)
                     }
                     _ if is_brief => format!("{stale} in {among}, {hashes}"),
                     _ => format!("{stale} in {among}, found with {hashes}"),

@@ -139,7 +139,7 @@ fn more_tokens_in_free_play_are_compared_with_one_hashed_token() {
     );
     let more = after(&even, Action::InTurn(Input::Tokens(8)));
     assert!(
-        caption(&more).ends_with("against 3–30% with one hashed token each."),
+        caption(&more).ends_with("3–30% with one hashed token each. The start was spaced by hand."),
         "{}",
         caption(&more)
     );

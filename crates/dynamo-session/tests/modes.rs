@@ -121,10 +121,12 @@ fn each_mode_works_with_what_the_others_have_left() {
 
 #[test]
 fn a_blocked_change_does_not_rest_on_gossip_that_spreads() {
-    for fault in ["crash n3", "partition n3 from n1 n2 n4 n5"] {
+    let cut = ("partition n3 from n1 n2 n4 n5", "the others cannot reach");
+    for (fault, reason) in [("crash n3", "is down"), cut] {
         let blocked = played(&[fault, "replicas 4"], Topic::OneKey);
         let caption = caption(&blocked);
-        assert!(caption.starts_with("The change to N = 4 waits for n3, which is "), "{caption}");
+        let start = format!("The change to N = 4 waits for n3, which {reason}.");
+        assert!(caption.starts_with(&start), "{caption}");
         assert!(caption.ends_with("This implementation needs every member."), "{caption}");
     }
 }

@@ -61,7 +61,7 @@ journey("scaling is direct: keys, tokens, a weight and a removal", { hash: "#fre
   await page.getByRole("tabpanel").getByText("Replicas that would move if n6 joined").waitFor();
   await page.getByLabel("Tokens per node").getByRole("button", { name: "32" }).click();
   await later(page, 8);
-  await caption(page, "Virtual nodes even out the shares: 12–26%, against 3–30%");
+  await caption(page, "Virtual nodes even out the shares: 12–26%, against 3–30% with one hashed token each. The start was spaced by hand.");
   await onRing(page, "n2").click();
   await page.locator(".stage .bead.strong.h1").waitFor();
   await page.getByLabel("Weight of n2").selectOption("2");

@@ -339,10 +339,13 @@ fn places(shown: &Shown, control: Controls<'_>, put: &Account) -> Html {
                     contact.replica.node == node && contact.replica.hint() == Some(owner)
                 })
         };
-        let (owner, ..) = view.nodes.get(&node)?.hints().find(|(owner, hinted, versions)| {
+        let held = view.nodes.get(&node)?.hints().find(|(owner, hinted, versions)| {
             *hinted == key && versions.dot_of(id).is_some() && is_confirmed(*owner)
-        })?;
-        Some(format!(" (hint for {})", view.name(owner)))
+        });
+        match held {
+            Some((owner, ..)) => Some(format!(" (hint for {})", view.name(owner))),
+            None => attempt.contact(node)?.replica.hint().map(|_| " (fallback)".into()),
+        }
     };
     let verb = if first.is_some() { "acknowledged by " } else { "Acknowledged by " };
     let mut clauses =

@@ -155,7 +155,7 @@ fn an_attempt_is_no_result() {
         "/ put basket tea / join n6",
         &["first belongs", "n3 transfers basket to n6", "now belongs on n6, n1 and n2"],
     );
-    assert_textbook("/ isolate n3 / join n6", &["n6 waits for n3, which is unreachable"]);
+    assert_textbook("/ isolate n3 / join n6", &["n6 waits for n3, which the others cannot reach"]);
     assert!(!story("setup textbook / partition n2 from n3 / join n6").contains("waits"));
     let stalled = story("setup textbook / join n6 / crash n3 / join n7");
     for part in ["now uses", "n7 waits for n3, which is down"] {

@@ -214,7 +214,7 @@ impl Chronicle {
     }
 
     /// The last command among the first records.
-    pub(super) fn last_command(&self, events: usize) -> Option<EventId> {
+    pub fn last_command(&self, events: usize) -> Option<EventId> {
         Some(self.commands.iter().rfind(|it| is_among(it.0, events))?.0)
     }
 

@@ -65,6 +65,15 @@ pub enum Reason {
 }
 
 impl Rumour {
+    /// Whether nobody is suspected, and every node knows all that there is to know.
+    pub fn is_settled(&self) -> bool {
+        match self {
+            Rumour::Nothing => true,
+            Rumour::Change(spread, ..) => spread.uninformed.is_empty(),
+            Rumour::Health(..) => false,
+        }
+    }
+
     /// The beliefs about the selected node. Without one, the latest change or failure. A failure
     /// that had ended when the viewer `entered` the mode does not count.
     pub fn of(

@@ -127,7 +127,12 @@ fn tokens_caption(old: &Ring, new: &Ring) -> String {
                 true => "Virtual nodes even out the shares",
                 false => "By chance, these shares are no more even",
             };
-            format!("{verdict}: {now}, against {} with one hashed token each.", spread(hashed))
+            // The user has just seen better shares than either of these.
+            let was_by_hand =
+                old.layout().even && old.strategy() == Strategy::RandomRanges { tokens: 1 };
+            let note = if was_by_hand { " The start was spaced by hand." } else { "" };
+            let single = spread(hashed);
+            format!("{verdict}: {now}, against {single} with one hashed token each.{note}")
         }
         _ => format!("With the new tokens, nodes own {now} of the ring; before, {}.", spread(old)),
     }

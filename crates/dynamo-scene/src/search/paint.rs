@@ -105,6 +105,8 @@ impl Search {
             "before the repair".into()
         } else if self.other_roots.is_some() {
             "one per range".into()
+        } else if keys == 0 && self.shared > 0 {
+            "an empty range".into()
         } else if keys < self.shared {
             format!("a range of {}", count(keys, "key", "keys"))
         } else {

@@ -72,12 +72,15 @@ impl Board {
         }
         room.reserve_ways();
 
-        if let Some(tile) = tiles.iter().find(|it| endpoint(it) == quorum.as_ref().map(|it| it.at))
-        {
+        let coordinator = tiles.iter().find(|it| endpoint(it) == quorum.as_ref().map(|it| it.at));
+        if let Some(tile) = coordinator {
             labels::paint_coordinator(scene, tile, &mut room, labels);
         }
         scale::paint_switch(scene, &mut room, labels);
         scale::paint_tags(scene, trail, tiles, &mut room, labels);
+        if let Some(tile) = coordinator {
+            labels::paint_coordinator_note(scene, tile, &mut room, labels);
+        }
         held::paint(scene, &mut room, labels);
         overlap::paint_labels(scene, tiles, &mut room, labels);
         let mut line = plan.line.unwrap_or_default();
@@ -91,7 +94,7 @@ impl Board {
         paths::paint_names(scene, trail, &mut room, labels);
         scale::paint_notes(scene, &mut room, labels);
         *other_keys = keys::paint_labels(scene, marker.at, &mut room, labels);
-        labels::paint(scene, &mut room, labels);
+        labels::paint(scene, tiles, &mut room, labels);
         Board { quorum, taken: room.into_taken(), ..board }
     }
 
@@ -134,7 +137,7 @@ impl Board {
             }
         }
         board.arrows.iter().for_each(|it| it.paint_label(plan, &mut room, labels));
-        labels::paint(scene, &mut room, labels);
+        labels::paint(scene, &[], &mut room, labels);
         board
     }
 

@@ -45,7 +45,7 @@ impl Font {
 
 const REGION: Font = Font::Bold("region-name");
 
-/// Names a coordinator that is too small for the word: beside its tile, or else at the edge.
+/// Names a coordinator that is too small for the word, beside its tile.
 pub(super) fn paint_coordinator(
     scene: &Scene<'_>,
     tile: &Tile,
@@ -69,14 +69,29 @@ pub(super) fn paint_coordinator(
             .map(|(it, by)| Area::new(it.at.shifted(by, 0.0), size(text)));
         Some((text.into(), room.take([outer, far].into_iter().chain(shifted).chain([inner]))?))
     });
-    let label = near.or_else(|| {
-        let mut texts = words.into_iter().map(|it| format!("{it} {}", tile.content.name));
-        texts.find_map(|text| room.take(edges(scene.plan, size(&text))).map(|area| (text, area)))
-    });
-    if let Some((text, area)) = label {
+    if let Some((text, area)) = near {
         items.push(Item::new("coordinator", "gather tag", area.shape(6.0)));
         items.push(Item::new("coordinator.word", "ack", centred(area.at, text, SMALLEST)));
     }
+}
+
+/// Names it at the edge, if it has no word yet. A tag there would seem to belong to another node.
+pub(super) fn paint_coordinator_note(
+    scene: &Scene<'_>,
+    tile: &Tile,
+    room: &mut Room<'_>,
+    items: &mut Vec<Item>,
+) {
+    let is_named = tile.shows_role() || items.iter().any(|item| item.id == "coordinator");
+    if is_named || tile.content.is_client() {
+        return;
+    }
+    let name = &tile.content.name;
+    let mut texts = [format!("{name} coordinates"), format!("{name} coord.")].into_iter();
+    items.extend(texts.find_map(|text| {
+        let area = room.take(edges(scene.plan, Font::Plain.size(&text)))?;
+        Some(Font::Plain.item("coordinator".into(), text, area))
+    }));
 }
 
 /// Writes "down" or "hint" beside each tile that is too small for the word.
@@ -134,7 +149,7 @@ pub(super) fn paint_holders(
     }
 }
 
-pub(super) fn paint(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item>) {
+pub(super) fn paint(scene: &Scene<'_>, tiles: &[Tile], room: &mut Room<'_>, items: &mut Vec<Item>) {
     let plan = scene.plan;
     let mut put = |id: String, font: Font, text: String, area: Option<Area>| {
         items.extend(area.map(|it| font.item(id, text, it)));
@@ -170,11 +185,13 @@ pub(super) fn paint(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item
             room.take_clear(edges(plan, size)).or_else(|| room.take(centre)),
         );
     }
-    if plan.form == Form::Virtual && plan.detail.has_values() {
+    let has_stripes = plan.form == Form::Virtual && plan.detail.has_values();
+    if has_stripes || tiles.iter().any(Tile::shows_share) {
         let text = "% = share of the ring";
         let area = room.take_clear(edges(plan, Font::Plain.size(text)));
         put("shares.note".into(), Font::Plain, text.into(), area);
-    } else if plan.detail == Detail::Large {
+    }
+    if !has_stripes && plan.detail == Detail::Large {
         for (id, text, from, to) in walk::parts(scene) {
             let [from, to] = [from, to].map(|angle| plan.emphasis.drawn(angle));
             let angles = [0.5, 0.42, 0.58, 0.3, 0.7].map(|it| from + (to - from) * it);

@@ -40,8 +40,8 @@ pub struct Ending {
 pub enum End {
     /// A manual repair is complete, and has changed this many keys on some disk.
     Repaired { keys: usize },
-    /// It could not repair the node `at`.
-    RepairFailed { at: NodeId, has_other_ring: bool },
+    /// It could not repair the node `at`, and has changed this many keys on other disks.
+    RepairFailed { at: NodeId, has_other_ring: bool, keys: usize },
     /// Its own node has crashed.
     RepairCrashed,
     /// An exchange found differences, but its own node had no room for them.
@@ -119,9 +119,10 @@ impl Endings {
             }
             Fact::RepairEnded { failed, .. } => {
                 let Some(Manual { keys, other_ring, .. }) = self.take_repair(node) else { return };
+                let (keys, has_other_ring) = (keys.len(), other_ring == failed);
                 let end = match failed {
-                    Some(at) => End::RepairFailed { at, has_other_ring: other_ring == failed },
-                    None => End::Repaired { keys: keys.len() },
+                    Some(at) => End::RepairFailed { at, has_other_ring, keys },
+                    None => End::Repaired { keys },
                 };
                 self.announce(line, at, node, end);
             }
@@ -237,13 +238,20 @@ impl Ending {
             End::RepairFailed { at, .. } if at == self.node => {
                 format!("The repair on {name} failed, because its disk was full.")
             }
-            End::RepairFailed { at, has_other_ring } => {
+            End::RepairFailed { at, has_other_ring, keys } => {
                 let reason = match Obstacle::between(view, self.node, at) {
                     _ if has_other_ring => "used another ring",
                     Some(obstacle) => obstacle.predicate(),
                     None => "did not respond",
                 };
-                format!("The repair on {name} failed at {}, which {reason}.", view.name(at))
+                let success = match keys {
+                    0 => String::new(),
+                    _ => format!(" fixed {}, but", number::keys(keys)),
+                };
+                format!(
+                    "The repair on {name}{success} failed at {}, which {reason}.",
+                    view.name(at)
+                )
             }
             End::RepairCrashed => format!("The repair on {name} failed, because {name} crashed."),
             End::ExchangeRefused => refused(&name),

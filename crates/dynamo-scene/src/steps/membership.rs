@@ -252,7 +252,14 @@ pub(super) fn spread(view: &View, spread: &Spread, tellings: &[Telling], hops: &
             waits(view, &spread.change, &stall)
         }
         Some(_) if uninformed.is_empty() => {
-            format!("Gossip between random pairs reached every node in {}.", length(last.after))
+            let end = match spread.change {
+                Change::Leave(node) if spread.is_in_effect() => {
+                    format!(" {} has left.", view.name(node))
+                }
+                _ => String::new(),
+            };
+            let time = length(last.after);
+            format!("Gossip between random pairs reached every node in {time}.{end}")
         }
         _ if !flying.is_empty() => Hop::caption(view, &flying),
         Some(_) if !uninformed.iter().any(runs) => {

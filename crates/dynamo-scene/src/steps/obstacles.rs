@@ -26,16 +26,17 @@ pub fn waits(view: &View, change: &Change, stall: &Stall) -> String {
         return format!("{change} waits, because {reason}.");
     }
     let is_up = |node: &&NodeId| view.nodes.get(node).is_some_and(|node| node.is_up());
-    let state = match stall.missing.iter().filter(is_up).count() {
-        0 => "down",
-        _ if stall.missing.iter().any(|node| is_running(view, *node)) => "unreachable",
-        paused if paused == stall.missing.len() => "paused",
-        _ => "down or paused",
-    };
     let verb = if stall.missing.len() == 1 { "is" } else { "are" };
-    format!(
-        "{change} waits for {missing}, which {verb} {state}. This implementation needs every member."
-    )
+    let state = match stall.missing.iter().filter(is_up).count() {
+        0 => format!("{verb} down"),
+        // A client may well be on their side of a partition.
+        _ if stall.missing.iter().any(|node| is_running(view, *node)) => {
+            "the others cannot reach".into()
+        }
+        paused if paused == stall.missing.len() => format!("{verb} paused"),
+        _ => format!("{verb} down or paused"),
+    };
+    format!("{change} waits for {missing}, which {state}. This implementation needs every member.")
 }
 
 /// The transfer that stalls a change, as a clause.

@@ -93,7 +93,11 @@ impl Session {
         if stages.is_empty() {
             return Ok(());
         }
+        let lowers_quorum = matches!(stages[0][..], [Command::Set(_), ..]);
         self.submit_all(stages)?;
+        if let (Preset::Replicas(n), true) = (preset, lowers_quorum) {
+            self.say_briefly(format!("A quorum cannot exceed N, so it is lowered to {n}, too."));
+        }
         if let Preset::Weight(node, _) = preset {
             let name = self.view().name(node);
             self.say_briefly(format!("To change its weight, {name} leaves and joins again."));

@@ -24,7 +24,13 @@ pub(super) fn handoffs(view: &View, survey: &Survey<'_>) -> Vec<Problem> {
         }
     }
     if !owners.is_empty() {
-        let (owners, holders) = (named(view, &owners), named(view, &holders));
+        let (owners, holders) = (distinct(owners), distinct(holders));
+        let holders = match (owners.len(), holders.len()) {
+            // Two lists of names would read as pairs.
+            (2.., count @ 2..) => format!("{count} fallbacks"),
+            _ => named(view, &holders),
+        };
+        let owners = named(view, &owners);
         let headline = match survey.hints.len() {
             1 => format!("A hint for {owners} waits on {holders}."),
             count => format!("{count} hints for {owners} wait on {holders}."),

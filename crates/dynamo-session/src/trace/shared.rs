@@ -242,7 +242,7 @@ impl SharedRun {
     }
 
     /// The text below the stage. Unless an author has written one, All keys and Gossip describe
-    /// their state.
+    /// their state. If that has no news for a request, Gossip gives its result instead.
     pub fn caption_in(
         &self,
         mode: Mode,
@@ -266,6 +266,12 @@ impl SharedRun {
         if !is_request && !is_result && !caption.as_ref().is_some_and(|it| it.is_narrated) {
             self.with_overview(mode, view, pick, viewer, &mut |overview| {
                 let Some(overview) = overview else { return };
+                if let Overview::Gossip(rumour) = overview
+                    && rumour.is_settled()
+                    && self.has_request_since(viewer.entered, view)
+                {
+                    return;
+                }
                 let routing = workload
                     .as_ref()
                     .and_then(|load| one_sided(&self.get().script().setup, view, load));
@@ -273,6 +279,14 @@ impl SharedRun {
             });
         }
         text.or(caption.map(|it| it.text))
+    }
+
+    /// Whether the last command of a view is a single request, and was given since a moment.
+    fn has_request_since(&self, since: Moment, view: &View) -> bool {
+        let (chronicle, events) = (&self.index.chronicle, self.events_at(view.moment));
+        let run = self.get();
+        let given = chronicle.last_command(events).and_then(|id| run.trace().get(id));
+        chronicle.requested(events).is_some() && given.is_some_and(|record| record.moment >= since)
     }
 
     /// The record whose caption describes the motion at a moment.

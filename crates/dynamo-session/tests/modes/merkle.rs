@@ -97,7 +97,7 @@ fn a_wipe_is_found_from_any_key_and_everything_is_copied() {
     assert!(!shown(&wiped, Scope::Key).0.differs(), "a lesson keeps to its key");
     let repaired = steps(&wiped, &[Compare]);
     let (search, headline) = shown(&repaired, Scope::Cluster);
-    assert_eq!(headline, format!("All {} keys had to be copied", search.stale.len()));
+    assert_eq!(headline, format!("This search had to copy all {} keys", search.stale.len()));
     assert!(search.exchange.unwrap().bytes() > search.bytes);
     let restored = view(&repaired).nodes[&NodeId(3)].disk.len();
     assert!(driver::caption(&repaired).ends_with(&format!(": {restored} keys repaired in all.")));
@@ -204,7 +204,7 @@ fn only_what_reaches_a_disk_is_shown_as_repaired() {
     );
     for (session, start, absent) in [
         (steps(&full, &[Compare]), "Not repaired: n3’s disk is full", ". repaired"),
-        (overlapping, "All ", "equal"),
+        (overlapping, "This search had to copy all ", "equal"),
     ] {
         let (sight, (search, _)) =
             (Sight::of(&session, session.playhead()), shown(&session, Scope::Cluster));

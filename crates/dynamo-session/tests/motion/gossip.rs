@@ -4,13 +4,14 @@ use dynamo_core::NodeId;
 use dynamo_scene::{Pick, gossip};
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
+use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Action, Clock, Input, Select, Session};
 use itertools::Itertools;
 
 use super::modes::{EARLIER, Viewing, watch_twice};
 use super::{PUT, assert_dial, sizes, unwatched};
 use crate::integration::driver::recording::{Recording, TICK, shapes};
-use crate::integration::driver::{caption, cluster, command, view};
+use crate::integration::driver::{after, caption, cluster, command, view};
 
 const ADD_NODE: Action = Action::InTurn(Input::Preset(Preset::AddNode));
 const ANY_ACTION: [usize; 2] = [15_000, 6_000];
@@ -155,4 +156,20 @@ fn another_mode_takes_over_in_the_middle_and_has_seen_nothing() {
     let [after_gossip, fresh] = [unseen.reduce(Select::Mode(Mode::Key)), unwatched(&[])]
         .map(|before| Recording::of(&before, command(PUT)).millis());
     assert_eq!(after_gossip, fresh);
+}
+
+#[test]
+fn a_request_that_brings_no_news_shows_its_result() {
+    for earlier in [&[][..], &["join n6"]] {
+        let entered = unwatched(earlier).reduce(Select::Topic(Topic::Gossip));
+        assert!(!caption(&entered).contains("Put"), "{}", caption(&entered));
+        let read = after(&entered, command("c1 get basket"));
+        assert!(caption(&read).starts_with("c1 gets A"), "{}", caption(&read));
+    }
+}
+
+#[test]
+fn a_departure_is_told_to_end() {
+    let left = after(&gossip_after(&[]), Action::in_turn(Preset::RemoveNode(NodeId(5))));
+    assert!(caption(&left).ends_with(" n5 has left."), "{}", caption(&left));
 }

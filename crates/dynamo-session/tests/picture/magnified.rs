@@ -281,3 +281,23 @@ fn a_dot_at_the_start_of_an_arrow_is_named() {
     let forwarded = after_all(&start, &["c1 put basket ab via n20"]);
     assert!(text(&draw(&sight(&forwarded), LAPTOP), "tag.node.n20.word").starts_with("n20"));
 }
+
+#[test]
+fn percentages_come_with_their_meaning() {
+    let note = |lines: &[&str]| {
+        let picture = draw(&sight(&after_all(&Session::default(), lines)), WIDE);
+        text(&picture, "shares.note").to_string()
+    };
+    assert_eq!(note(&["c1 put quiz a"]), "");
+    assert_eq!(note(&["c1 put quiz a", "join n6"]), "% = share of the ring");
+}
+
+#[test]
+fn a_dot_that_coordinates_is_named_although_its_arrows_leave_no_room_for_a_tag() {
+    let split = ["c1 put cat a", "partition n4 n5 n6 n7 n8 c1 from n1 n2 n3 c2", "c1 delete cat"];
+    let healed = ["c2 put cat calico", "heal", "c2 get cat via n3"];
+    let session = after_all(&with_setup("textbook nodes=8"), &[split, healed].concat());
+    let picture = draw(&sight(&session), PHONE);
+    let words = [text(&picture, "coordinator"), text(&picture, "coordinator.word")].concat();
+    assert!(words.starts_with("n3 coord"), "{words}");
+}

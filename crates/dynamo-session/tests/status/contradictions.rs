@@ -127,6 +127,10 @@ fn a_repair_finishes_waits_or_fails() {
         end(&["fill n3", "repair n3"]),
         "The repair on n3 failed, because its disk was full."
     );
+    assert_eq!(
+        caption(&after_all(&wiped, &["crash n2", "repair n3"])),
+        "The repair on n3 fixed 1 key, but failed at n2, which is down."
+    );
 
     let down = "setup textbook / put cart milk / wipe n3 / repair n2 / wait 10s / restart n3";
     assert_eq!(
@@ -159,4 +163,17 @@ fn captions_tell_what_explain_tells() {
         let caption = caption_at(&format!("setup textbook {lines}"), mode, seconds);
         assert!(caption.contains(text), "{lines}: {caption}");
     }
+}
+
+#[test]
+fn a_quorum_that_is_lowered_with_n_says_so() {
+    let notice = |n| clicked(&[PUT]).reduce(Action::in_turn(Preset::Replicas(n))).notice;
+    assert_eq!(notice(1).unwrap().text, "A quorum cannot exceed N, so it is lowered to 1, too.");
+    assert!(notice(2).is_none());
+}
+
+#[test]
+fn several_hints_are_not_paired_with_the_wrong_fallbacks() {
+    let text = summary(&clicked(&["crash n2", "crash n3", PUT]));
+    assert!(text.contains("2 hints for n2 and n3 wait on 2 fallbacks."), "{text}");
 }

@@ -224,7 +224,7 @@ texts! {
     finished(node) = "{node}'s last log append reached the disk despite the crash.";
     wiped(node, slots) = "{node}'s disk is wiped ({slots} lost). The node keeps its ID.";
     rotten(node) = "A sector of {node}'s disk is corrupted. This goes undetected until it is read.";
-    restored(node, slots) = "{node}'s disk is restored from a backup ({slots} affected).";
+    restored(node, slots) = "{node} is stopped to restore its disk from a backup ({slots} affected).";
     outdated(node) = "{node}'s disk silently lost a write: the node will serve stale data.";
 }
 

@@ -55,7 +55,7 @@ pub fn CreateConflict() -> Html {
         html! {
             <Dialog id="conflict" title={say::controls::CONFLICT} {on_close}>
                 <form class="form" {onsubmit}>
-                    <p>{ "Two clients read the key’s present value and change it at the same time. Edit what each of them puts." }</p>
+                    <p>{ "Two clients write the key at the same time, and neither sees the other’s value. Edit what each of them puts." }</p>
                     <div class="conflict-sides">{ for fields }</div>
                     if texts[0] == texts[1] {
                         <p class="hint" role="status">{ "Both put the same value. Change one, or the siblings will look alike." }</p>

@@ -48,7 +48,7 @@ pub(in crate::stage) fn footer(
             match context {
                 ContextChoice::Forged => ("sent", &["forged context", "forged"], chips),
                 _ if chips.is_empty() => ("sent", &["with no context", "no context"], chips),
-                _ => ("sent", &["with context", "context", "ctx"], chips),
+                _ => ("sent", &["with context", "with ctx", "context", "ctx"], chips),
             }
         }
         _ => ("held", &["context", "ctx"], held(scene, client).filter(|it| !it.is_empty())?),

@@ -325,6 +325,10 @@ impl Tile {
         !self.notes.is_empty()
     }
 
+    pub fn shows_share(&self) -> bool {
+        self.roles().iter().any(|(role, text, _)| role.name == "subtitle" && text.ends_with('%'))
+    }
+
     pub fn shows_role(&self) -> bool {
         self.roles().iter().any(|it| it.0.name == "role")
     }
