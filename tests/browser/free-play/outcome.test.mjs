@@ -51,7 +51,7 @@ journey("with the mouse: a write survives, a hint comes home, a conflict is merg
   await play.click();
   await page.waitForFunction(() => dynamo.trace().some(({ event }) => event.Noted?.fact.HintForgotten), null, { ...LONG, polling: 100 });
   await pause.click();
-  await answer(page).getByText(/Acknowledged by n1 and n2, later by n4\./).waitFor();
+  await answer(page).getByText(/Acknowledged by n1 and n2, later by n4 \(fallback\)\./).waitFor();
   assert.deepEqual([...(await replicas(page, "basket")).keys()].sort(), ["n1 own", "n2 own", "n3 own"]);
 
   // Two clients write without having read anything, so all three values stand side by side.
