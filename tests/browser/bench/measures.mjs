@@ -166,7 +166,7 @@ export const risks = (build) => inTab(build, IDLE, async ({ page, throttle }) =>
     const side = () => document.querySelector(".tool").textContent;
     // A closed tool stays in the page, hidden.
     const isOpen = () => document.querySelector(".tool:not([hidden]) .risks") !== null;
-    const open = () => [...document.querySelectorAll(".desk button")].find((it) => it.textContent.includes("What can go wrong?")).click();
+    const open = () => [...document.querySelectorAll(".desk button")].find((it) => /What can go wrong\?|Reads can be stale/.test(it.textContent)).click();
     const close = () => document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "Escape", bubbles: true }));
     const choose = () => {
       r.value = String(Number(r.value) % 3 + 1);
