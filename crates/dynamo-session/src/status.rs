@@ -17,6 +17,7 @@ use dynamo_sim::{Command, View};
 use crate::sort::InOrder;
 use crate::trace::cluster::is_running;
 use crate::trace::shared::SharedRun;
+use crate::words::quoted;
 pub use dynamo_scene::condition::has_departed;
 use survey::Survey;
 
@@ -206,9 +207,4 @@ fn distinct(nodes: Vec<NodeId>) -> Vec<NodeId> {
     let mut nodes = dynamo_core::collections::sorted(nodes);
     nodes.dedup();
     nodes
-}
-
-/// A key in a sentence.
-fn quoted(key: &Key) -> String {
-    format!("“{}”", dynamo_scene::words::shortened(key.as_str(), 20))
 }

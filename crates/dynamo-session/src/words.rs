@@ -63,6 +63,11 @@ pub fn capital(text: &str) -> String {
     first + letters.as_str()
 }
 
+/// A key in a sentence.
+pub(crate) fn quoted(key: &dynamo_core::Key) -> String {
+    format!("“{}”", dynamo_scene::words::shortened(key.as_str(), 20))
+}
+
 /// A value or key, shortened if it is too long for a row.
 pub fn text(text: &str) -> String {
     const MOST: usize = 120;

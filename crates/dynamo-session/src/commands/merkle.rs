@@ -19,6 +19,7 @@ use crate::commands::offers;
 use crate::commands::presets::Preset;
 use crate::trace::cluster::{are_connected, is_running};
 use crate::trace::shared::SharedRun;
+use crate::words::quoted;
 
 /// Enough keys for trees with an inner level, and few enough for the run to fit a link.
 const KEYS: usize = 300;
@@ -85,6 +86,8 @@ pub struct Experiment<'a> {
     keys: usize,
     /// Where a write would be missed.
     pub target: Option<Pair>,
+    /// Why that is not in the focused key.
+    drawback: Option<&'static str>,
     /// Replicas that differ, apart from writes in flight.
     pub difference: Option<Pair>,
 }
@@ -96,12 +99,14 @@ impl<'a> Experiment<'a> {
         let differences = spokes.iter().filter_map(|spoke| difference(view, spoke));
         let difference = differences
             .max_by_key(|pair| (are_connected(view, pair.behind, pair.ahead), pair.key == *focus));
+        let (target, drawback) = target(view, spokes, focus);
         Experiment {
             run,
             view,
             focus: focus.clone(),
             keys: spokes.len(),
-            target: target(view, spokes, focus),
+            target,
+            drawback,
             difference,
         }
     }
@@ -133,6 +138,12 @@ impl<'a> Experiment<'a> {
             MerkleStep::Compare => self.comparison().err(),
             MerkleStep::Periodic => None,
         }
+    }
+
+    /// Says why the target is another key than the focused one, if it is.
+    pub(crate) fn change_of_key(&self) -> Option<String> {
+        let [other, own] = [&self.target.as_ref()?.key, &self.focus].map(quoted);
+        Some(format!("This uses {other}, because {own} {}.", self.drawback?))
     }
 
     pub(crate) fn missing_keys(&self) -> Result<u16, String> {
@@ -243,26 +254,31 @@ fn is_protected(spoke: &Spoke) -> bool {
     spoke.has_siblings || spoke.is_deleted
 }
 
-/// The focused key. If its tree has no inner level after Add keys, a key of the largest tree.
-fn target(view: &View, spokes: &[Spoke], focus: &Key) -> Option<Pair> {
+/// The focused key, or else a key of the largest tree and the drawback of the focused one.
+fn target(view: &View, spokes: &[Spoke], focus: &Key) -> (Option<Pair>, Option<&'static str>) {
     let mut sizes: Map<Partition, usize> = Map::new();
     for spoke in spokes {
         *sizes.entry(view.ring.partition_of(spoke.position)).or_default() += 1;
     }
     let size = |position| sizes.get(&view.ring.partition_of(position)).copied().unwrap_or(0);
     let own = connected_pair(view, focus);
-    let is_suitable = own.is_some()
-        && !spokes.iter().any(|spoke| spoke.key == *focus && is_protected(spoke))
-        && (spokes.len() < KEYS
-            || size(view.ring.position(focus)) > FAN_OUT
-            || sizes.values().all(|keys| *keys <= FAN_OUT));
-    if is_suitable {
-        return own;
-    }
+    let has_shallow_tree = spokes.len() >= KEYS
+        && size(view.ring.position(focus)) <= FAN_OUT
+        && sizes.values().any(|keys| *keys > FAN_OUT);
+    let drawback = match spokes.iter().find(|spoke| spoke.key == *focus) {
+        _ if own.is_none() => "lacks two reachable replicas",
+        Some(spoke) if spoke.has_siblings => "has siblings",
+        Some(spoke) if spoke.is_deleted => "is deleted",
+        _ if has_shallow_tree => "is in a range with few keys",
+        _ => return (own, None),
+    };
     let others = spokes.iter().filter(|spoke| !is_protected(spoke));
     let pairs =
         others.filter_map(|spoke| Some((size(spoke.position), connected_pair(view, &spoke.key)?)));
-    pairs.max_by_key(|(size, _)| *size).map(|(_, pair)| pair).or(own)
+    match pairs.max_by_key(|(size, _)| *size) {
+        Some((_, pair)) if pair.key != *focus => (Some(pair), Some(drawback)),
+        _ => (own, None),
+    }
 }
 
 /// A coordinator for a key, and the last replica that it reaches.

@@ -30,6 +30,7 @@ impl Session {
         let Some(key) = self.preset_key() else { return Ok(()) };
         let (run, view) = (self.document.run.clone(), self.view());
         let experiment = Experiment::of(&run, &view, &key);
+        let change_of_key = experiment.change_of_key();
         let (commands, pair) = match step {
             MerkleStep::OneToken => return self.submit_preset(Preset::Tokens(1)),
             MerkleStep::AddKeys => return self.add_keys(experiment.missing_keys()?, Some(key)),
@@ -47,6 +48,9 @@ impl Session {
             MerkleStep::MissWrite => self.play_past_suspicion(),
             MerkleStep::Periodic => self.play_to_repair(&pair),
             _ => {}
+        }
+        if let (MerkleStep::MissWrite | MerkleStep::Wipe, Some(text)) = (step, change_of_key) {
+            self.say_briefly(text);
         }
         self.selection_mut().lend_focus(key, pair.key);
         Ok(())

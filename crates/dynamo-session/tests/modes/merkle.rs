@@ -225,3 +225,19 @@ fn on_a_large_cluster_the_compared_pair_is_the_one_that_was_shown() {
         assert_eq!((asked.nodes, asked.key), (answered.nodes, answered.key));
     }
 }
+
+#[test]
+fn a_change_to_another_key_is_told_once_with_its_reason() {
+    for (lines, reason) in [
+        (&["c1 put basket a"][..], None),
+        (&["c1 put basket a", "c2 put basket b"], Some("has siblings")),
+        (&["c1 put basket a", "c1 delete basket"], Some("is deleted")),
+    ] {
+        let press = |session: &Session| session.reduce(Action::InTurn(Input::Merkle(MissWrite)));
+        let first = press(&steps(&played(lines, Topic::Merkle), &[AddKeys]));
+        let key = first.selection.focus.as_ref().unwrap().as_str();
+        let expected = reason.map(|why| format!("This uses “{key}”, because “basket” {why}."));
+        assert_eq!(first.notice.as_ref().map(|notice| notice.text.clone()), expected);
+        assert!(press(&first.at_result()).notice.is_none());
+    }
+}
