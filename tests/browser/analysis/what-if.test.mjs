@@ -96,3 +96,30 @@ journey("a comparison under traffic has an exit", { hash: "#open=sloppy-against-
   await button(page, "Stop comparing").click();
   await expect(page.locator(".twin-rings")).toHaveCount(0);
 });
+
+async function compareTraffic(page) {
+  await perform(page, "Partition");
+  await page.getByRole("switch", { name: "Traffic" }).click();
+  await page.getByLabel("Same run with…").selectOption("strict quorum");
+}
+
+journey("a phone, which compares traffic in its chart, has that exit too", { ...PHONE, frame: 130 }, async ({ page }) => {
+  await compareTraffic(page);
+  await expect(button(page, "Stop comparing")).toBeInViewport({ ratio: 1 });
+  await button(page, "Stop comparing").tap();
+  await expect(page.getByLabel("Same run with…")).toHaveValue("");
+});
+
+journey("while traffic plays, the rings have the counts of the totals", { ...FREE, frame: 130 }, async ({ page }) => {
+  await compareTraffic(page);
+  await expect(page.locator(".totals-table .is-failed small")).toHaveCount(1);
+  await expect(page.locator(".ring-summary")).not.toHaveAccessibleName(/No key is stored/);
+  for (let frame = 0; frame < 10; frame++) {
+    const [rings, totals] = await page.evaluate(async () => {
+      await new Promise(requestAnimationFrame);
+      const counts = (selector) => [...document.querySelectorAll(selector)].map((cell) => cell.textContent.match(/\d+/)[0]);
+      return [".twin-count.is-failed.is-bad b", ".totals-table .is-failed small"].map(counts);
+    });
+    assert.deepEqual(rings, totals);
+  }
+});

@@ -8,7 +8,7 @@ use dynamo_scene::Pick;
 use dynamo_session::document::activity::Activity;
 use dynamo_session::selection::Mode;
 use dynamo_session::selection::topic::Topic;
-use dynamo_session::session::{Action, Select, Session};
+use dynamo_session::session::{Action, Branching, Select, Session};
 use dynamo_session::shown::{Shown, trees};
 use dynamo_session::trace::cluster::is_changing;
 use dynamo_sim::Command;
@@ -67,13 +67,14 @@ pub fn RingArea(props: &RingProps) -> Html {
     let RingProps { session, shown, .. } = props;
     let is_still = use_media(REDUCED_MOTION);
     let is_paced = !is_still && session.is_fast() && shown.mode == Mode::Keys;
-    // During playback it follows the steps, not the frames.
+    // During playback it follows the steps and the totals of traffic, not the frames.
     let (player, steps) = (&session.player, &shown.run.index().steps);
     let state = (is_still || !player.is_playing()).then(|| shown.clone());
     let study = session.document.study().filter(|_| session.document.is_lesson());
     let step = study.and_then(|it| it.lesson.steps.get(it.step));
     let is_exercise = step.is_some_and(|it| matches!(it.act, Act::Goal(_)));
-    let state = (state, shown.mode, steps.over(player.playhead()), is_exercise);
+    let counted_until = shown.report.as_ref().map(|report| report.until());
+    let state = (state, shown.mode, steps.over(player.playhead()), counted_until, is_exercise);
     let entrance = use_memo(state, |_| {
         html! {
             <>
@@ -90,6 +91,13 @@ pub fn RingArea(props: &RingProps) -> Html {
             html! { <p class="aside" data-say="text">{ button }</p> }
         },
     );
+    // A small window compares in the chart alone, so the exit does not belong to the second ring.
+    let can_stop =
+        session.document.comparison.is_some() && props.is_editable && !presentation::is_on();
+    let exit = can_stop.then(|| {
+        let stop = dispatch.callback::<MouseEvent>(Branching::Part);
+        html! { <p class="aside twin-exit">{ tag::button("link", say::compare::PART, stop) }</p> }
+    });
     let class = classes!(
         "stage-room",
         session.selection.cutting.then_some("is-cutting"),
@@ -103,7 +111,7 @@ pub fn RingArea(props: &RingProps) -> Html {
             <Captions shown={shown.clone()} held={session.caption()} playing={session.player.is_playing()} {is_paced}
                 fixed={player.fixed_caption().map(String::from).or_else(|| trees::caption(session, shown))} advice={session.advice()} />
             { props.corner.clone() }
-            <div class="stage-notes"><Notes shown={shown.clone()} />{ props.notes.clone() }{ race }</div>
+            <div class="stage-notes"><Notes shown={shown.clone()} />{ props.notes.clone() }{ exit.or(race) }</div>
         </section>
     }
 }
@@ -127,8 +135,7 @@ fn Ring(props: &RingProps) -> Html {
         (edit.reform(Action::on_ring), edit.reform(|is_on| Select::Cutting(is_on).into()));
     let cutting = session.selection.cutting;
     if let Some(beside) = shown.comparison.clone() {
-        let can_stop = props.is_editable && !presentation::is_on();
-        return html! { <Rings shown={shown.clone()} {beside} {can_stop} {cutting} {on_cutting} {on_pick} {on_command} /> };
+        return html! { <Rings shown={shown.clone()} {beside} {cutting} {on_cutting} {on_pick} {on_command} /> };
     }
     let is_free_play = props.is_editable
         && session.has_status()

@@ -16,7 +16,6 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
-use crate::kit::tag;
 use crate::stage::{Sight, Stage};
 use crate::state::store::use_dispatch;
 
@@ -27,8 +26,6 @@ pub struct RingsProps {
     pub shown: Shown,
     /// The second run.
     pub beside: Rc<Beside>,
-    /// Whether the user may end the comparison.
-    pub can_stop: bool,
     /// Whether a press marks nodes and clients to cut off.
     pub cutting: bool,
     /// Called when marking begins or ends.
@@ -42,11 +39,14 @@ pub struct RingsProps {
 /// Both rings.
 #[component]
 pub fn Rings(props: &RingsProps) -> Html {
-    let RingsProps { shown, beside, cutting, on_cutting, on_pick, on_command, .. } = props;
+    let RingsProps { shown, beside, cutting, on_cutting, on_pick, on_command } = props;
     let dispatch = use_dispatch();
     let session = dispatch.session();
     let is_variant = beside.is_variant;
     let is_animated = !use_media(REDUCED_MOTION) && is_variant && session.player.is_playing();
+    // During playback the totals advance in steps, and these counts have to agree with them.
+    let now = shown.view.moment.time;
+    let counted_until = shown.report.as_ref().map_or(now, |report| report.until().min(now));
     let side = |(index, side): (usize, Side)| {
         let Side { name, view, is_shown } = side;
         let name = session.document.variant_names().map_or(name, |names| names[index].clone());
@@ -90,7 +90,7 @@ pub fn Rings(props: &RingsProps) -> Html {
         html! {
             <div key={index} class={classes!("twin-side", is_shown.then_some("is-shown"))}>
                 if is_variant {
-                    { score(&name, counts(run, shown.view.moment.time)) }
+                    { score(&name, counts(run, counted_until)) }
                 } else {
                     <button type="button" class="twin-name" aria-pressed={is_shown.to_string()} title={name.clone()} {onclick}>
                         { name.clone() }
@@ -107,9 +107,6 @@ pub fn Rings(props: &RingsProps) -> Html {
     html! {
         <div class={classes!("twin-rings", is_variant.then_some("is-variant"))} role="group" aria-label={label}>
             { for sides(shown, beside).into_iter().enumerate().map(side) }
-            if props.can_stop {
-                { tag::button("button is-small twin-exit", say::compare::PART, dispatch.callback::<MouseEvent>(Branching::Part)) }
-            }
         </div>
     }
 }
