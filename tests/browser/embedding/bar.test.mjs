@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { button, more, text } from "../helpers/page.mjs";
+import { button, chooseClient, more, text } from "../helpers/page.mjs";
 import { perform } from "../helpers/views.mjs";
 
 const EXPERIMENTS = {
@@ -40,4 +40,24 @@ journey("a host enters and leaves Merkle with `mode`", { hash: "?embed#open=the-
   await expect(page.locator(".trees")).toBeVisible();
   await page.evaluate(() => postMessage({ subject: "dynamo.set", mode: "key" }, "*"));
   await expect(page.locator(".trees")).toHaveCount(0);
+});
+
+journey("no button moves when Merge appears", { hash: "?embed#free" }, async ({ page }) => {
+  const places = async () => {
+    const all = [];
+    for (const width of [580, 700, 900]) {
+      await page.setViewportSize({ width, height: 480 });
+      await expect(button(page.locator(".action-row"), "Create a conflict")).toHaveCount(width === 900 ? 1 : 0);
+      await expect(button(page, "More")).toBeInViewport({ ratio: 1 });
+      all.push(Math.round((await button(page, "Get").boundingBox()).x));
+    }
+    return all;
+  };
+  await perform(page, "Put");
+  await chooseClient(page, "c2");
+  await perform(page, "Put");
+  const before = await places();
+  await perform(page, "Get");
+  await expect(button(page, "Merge siblings")).toBeVisible();
+  assert.deepEqual(await places(), before);
 });
