@@ -99,7 +99,7 @@ impl ClusterProps {
 fn Controls(Groups { settings, offer, breaking, part }: &Groups) -> Html {
     let dispatch = use_dispatch();
     use_effect_with(offer.clone(), |offer| {
-        if let Some(element) = offer.as_ref().and_then(|_| find(".group > .what-if")) {
+        if let Some(element) = offer.as_ref().and_then(|_| find(".group > .replay-offer")) {
             reveal_end(&element);
         }
     });

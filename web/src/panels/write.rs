@@ -212,7 +212,7 @@ pub fn Write(props: &WriteProps) -> Html {
     match is_wide.then(|| session.replay_offer(&turn.view)).flatten() {
         Some(what_if) if can_merge || props.can_fold => change = replay::offer(&what_if, &dispatch),
         Some(what_if) => {
-            change = html! { <p class="what-if">{ &what_if.statement }</p> };
+            change = html! { <p class="replay-offer">{ &what_if.statement }</p> };
             footer = Some(replay::button(&what_if, &dispatch));
         }
         None => {}
