@@ -36,6 +36,7 @@ use std::rc::Rc;
 
 use dynamo_sim::{EventId, Moment, View};
 
+use crate::commands::forms::PutOptions;
 use crate::course::gradebook::Gradebook;
 use crate::document::history::Trail;
 use crate::document::player::{Habits, Player, Speed};
@@ -85,6 +86,7 @@ struct User {
     grades: Gradebook,
     answered: Rc<Vec<answers::Answered>>,
     habits: Habits,
+    put_options: PutOptions,
     /// Whether they have been told how to interrupt an action.
     has_had_advice: bool,
     /// How many runs have been opened, and how many notices shown.

@@ -18,7 +18,7 @@ use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::Command;
 use dynamo_sim::trace::Ended;
 use dynamo_words as say;
-use options::{Options, node_labels};
+use options::{Options, node_labels, use_for_merge};
 use request::{Request, RequestProps};
 use target::Known;
 use value::use_value;
@@ -129,6 +129,7 @@ pub fn Write(props: &WriteProps) -> Html {
         run.is_same_run(&shown.run) && *of == *client && asked.key == form.key
     });
     let n = turn.view.quorum().n();
+    use_for_merge(form.put_options(n));
     let ask = use_callback(
         (
             *client,

@@ -48,7 +48,21 @@ pub enum Verb {
     Delete,
 }
 
+/// What the user has chosen for puts under "More options".
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct PutOptions {
+    /// The node that receives them.
+    pub via: Option<NodeId>,
+    /// Their own W.
+    pub needed: Option<u8>,
+}
+
 impl OperationForm {
+    /// Its valid options for a put to `n` replicas.
+    pub fn put_options(&self, n: u8) -> PutOptions {
+        PutOptions { via: node(&self.via), needed: quorum_number("W", &self.w, n).ok().flatten() }
+    }
+
     /// The command, or the errors in the fields.
     pub fn command(
         &self,

@@ -100,7 +100,7 @@ impl Action {
     pub(super) fn interrupts(&self) -> Interrupts {
         use Action::*;
         match self {
-            Clock(_) | Quiet(_) => Interrupts::Nothing,
+            Clock(_) | Quiet(_) | Merge(super::Merge::Options(_)) => Interrupts::Nothing,
             Select(_) | Say(_) | Fail(_) | Restore(..) | ForgetResults => Interrupts::Search,
             // These interrupt playback themselves, once they have seen whether the picture moves.
             Now(_) | InTurn(_) | Playback(_) | Touring(_) => Interrupts::Search,

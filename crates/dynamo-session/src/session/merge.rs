@@ -2,11 +2,12 @@
 
 use std::rc::Rc;
 
-use dynamo_core::{Key, RequestId, Value};
+use dynamo_core::{ClientId, Key, RequestId, Value};
 use dynamo_sim::script::OperationCommand;
-use dynamo_sim::{Moment, View};
+use dynamo_sim::{Command, Moment, View};
 
 use super::{Input, Session};
+use crate::commands::forms::PutOptions;
 use crate::commands::presets;
 use crate::merge::{Draft, Merging, put, reading};
 use crate::selection::topic::Topic;
@@ -22,6 +23,8 @@ pub enum Merge {
     Open(RequestId),
     /// Replaces the choices.
     Choose(Rc<Draft>),
+    /// Takes the options of the request form for the put.
+    Options(PutOptions),
     /// Puts the merged value. The choices are kept, in case the user goes back.
     Put,
     /// Closes the table and keeps the choices.
@@ -48,9 +51,11 @@ impl Session {
                 self.open_merge(read);
             }
             Merge::Choose(draft) => self.selection_mut().choose(draft),
+            Merge::Options(options) => self.user.put_options = options,
             Merge::Put => {
                 let Some(it) = self.selection_mut().merging.take() else { return Ok(()) };
-                self.give(put(it.read.client, &it.key, it.comparison().value(&it.draft)?).into())?;
+                let value = it.comparison().value(&it.draft)?;
+                self.give(self.merge_put(it.read.client, &it.key, value).into())?;
             }
             Merge::Close => self.selection_mut().merging = None,
             Merge::Cancel => {
@@ -59,6 +64,21 @@ impl Session {
             }
         }
         Ok(())
+    }
+
+    /// The put of a merged value, with the options of the request form.
+    pub fn merge_put(&self, client: ClientId, key: &Key, value: Option<Value>) -> Command {
+        let (mut command, PutOptions { via, needed }) =
+            (put(client, key, value), self.put_options());
+        if let Command::Operation(request) = &mut command {
+            (request.via, request.needed) = (via, needed);
+        }
+        command
+    }
+
+    /// The options of the request form, while there is one.
+    pub fn put_options(&self) -> PutOptions {
+        self.user.put_options
     }
 
     fn begin_merge(&mut self, get: OperationCommand) -> Result<(), String> {

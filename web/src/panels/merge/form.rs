@@ -70,9 +70,10 @@ pub fn MergeTable(MergeTableProps { shown, merging, brief }: &MergeTableProps) -
     let session = dispatch.session();
     // While time passes, nobody knows when the put will be sent.
     let paused_at = (!session.player.is_playing()).then_some(session.playhead());
-    let outlook = use_memo((shown.run.clone(), paused_at, read.client), |_| {
-        paused_at.and_then(|_| Outlook::of(&session, read.client, key, &puts))
-    });
+    let outlook =
+        use_memo((shown.run.clone(), paused_at, read.client, session.put_options()), |_| {
+            paused_at.and_then(|_| Outlook::of(&session, read.client, key, &puts))
+        });
     let outlook = (*outlook).as_ref();
     let (width, height) = use_size(&node);
     // A small embed scrolls as a whole, and the button that opened the merge was at its end.

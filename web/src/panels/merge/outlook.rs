@@ -3,7 +3,6 @@
 use dynamo_core::{ClientId, Key, RequestId, Value};
 use dynamo_scene::history::{History, Version};
 use dynamo_scene::replicas::Notation;
-use dynamo_session::merge::put;
 use dynamo_session::session::{Action, Session};
 use dynamo_sim::{Trace, View};
 
@@ -29,7 +28,7 @@ impl Outlook {
         key: &Key,
         siblings: &[RequestId],
     ) -> Option<Outlook> {
-        let next = session.reduce(Action::now(put(client, key, Value::new("").ok())));
+        let next = session.reduce(Action::now(session.merge_put(client, key, Value::new("").ok())));
         let end = next.player.stop()?.end;
         let run = next.document.run.get();
         let view = run.view_at(end);
@@ -120,7 +119,8 @@ mod tests {
             assert!(outlook.replaces_all && siblings.len() == 2, "seed {seed}");
 
             let value = Value::new("tea, eggs").ok().filter(|_| seed % 5 != 0);
-            let merged = session.reduce(Action::now(put(CLIENT, &key(), value.clone())));
+            let merged =
+                session.reduce(Action::now(session.merge_put(CLIENT, &key(), value.clone())));
             let merged = merged.paused_at(Moment::at(Time(1_500_000)));
             let run = merged.document.run.get();
             let view = run.view_at(merged.playhead());

@@ -1,18 +1,36 @@
 //! The rarer fields of a request, under "More options".
 
 use dynamo_core::{NodeId, Quorum};
-use dynamo_session::commands::forms::{OperationErrors, OperationForm};
+use dynamo_session::commands::forms::{OperationErrors, OperationForm, PutOptions};
+use dynamo_session::session::{Action, Merge};
 use dynamo_sim::View;
 use dynamo_words as say;
 
 use super::{FormState, change};
 use crate::kit::fields::{Field, on_choose, on_type};
 use crate::kit::prelude::*;
+use crate::state::store::use_dispatch;
 
 /// Each node with its name in the list.
 pub fn node_labels(view: &View) -> Vec<(NodeId, String)> {
     let label = |name, is_up| if is_up { name } else { say::client::is_down(name) };
     view.nodes.iter().map(|(id, node)| (*id, label(view.name(*id), node.is_up()))).collect()
+}
+
+/// Lets the put of a merge use these options for as long as their form exists.
+#[hook]
+pub fn use_for_merge(options: PutOptions) {
+    let dispatch = use_dispatch();
+    let tell = move |options| {
+        if dispatch.session().put_options() != options {
+            dispatch.dispatch(Action::Merge(Merge::Options(options)));
+        }
+    };
+    use_effect_with(options, {
+        let tell = tell.clone();
+        move |options| tell(*options)
+    });
+    use_effect_with((), move |()| move || tell(PutOptions::default()));
 }
 
 /// The props of [`Options`].
