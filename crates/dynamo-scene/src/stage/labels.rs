@@ -186,7 +186,9 @@ pub(super) fn paint(scene: &Scene<'_>, tiles: &[Tile], room: &mut Room<'_>, item
         );
     }
     let has_stripes = plan.form == Form::Virtual && plan.detail.has_values();
-    if has_stripes || tiles.iter().any(Tile::shows_share) {
+    // On a ring with a scale, a node with one token has its position as its subtitle.
+    let has_shares = plan.form == Form::Virtual || scene.view.ring.scale().is_none();
+    if has_stripes || has_shares && tiles.iter().any(Tile::shows_subtitle) {
         let text = "% = share of the ring";
         let area = room.take_clear(edges(plan, Font::Plain.size(text)));
         put("shares.note".into(), Font::Plain, text.into(), area);

@@ -325,8 +325,8 @@ impl Tile {
         !self.notes.is_empty()
     }
 
-    pub fn shows_share(&self) -> bool {
-        self.roles().iter().any(|(role, text, _)| role.name == "subtitle" && text.ends_with('%'))
+    pub fn shows_subtitle(&self) -> bool {
+        self.roles().iter().any(|(role, ..)| role.name == "subtitle")
     }
 
     pub fn shows_role(&self) -> bool {
