@@ -18,7 +18,7 @@ pub(super) fn consequence(outage: &Outage) -> Option<String> {
             format!("For {keys}, an acknowledged write survives only {}.", outage.refuge)
         }
         Risk::Unreachable if outage.is_partition => {
-            format!("{client} cannot reach any replica of {keys}. The data is safe on other nodes.")
+            format!("{client} cannot reach any copy of {keys}. The data is safe on other nodes.")
         }
         Risk::Unreachable => format!(
             "Every copy of {keys} is down. The data is safe on disk, but no read can reach it."
