@@ -207,3 +207,44 @@ fn a_forwarder_that_gives_up_last_has_not_rejected_the_put() {
     assert_says(&text, "n3 also tried to coordinate");
     assert!(!text.contains("rejected"), "{text}");
 }
+
+#[test]
+fn a_join_is_no_cause_just_because_a_partition_names_its_node() {
+    for change in [&["join n6"][..], &["join n6", "join n7"]] {
+        let split = "partition n1 n2 n3 c1 from n4 n5 n6 c2";
+        let stale = [split, "c1 put user:42 b via n2", "c2 get user:42 via n4"];
+        let text = explanation(&clicked(&[change, &stale].concat()), "c2.1");
+        assert_says(&text, "A network partition separates");
+        assert!(!text.contains("addition of"), "{text}");
+    }
+}
+
+#[test]
+fn a_get_says_why_it_waited_with_enough_replies() {
+    let (get, rule) = ("c1 get basket via n4", "An empty fallback counts only once");
+    let session = clicked(&["crash n1", "crash n2", "crash n3", get, get]);
+    assert_says(&explanation(&session, "c1.1"), rule);
+    // The second get suspects the replicas, and waits for none of them.
+    assert!(!explanation(&session, "c1.2").contains(rule));
+}
+
+#[test]
+fn a_fallback_that_rejects_a_put_is_not_called_a_replica() {
+    let down = ["crash n1", "crash n2", "crash n3", "c1 get basket via n4", "set mode=strict"];
+    let session = clicked(&[&down[..], &["c1 put basket a via n4"]].concat());
+    assert_says(&explanation(&session, "c1.2"), "Another node coordinates: n4 rejected it");
+}
+
+#[test]
+fn a_hint_that_a_wipe_has_destroyed_is_said_to_be_lost() {
+    let session = clicked(&["crash n3", "c1 put basket a via n1", "wipe n4"]);
+    let asked = ask(&session, "c1.1");
+    let handoff = steps(&asked).steps.last().unwrap().lines[0].to_string();
+    assert_eq!(handoff, "Lost from the fallback’s disk: n4 → n3");
+}
+
+#[test]
+fn a_strict_request_on_a_sloppy_cluster_is_said_to_differ() {
+    let session = clicked(&["c1 put basket a mode=strict"]);
+    assert_says(&explanation(&session, "c1.1"), "this request was strict, unlike the current");
+}

@@ -11,9 +11,9 @@
 use alloc::vec::Vec;
 
 use dynamo_core::collections::sorted;
-use dynamo_core::{Detector, Duration};
+use dynamo_core::{Detector, Duration, Endpoint, NodeId};
 use dynamo_sim::machine::MachineFault::{Clock, Free, Resume, Slow, Snapshot};
-use dynamo_sim::script::{LinkCommand, MessageFault, Rate, Setting};
+use dynamo_sim::script::{Cut, LinkCommand, MessageFault, Rate, Setting};
 use dynamo_sim::settings::Settings;
 use dynamo_sim::trace::EVENT_WORK;
 use dynamo_sim::{Command, EventId, Moment, Progress, Record, Recorder, Run, Script, Setup, World};
@@ -163,7 +163,44 @@ fn with_only(faults: &mut dyn Iterator<Item = &Fault>, original: &Script) -> Scr
     }
     let mut stays = stays.iter();
     script.lines.retain(|_| stays.next() == Some(&true));
+    omit_absent_nodes(&mut script, original);
     script
+}
+
+/// Takes the nodes whose joins were removed out of partitions and requests. Those would be rejected
+/// otherwise, and so the joins would seem to cause whatever they cause.
+fn omit_absent_nodes(script: &mut Script, original: &Script) {
+    let absent: Vec<NodeId> =
+        joiners(original).filter(|node| joiners(script).all(|kept| kept != *node)).collect();
+    let omit = |group: &mut Vec<Endpoint>| {
+        group.retain(|end| !matches!(end, Endpoint::Node(node) if absent.contains(node)));
+    };
+    for line in &mut script.lines {
+        match &mut line.command {
+            Command::Cut(cut) | Command::Clog(cut) | Command::HealLinks(cut) => match cut {
+                Cut::Groups(groups) => groups.iter_mut().for_each(omit),
+                Cut::OneWay(from, to) => {
+                    omit(from);
+                    omit(to);
+                }
+                Cut::Zones(_) => {}
+            },
+            Command::Operation(request) => {
+                request.via = request.via.filter(|node| !absent.contains(node));
+            }
+            _ => {}
+        }
+    }
+}
+
+/// The nodes that a script adds to those of its setup.
+fn joiners(script: &Script) -> impl Iterator<Item = NodeId> {
+    script.lines.iter().filter_map(|line| match &line.command {
+        Command::Membership { change, .. } => {
+            change.joiner().filter(|node| node.0 > script.setup.nodes)
+        }
+        _ => None,
+    })
 }
 
 /// Whether the result occurs in a run of this script. `None` if the budget runs out.

@@ -387,6 +387,12 @@ impl Fold<'_> {
 }
 
 impl Contact {
+    /// Whether its response, that of an empty fallback, counted only after it had arrived.
+    #[doc(hidden)]
+    pub fn has_counted_late(&self) -> bool {
+        self.counts_from > self.response
+    }
+
     pub(crate) fn is_silent(&self) -> bool {
         self.response.is_none() && !self.has_declined
     }

@@ -181,7 +181,11 @@ impl Writer<'_> {
         let kind = if strictness == Strictness::Local { "Local" } else { "Sloppy" };
         let mut step = self.step(&format!("{kind} quorum: use fallbacks"), rule);
         if strictness == Strictness::Strict {
-            return step.ending(State::Skipped, "Skipped: this quorum is strict");
+            let text = match self.view.settings.strictness {
+                Strictness::Strict => "Skipped: this quorum is strict",
+                _ => "Skipped: this request was strict, unlike the current setting",
+            };
+            return step.ending(State::Skipped, text);
         } else if !self.view.settings.config.hinted_handoff {
             return step.ending(State::Skipped, "Skipped: hinted handoff is off");
         }

@@ -73,6 +73,9 @@ impl Writer<'_> {
         let Some(attempt) = self.account.success() else { return step };
         // The client has its result only in the next step.
         step.record = attempt.end.map(|(end, _)| end);
+        if self.has_waited_beyond_quorum(attempt) {
+            step.say("An empty fallback counts only once all have replied, or at the timeout", &[]);
+        }
         let (Some(write), Some(read)) = (&quorums.write, &quorums.read) else { return step };
         let mut both = read.nodes.clone();
         both.retain(|node| write.nodes.contains(node));
@@ -90,6 +93,16 @@ impl Writer<'_> {
             step.say(template, &[self.nodes(&both, "")]);
         }
         step
+    }
+
+    /// Whether the first R replies did not end the get, because some were of empty fallbacks.
+    fn has_waited_beyond_quorum(&self, attempt: &Attempt) -> bool {
+        let time = |id: Option<EventId>| Some(self.trace.get(id?)?.moment.time);
+        let mut first = attempt.responders();
+        first.truncate(self.account.started.needed.into());
+        let last_reply = first.last().and_then(|contact| contact.response);
+        first.iter().any(|contact| contact.has_counted_late())
+            && time(last_reply) < time(attempt.end.map(|(end, _)| end))
     }
 
     fn compare(&self) -> Step {

@@ -1,6 +1,7 @@
 //! The steps of a put or a delete.
 
 use std::iter::successors;
+use std::ops::Range;
 
 use dynamo_core::{Endpoint, Fact, NodeId, RequestId, Slot, Store, Versioning, Versions};
 use dynamo_sim::account::End;
@@ -13,10 +14,8 @@ use super::{Highlight, Line, State, Step, Writer};
 impl Writer<'_> {
     /// `outages` includes the records in which hints were delivered.
     pub(super) fn put(&self, outages: &[EventId]) -> Vec<Step> {
-        let title = match self.attempt {
-            Some(attempt) if !attempt.contacts.is_empty() && attempt.outsider().is_some() => {
-                "Another node coordinates"
-            }
+        let title = match self.attempt.and_then(|attempt| attempt.outsider()) {
+            Some(node) if !self.primaries.contains(&node) => "Another node coordinates",
             _ => "One of them coordinates",
         };
         let (context, rule) = match self.context() {
@@ -165,7 +164,7 @@ impl Writer<'_> {
         }
         let now = EventId(self.trace.count_until(view.moment) as u32);
         let [from, to] = [birth.record, now].map(|end| outages.partition_point(|id| *id < end));
-        let [mut delivered, mut waiting, mut gone]: [Line; 3] = Default::default();
+        let [mut delivered, mut waiting, mut destroyed, mut gone]: [Line; 4] = Default::default();
         for (holder, owner) in hints {
             let has_it = |node: NodeId, store: Store| {
                 let slot = Slot { store, key: started.key.clone() };
@@ -184,6 +183,7 @@ impl Writer<'_> {
             let list = match handoff {
                 Some(_) => &mut delivered,
                 None if is_held => &mut waiting,
+                None if self.was_destroyed(holder, owner, birth.record..now) => &mut destroyed,
                 None => &mut gone,
             };
             let template = if list.is_empty() { "{} → {}" } else { ", {} → {}" };
@@ -191,6 +191,7 @@ impl Writer<'_> {
         }
         for (state, template, list) in [
             (State::Done, "Later: {}", delivered),
+            (State::Failed, "Lost from the fallback’s disk: {}", destroyed),
             (State::Failed, "Lost or rerouted: {}", gone),
             (State::Open, "Not yet: {}", waiting),
         ] {
@@ -200,6 +201,16 @@ impl Writer<'_> {
             }
         }
         step
+    }
+
+    /// Whether a fault of the holder's disk has removed the key's hint within these records.
+    fn was_destroyed(&self, holder: NodeId, owner: NodeId, records: Range<EventId>) -> bool {
+        let hint = Slot { store: Store::Hints(owner), key: self.account.started.key.clone() };
+        let later = self.trace.iter_from(records.start.0 as usize);
+        later.take_while(|(id, _)| *id < records.end).any(|(_, record)| {
+            matches!(&record.event, TraceEvent::DiskChanged { node, slots, .. }
+                if *node == holder && slots.iter().any(|(slot, left)| *slot == hint && left.is_none()))
+        })
     }
 
     /// Whether a record is this handoff, of a hint that had these versions or their successors.
