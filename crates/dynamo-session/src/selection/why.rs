@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use dynamo_check::audit::Flag;
 use dynamo_check::diagnosis::diagnose;
-use dynamo_core::{Key, RequestId};
+use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_scene::ladder::Source;
 use dynamo_scene::steps::explanation::{self, Case, Reason, opening};
 use dynamo_scene::steps::naming::{Naming, Style};
@@ -80,6 +80,17 @@ pub enum Answer {
     Steps(Rc<Walkthrough>),
     /// Cards.
     Story(Rc<Story>),
+}
+
+impl Answer {
+    /// Whether it can refer to a node. A story can reach back to any former member.
+    pub(crate) fn may_name(&self, node: NodeId) -> bool {
+        let Answer::Steps(walkthrough) = self else { return true };
+        let mut lines = walkthrough.steps.iter().flat_map(|step| &step.lines);
+        let write_quorum = walkthrough.quorums.write.as_ref();
+        lines.any(|line| line.has_node(node))
+            || write_quorum.is_some_and(|quorum| quorum.nodes.contains(&node))
+    }
 }
 
 /// An explanation in cards.

@@ -88,8 +88,15 @@ impl Session {
             Navigate::NewRun(setup) => self.begin(*setup),
             Navigate::Reset => {
                 let topic = self.selection.topic();
+                let before = self.document.tree.clone();
                 self.reset();
                 self.show_topic(topic);
+                // Otherwise the button would seem to be dead.
+                if self.document.tree == before && self.notice.is_none() {
+                    self.say_briefly(
+                        "This cluster is new. Settings has its number of nodes.".into(),
+                    );
+                }
             }
             Navigate::FreePlay => self.return_to_own(),
             Navigate::Revisit(handle) => self.revisit(handle),

@@ -26,10 +26,7 @@ impl Shown {
     /// The nodes that have left, unless the picture is about them.
     pub fn hidden_nodes(&self) -> Vec<NodeId> {
         let view = &self.view;
-        if self.status.is_none()
-            || self.why.is_some()
-            || view.nodes.len() == view.ring.members().len()
-        {
+        if self.status.is_none() || view.nodes.len() == view.ring.members().len() {
             return Vec::new();
         }
         let subject = match self.last_command() {
@@ -51,6 +48,7 @@ impl Shown {
                 && !rumour.as_ref().is_some_and(|rumour| rumour.includes(node))
                 && ![subject, self.eyes].contains(&Some(node))
                 && self.pick != Some(Pick::Node(node))
+                && !self.why.as_ref().is_some_and(|why| why.answer.may_name(node))
         };
         view.nodes.keys().copied().filter(is_hidden).collect()
     }

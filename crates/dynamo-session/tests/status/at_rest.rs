@@ -1,14 +1,16 @@
 //! What the stage and the line below its caption say at rest.
 
+use dynamo_core::NodeId;
 use dynamo_scene::layout::Size;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Navigate, Playback, Select, Session};
+use dynamo_session::selection::{Mode, why};
+use dynamo_session::session::{Action, Explain, Navigate, Playback, Select, Session};
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::health::Report;
 use dynamo_session::shown::sight::{Frame, Sight};
 
 use super::{PUT, TRAFFIC, healed, status};
+use crate::integration::answers::question;
 use crate::integration::driver::{
     after, after_all, aimed, clicked, command, script, shown, waited,
 };
@@ -111,4 +113,21 @@ fn one_line_names_a_branch_and_what_is_undone() {
     let branched = session.reduce(Playback::GoTo(0)).reduce(command("crash n2"));
     assert!(line(&branched).contains("branch"));
     assert!(line(&branched.reduce(Action::Undo)).contains("n2"));
+}
+
+#[test]
+fn the_steps_of_a_request_bring_back_only_a_former_member_that_took_part() {
+    for (put, hidden) in [(PUT, &[NodeId(5)][..]), ("c1 put basket a via n5", &[])] {
+        let session = clicked(&["leave n5", put]);
+        let asked = session.reduce(Explain::Why(question(&session, "c1.1")));
+        let why = why::open(&asked.document.run, &asked.selection);
+        assert!(why.is_some());
+        assert_eq!(Shown { why, ..on_page(&asked) }.hidden_nodes(), hidden);
+    }
+}
+
+#[test]
+fn new_cluster_says_so_only_if_nothing_else_changes() {
+    let has_notice = |session: Session| session.reduce(Navigate::Reset).notice.is_some();
+    assert!(has_notice(Session::default()) && !has_notice(clicked(&[PUT])));
 }

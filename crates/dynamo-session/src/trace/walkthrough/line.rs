@@ -59,6 +59,10 @@ impl Line {
         self.add(if self.is_empty() { "{}" } else { " {}" }, &[item]);
     }
 
+    pub(crate) fn has_node(&self, node: NodeId) -> bool {
+        self.0.iter().any(|part| matches!(part, Part::Node { id, .. } if *id == node))
+    }
+
     pub(super) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
