@@ -19,12 +19,15 @@ export const frames = (page, count) => page.evaluate(async (count) => {
 export async function whileHeld(page, look) {
   await holdFrames(page);
   await look();
-  await page.evaluate(() => {
-    const held = globalThis.heldFrames;
-    globalThis.heldFrames = null;
-    for (const frame of held) frame();
-  });
+  await releaseFrames(page);
 }
+
+// Lets held frames play again.
+export const releaseFrames = (page) => page.evaluate(() => {
+  const held = globalThis.heldFrames;
+  globalThis.heldFrames = null;
+  for (const frame of held) frame();
+});
 
 // Keeps playback in real time, but draws about twelve frames a second. Playback accepts up to 100 ms at once.
 export const throttleFrames = (page) => page.evaluate(() => {

@@ -7,11 +7,13 @@ import { FAST, fixFrames } from "./frame-clock.mjs";
 import { DIST, openTab, serveText } from "./support.mjs";
 
 // Serves `html` from another origin, and calls `body` with that page and its innermost iframe.
-export async function hosted({ browser, origin }, { html, files, depth = 1 }, body) {
+// With `isHeld`, nothing plays before `releaseFrames`.
+export async function hosted({ browser, origin }, { html, files, depth = 1, isHeld = false }, body) {
   const host = await serveText(`<!doctype html><title>Host</title><body>${html}`, files);
   const { context, page, problems } = await openTab(browser, [origin, host.origin]);
   try {
     await fixFrames(context, FAST);
+    if (isHeld) await context.addInitScript(() => { if (globalThis !== top) globalThis.heldFrames = []; });
     await page.goto(host.origin);
     let frame = page;
     for (let level = 0; level < depth; level += 1) frame = await (await frame.waitForSelector("iframe")).contentFrame();

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { checking } from "../helpers/checking.mjs";
 import { eventually, expect } from "../helpers/expect.mjs";
+import { releaseFrames } from "../helpers/frame-clock.mjs";
 import { hosted } from "../helpers/hosted.mjs";
 import { inside, POLL } from "../helpers/hosts.mjs";
 import { hostJourney } from "../helpers/journey.mjs";
@@ -135,11 +136,11 @@ hostJourney("a bundled slides.js shows the captions of a script step by step", (
 }));
 
 // A site either bundled the embed.js of its release, or links to the current one.
-async function withEitherScript(visit, release, source, check) {
+async function withEitherScript(visit, release, source, check, options = {}) {
   const html = source.replaceAll('src="./?', `src="${visit.url}?`).replace("<body>", `<body data-dynamo-home="${visit.url}">`);
   const scripts = { bundled: sample(`${release}/browser/embed.js`), current: readFileSync(join(DIST, "embed.js")) };
   for (const [name, script] of Object.entries(scripts)) {
-    await checking(`${name} embed.js`, () => hosted(visit, { html, files: { "embed.js": script } }, check));
+    await checking(`${name} embed.js`, () => hosted(visit, { html, files: { "embed.js": script }, ...options }, check));
   }
 }
 
@@ -158,9 +159,12 @@ hostJourney("the buttons of the example chapter drive its figure", (visit) => ea
 hostJourney("two calls of act still race", (visit) => eachSample("browser/race.html", async (path, release) => {
   const { script, results } = json(`${release}/browser/race.json`);
   await withEitherScript(visit, release, sample(path), async (page, frame) => {
+    // Each call is a message of its own, and a single fixed frame between the two would play for a second.
+    await eventually(async () => assert.equal(await text(frame), script));
+    await releaseFrames(frame);
     await expect(page.locator("#results > li")).toHaveText(results);
     assert.equal(await text(frame), script);
-  });
+  }, { isHeld: true });
 }));
 
 hostJourney("the buttons of a copied article apply once and in order, with its scripts or today's", (visit) => eachSample("browser/article.html", async (path, release) => {
