@@ -7,11 +7,16 @@ use crate::Outcome;
 use crate::shell::{self, capture, command, root};
 
 /// The commit that the Rust API and the page budgets refer to.
-pub const BASELINE: &str = "73df82c";
+pub const BASELINE: &str = "83d39627";
 const RELEASE_0_2_0: &str = "44066c9";
 /// The versions that were published without a tag, each with its last commit.
-pub const UNTAGGED: [(&str, &str); 4] =
-    [("0.2.0", RELEASE_0_2_0), ("0.2.1", "55bf979"), ("0.2.2", "a14a735"), ("0.2.3", "73df82c")];
+pub const UNTAGGED: [(&str, &str); 5] = [
+    ("0.2.0", RELEASE_0_2_0),
+    ("0.2.1", "55bf979"),
+    ("0.2.2", "a14a735"),
+    ("0.2.3", "73df82c"),
+    ("0.2.4", "83d39627"),
+];
 
 /// False in an unpacked source archive, even inside another repository.
 pub fn is_repository() -> bool {
