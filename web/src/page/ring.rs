@@ -137,10 +137,7 @@ fn Ring(props: &RingProps) -> Html {
     if let Some(beside) = shown.comparison.clone() {
         return html! { <Rings shown={shown.clone()} {beside} {cutting} {on_cutting} {on_pick} {on_command} /> };
     }
-    let is_free_play = props.is_editable
-        && session.has_status()
-        && session.has_shortcuts()
-        && !presentation::is_on();
+    let is_free_play = props.is_editable && session.offers().remedies && !presentation::is_on();
     let mut sight = Sight {
         // Merkle has this offer as its first step.
         offers_one_token: is_free_play
@@ -149,7 +146,7 @@ fn Ring(props: &RingProps) -> Html {
         is_brief: is_free_play && shown.open_chart().is_some() && !is_embedded(),
         is_animated,
         is_fast: is_animated && session.is_fast(),
-        has_shortcuts: session.has_shortcuts(),
+        has_shortcuts: session.offers().shortcuts,
         pick: lit(session, shown),
         marked: session.marked_nodes(),
         hidden: if props.is_editable { shown.hidden_nodes() } else { Vec::new() },

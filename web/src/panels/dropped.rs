@@ -24,7 +24,7 @@ pub struct DroppedProps {
 pub fn Dropped(DroppedProps { shown, put }: &DroppedProps) -> Html {
     let lost = use_memo((shown.run.clone(), *put), |_| dropped(&shown.view, *put));
     // In an exercise they would reveal the ancestor and the solution.
-    let may_hint = use_dispatch().session().has_shortcuts();
+    let may_hint = use_dispatch().session().offers().shortcuts;
     if lost.is_empty() || !may_hint {
         return Html::default();
     }

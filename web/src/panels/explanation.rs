@@ -127,7 +127,7 @@ fn use_followed(shown: &Shown, dispatch: &Dispatch) -> Option<Rc<Walkthrough>> {
 fn use_replay(shown: &Shown, dispatch: &Dispatch, question: Option<Question>) -> Html {
     let found = use_state_eq(|| None::<Replay>);
     // A comparison would be replaced, and a lesson has its own course.
-    let may_replay = shown.comparison.is_none() && dispatch.session().has_shortcuts();
+    let may_replay = shown.comparison.is_none() && dispatch.session().offers().shortcuts;
     let is_draft =
         shown.why.as_ref().is_some_and(|why| matches!(why.asked.subject, Subject::Draft(_)));
     let (setter, store) = (found.setter(), dispatch.clone());

@@ -75,7 +75,7 @@ fn answers(shown: &Shown, dispatch: &Dispatch, last: &Rc<RefCell<Last>>) -> Html
         let Wording { tone, answer, assumption } = wording(risk, &answers, &shown.view)?;
         let is_shown = undoable == Some(risk);
         let name = if is_shown { "Undo" } else { "Show me" };
-        let can_show = answers.is_possible(risk) && dispatch.session().has_shortcuts();
+        let can_show = answers.is_possible(risk) && dispatch.session().offers().shortcuts;
         let (dispatch, shown_now, last) = (dispatch.clone(), shown.clone(), last.clone());
         let onclick = Callback::from(move |_: MouseEvent| match is_shown {
             true => dispatch.dispatch(Action::Undo),
@@ -119,7 +119,7 @@ fn answers(shown: &Shown, dispatch: &Dispatch, last: &Rc<RefCell<Last>>) -> Html
 pub fn stale_read_offer(dispatch: &Dispatch, shown: &Shown, get: &RequestView) -> Option<Html> {
     let (session, (n, r, w)) = (dispatch.session(), shown.view.quorum().into());
     let is_weak = r.max(get.started.needed) + w <= n;
-    if !is_weak || !session.has_shortcuts() || !session.has_status() {
+    if !is_weak || !session.offers().remedies {
         return None;
     }
     let answers = Answers::of(&shown.run.get().script().setup, &shown.view)?;

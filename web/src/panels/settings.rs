@@ -49,7 +49,7 @@ pub fn Settings(PanelProps { shown }: &PanelProps) -> Html {
         initial: Rc::new(Values::initial(&run.script().setup)),
         current: Rc::new(Values::current(&run.script().setup, &shown.view)),
         members: shown.view.newest().ring.members().len(),
-        has_steps: session.has_shortcuts() && run.script().lines.iter().any(is_step),
+        has_steps: session.offers().shortcuts && run.script().lines.iter().any(is_step),
     };
     html! { <Form ..props /> }
 }

@@ -39,7 +39,7 @@ pub fn use_magnifier(sight: &Sight, field: &NodeRef, measured: (f64, f64)) -> Op
     let (session, update, field) = (use_dispatch().session(), use_force_update(), field.clone());
     let arrangement = Arrangement {
         document: session.document.opened,
-        is_free_play: session.has_status(),
+        is_free_play: session.offers().status,
         topic: session.selection.topic(),
         is_presented: presentation::is_on(),
     };

@@ -82,7 +82,7 @@ impl Session {
         let branches = self.document.tree.branches().len();
         self.enter_input(input)?;
         let has_branched = self.document.tree.branches().len() > branches;
-        if has_branched && self.has_status() && self.notice.is_none() {
+        if has_branched && self.offers().status && self.notice.is_none() {
             self.say_briefly("This starts a branch. The original run is kept.".into());
         }
         Ok(())

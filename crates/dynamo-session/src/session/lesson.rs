@@ -243,21 +243,6 @@ impl Session {
         !self.is_lecture() && (self.is_asking() || is_review)
     }
 
-    /// Whether the page may offer a ready-made request or setting, which could be the solution of an
-    /// exercise. An exercise also earns its point while its text is put aside.
-    pub fn has_shortcuts(&self) -> bool {
-        !self.document.is_lesson()
-            && !self.document.study().is_some_and(|it| self.user.grades.is_exercise_open(it))
-    }
-
-    /// Refuses a shortcut while it could be such a solution.
-    pub(super) fn require_shortcuts(&self) -> Result<(), String> {
-        match self.has_shortcuts() {
-            true => Ok(()),
-            false => Err("Finish the lesson’s exercise first.".into()),
-        }
-    }
-
     /// Changes the results of the open lesson, unless it is being presented.
     pub(super) fn grade(&mut self, change: &dyn Fn(&mut Results)) {
         if let Some(study) = self.document.study().filter(|_| !self.is_lecture()) {

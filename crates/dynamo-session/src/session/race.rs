@@ -26,14 +26,14 @@ pub(super) struct Race {
 impl Session {
     /// The label of the offer to give the last crash in its turn.
     pub fn race_offer(&self) -> Option<String> {
-        let race = self.pending.race.as_ref().filter(|_| self.has_status())?;
+        let race = self.pending.race.as_ref().filter(|_| self.offers().status)?;
         Some(format!("Crash it after the {} instead", race.verb))
     }
 
     /// The race that an input would cause at the moment on screen.
     pub(super) fn race_of(&self, input: &Input) -> Option<Rc<Race>> {
         let &Input::Command(Command::Crash(node)) = input else { return None };
-        let rest = self.rest().filter(|_| self.has_shortcuts())?;
+        let rest = self.rest().filter(|_| self.offers().shortcuts)?;
         let verb = match rest.view().requests.get(&self.player.request()?)?.started.access {
             Access::Get { .. } => "get",
             Access::Put { value: None, .. } => "delete",

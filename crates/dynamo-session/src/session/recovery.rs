@@ -13,13 +13,8 @@ use crate::trace::shared::SharedRun;
 use crate::trace::stops::Stop;
 
 impl Session {
-    /// Whether the page shows the cluster's status. Lessons, slides and the tour have their own texts.
-    pub fn has_status(&self) -> bool {
-        !self.document.is_lesson() && !self.is_lecture() && self.chapter().is_none()
-    }
-
     pub(super) fn recover(&mut self) -> Result<(), String> {
-        if !self.has_status() || !self.has_shortcuts() {
+        if !self.offers().remedies {
             return Err("Recover all is not available in a lesson or in the tour.".into());
         }
         self.leave_variant();

@@ -55,8 +55,7 @@ impl Session {
     /// The replay that the last commands suggest, in the view where a button applies. It stays
     /// while that replay is open, because the controls are only rendered again for another view.
     pub fn replay_offer(&self, view: &View) -> Option<Offer> {
-        let may_offer =
-            self.has_shortcuts() && self.has_status() && self.document.comparison.is_none();
+        let may_offer = self.offers().remedies && self.document.comparison.is_none();
         let document = self.rest().map_or(&self.document, |rest| &rest.document);
         may_offer.then(|| Offer::of(document.run.get().script(), view))?
     }

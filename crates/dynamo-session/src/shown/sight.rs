@@ -109,7 +109,7 @@ impl PartialEq for Sight {
 impl Sight {
     /// A session's run at a moment, with its selection.
     pub fn of(session: &Session, moment: Moment) -> Self {
-        let has_shortcuts = session.has_shortcuts();
+        let has_shortcuts = session.offers().shortcuts;
         Sight {
             has_shortcuts,
             magnifier: Magnifier::of(session, None),

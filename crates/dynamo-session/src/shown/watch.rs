@@ -42,7 +42,7 @@ pub struct Watch {
 impl Watch {
     /// The status of a session, if it has one, given the cluster on screen.
     pub fn status(&mut self, session: &Session, on_screen: &View) -> Option<Rc<Status>> {
-        if !session.has_status() {
+        if !session.offers().status {
             *self = Watch::default();
             return None;
         }
@@ -55,7 +55,7 @@ impl Watch {
             client: session.selection.client,
             is_playing: session.player.is_playing(),
             has_traffic: run.index().loads.at(now).is_some(),
-            has_shortcuts: session.has_shortcuts(),
+            has_shortcuts: session.offers().shortcuts,
         };
         if self.inputs.as_ref() != Some(&inputs) {
             self.follow_damage(session, on_screen, &inputs);

@@ -158,14 +158,14 @@ fn an_open_exercise_has_power_buttons_but_no_shortcut() {
     let start = begin(&list);
     assert_eq!(buttons(&list), [true; 3]);
     assert_eq!([buttons(&start), buttons(&aside(&start))], [[true, true, false]; 2]);
-    assert!(!start.reduce(Action::Read(Reader::Turns(3))).has_shortcuts());
+    assert!(!start.reduce(Action::Read(Reader::Turns(3))).offers().shortcuts);
     let miss = dynamo_session::session::Input::Merkle(
         dynamo_session::commands::merkle::MerkleStep::MissWrite,
     );
     assert!(
         aside(&start).reduce(Action::InTurn(miss)).document.run.is_same_run(&start.document.run)
     );
-    assert!(aside(&attempt(&start, "Send to=n3; Get")).has_shortcuts());
+    assert!(aside(&attempt(&start, "Send to=n3; Get")).offers().shortcuts);
 }
 
 #[test]

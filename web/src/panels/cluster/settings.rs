@@ -63,7 +63,7 @@ impl Settings {
             |is_on| Setting::Mode(if is_on { Strictness::Sloppy } else { Strictness::Strict });
         let lww = send.reform(|is_on| Replaying::LastWriteWins(is_on).into());
         let risks = dispatch.callback::<MouseEvent>(Select::Tool(Some(Tool::Risks)));
-        let risks = if self.is_weak && dispatch.session().has_shortcuts() {
+        let risks = if self.is_weak && dispatch.session().offers().shortcuts {
             tag::button("link is-warning", "Reads can be stale", risks)
         } else {
             tag::button("link", Tool::Risks.name(), risks)

@@ -185,7 +185,7 @@ pub fn faults(shown: &Shown, dispatch: &Dispatch, id: EventId, name: &MessageNam
     let mut actions = Vec::new();
     if let Some(release) = release(&shown.view, id) {
         actions.push(("Release".into(), Action::in_turn(release)));
-        let get = overtaking_get(&shown.view, id).filter(|_| dispatch.session().has_shortcuts());
+        let get = overtaking_get(&shown.view, id).filter(|_| dispatch.session().offers().shortcuts);
         actions.extend(get.map(|(node, get)| {
             (format!("Get through {}", shown.view.name(node)), Action::in_turn(get))
         }));

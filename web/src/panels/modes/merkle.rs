@@ -13,7 +13,7 @@ use crate::panels::cluster::offer::{Offer, Press};
 use crate::state::store::Dispatch;
 
 pub fn steps(shown: &Shown, key: &Key, dispatch: &Dispatch, place: Place) -> Html {
-    if !dispatch.session().has_shortcuts() {
+    if !dispatch.session().offers().shortcuts {
         return tag::hint("Finish the lesson’s exercise to try this.");
     }
     let experiment = Experiment::of(&shown.run, &shown.view, key);

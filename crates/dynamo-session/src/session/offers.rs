@@ -1,0 +1,91 @@
+//! What each activity offers. `web/src/state/surface.rs` has the same for the page and its embeds,
+//! and a control appears only if both agree.
+//!
+//! | activity | spoilers | shortcuts | controls | status | remedies | extras |
+//! |---|---|---|---|---|---|---|
+//! | own run, example, link, copy of a slide | yes | yes | yes | yes | yes | yes |
+//! | the same as a lecture | yes | yes | yes | no | no | yes |
+//! | tour | yes | yes | no | no | no | yes |
+//! | lesson put aside | yes | yes | yes | unless a lecture | unless a lecture | no |
+//! | the same at an open exercise | yes | no | yes | unless a lecture | no | no |
+//! | lesson, practice set, term, their slides | no | no | no | no | no | no |
+
+use super::Session;
+use crate::document::activity::Activity;
+
+/// What the open activity offers. It changes when a point is earned, so ask the session each time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Offers {
+    /// Texts that say what will happen, which would answer a lesson's prediction.
+    pub spoilers: bool,
+    /// Ready-made requests, settings and replays, which could solve an exercise.
+    pub shortcuts: bool,
+    /// The form, the faults and the modes of free play.
+    pub controls: bool,
+    /// The status of the cluster. Lessons, slides and the tour have their own texts.
+    pub status: bool,
+    /// The shortcuts that answer a problem of the run, such as "Recover all".
+    pub remedies: bool,
+    /// Forms that add to a view or change the setup.
+    pub extras: bool,
+}
+
+impl Offers {
+    const EVERYTHING: Offers = Offers {
+        spoilers: true,
+        shortcuts: true,
+        controls: true,
+        status: true,
+        remedies: true,
+        extras: true,
+    };
+
+    const NOTHING: Offers = Offers {
+        spoilers: false,
+        shortcuts: false,
+        controls: false,
+        status: false,
+        remedies: false,
+        extras: false,
+    };
+
+    fn without_status(self) -> Offers {
+        Offers { status: false, remedies: false, ..self }
+    }
+
+    fn without_shortcuts(self) -> Offers {
+        Offers { shortcuts: false, remedies: false, ..self }
+    }
+}
+
+impl Session {
+    /// What the open activity offers now.
+    pub fn offers(&self) -> Offers {
+        let offers = match &self.document.activity {
+            Activity::Own | Activity::Example(_) | Activity::Opened => Offers::EVERYTHING,
+            Activity::Chapter(..) => {
+                Offers { controls: false, ..Offers::EVERYTHING }.without_status()
+            }
+            Activity::Sandbox(study) => {
+                let aside = Offers { extras: false, ..Offers::EVERYTHING };
+                // An exercise also earns its point while its text is put aside.
+                if self.user.grades.is_exercise_open(study) {
+                    aside.without_shortcuts()
+                } else {
+                    aside
+                }
+            }
+            Activity::Lesson(_) => Offers::NOTHING,
+        };
+        if self.is_lecture() { offers.without_status() } else { offers }
+    }
+
+    /// Refuses a shortcut while it could be the solution of an exercise.
+    pub(super) fn require_shortcuts(&self) -> Result<(), String> {
+        if self.offers().shortcuts {
+            Ok(())
+        } else {
+            Err("Finish the lesson’s exercise first.".into())
+        }
+    }
+}
