@@ -6,6 +6,7 @@ pub mod location;
 pub mod manual;
 pub mod presentation;
 pub mod progress;
+pub mod query;
 pub mod random;
 pub mod shortcuts;
 pub mod skip;

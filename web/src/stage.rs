@@ -2,54 +2,43 @@
 //!
 //! `dynamo-scene` decides what is drawn where. Here its shapes become SVG elements
 //! (`stage/layers.rs`), and pointer and keyboard events become selections and commands
-//! (`stage/pointer.rs`, `stage/hand.rs`).
+//! (`stage/gestures.rs`, `stage/intent.rs`).
 
 pub mod captions;
+mod gestures;
 mod hand;
+pub(crate) mod intent;
 mod layers;
 mod magnifier;
 pub mod notes;
 pub mod pair;
-mod pointer;
+pub(crate) mod pointer;
 pub mod replay;
 pub mod still;
 pub mod summary;
+mod zoom;
 
 use std::rc::Rc;
 
+use dynamo_scene::Pick;
 use dynamo_scene::compare::{self, Aspect};
 use dynamo_scene::layout::Size;
-use dynamo_scene::{Pick, Touch};
-use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Select};
 use dynamo_session::shown::sight::Frame;
-use dynamo_session::trace::hold;
+pub use dynamo_session::shown::sight::Sight;
 use dynamo_sim::{Command, View};
 use dynamo_words as say;
+use gestures::Gestures;
+use hand::{hand_bar, use_hand};
+use layers::Layers;
+use magnifier::{node_list, use_magnifier};
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlDialogElement};
+use web_sys::HtmlDialogElement;
 
 use crate::kit::hooks::{find, use_size};
 use crate::kit::prelude::*;
 use crate::kit::shapes::element;
-use crate::platform::{presentation, shortcuts};
 use crate::state::store::use_dispatch;
-pub use dynamo_session::shown::sight::Sight;
-use hand::{hand_bar, use_hand};
-use layers::Layers;
-use magnifier::{node_list, use_magnifier};
-use pointer::{Button, Press, item_at, place_in};
-
-/// A larger stage is magnified, so that it can be read from a distance.
-const LARGEST: (f64, f64) = (900.0, 700.0);
-const LARGEST_PRESENTED: (f64, f64) = (640.0, 480.0);
-/// Larger text leaves the scene at least this size.
-const SMALLEST: (f64, f64) = (300.0, 260.0);
-/// The font size for which the scene is designed, in pixels.
-const FONT: f64 = 16.0;
-/// In a wider presentation the text grows with the screen, even if the ring has only a part of it.
-const SCREEN: f64 = 800.0;
 
 /// The props of [`Stage`].
 #[derive(Clone, Properties)]
@@ -97,210 +86,92 @@ impl PartialEq for StageProps {
 /// The ring and everything on it.
 #[component]
 pub fn Stage(props: &StageProps) -> Html {
-    let StageProps { sight, differences, name, cutting, on_cutting, on_pick, on_command, .. } =
-        props;
-    let (field, press) = (use_node_ref(), use_mut_ref(|| None::<Press>));
-    let measured = use_size(&field);
-    let magnifier = use_magnifier(sight, &field, measured);
-    let sight = &Sight { magnifier, has_links: true, ..sight.clone() };
-    let size = sight.layout(*use_memo(measured, |it| size(*it)));
+    let field = use_node_ref();
     let is_listing = use_state_eq(|| false);
-    let frame = Frame { size, has_power: props.has_power };
-    let hand = use_hand(*cutting, size, on_cutting.clone(), on_command.clone());
-    let dispatch = use_dispatch();
-    let is_drawn_on = props.is_drawn_on || hand.is_out;
-    let act = {
-        let (on_pick, on_command) = (on_pick.clone(), on_command.clone());
-        let (hand, view) = (hand.clone(), sight.view.clone());
-        let is_listing = is_listing.setter();
-        let followed = sight.focus.clone().filter(|_| sight.mode == Mode::Key);
-        move |touched: Option<Touch>, button: Option<Button>| {
-            if hand.is_out && hand.mark(&view, touched.as_ref()) {
-                return;
-            }
-            match touched {
-                _ if button == Some(Button::Scale) => {
-                    dispatch.dispatch(Select::ToScale(!dispatch.session().selection.is_to_scale))
-                }
-                _ if button == Some(Button::MoreNodes) => is_listing.set(true),
-                _ if button == Some(Button::OneToken) => {
-                    dispatch.dispatch(Action::in_turn(Preset::Tokens(1)))
-                }
-                Some(Touch::Pick(Pick::Node(node))) if button == Some(Button::Power) => {
-                    let is_up = view.nodes.get(&node).is_some_and(|it| it.is_up());
-                    on_command.emit(if is_up {
-                        Command::Crash(node)
-                    } else {
-                        Command::Restart(node)
-                    });
-                }
-                Some(Touch::Pick(Pick::Message(id))) if button.is_some() => {
-                    let command = match button {
-                        Some(Button::Release) => hold::release(&view, id),
-                        _ => hold::overtaking_get(&view, id).map(|(_, get)| get),
-                    };
-                    command.into_iter().for_each(|it| on_command.emit(it));
-                }
-                Some(Touch::Pick(Pick::Key(key))) if followed.as_ref() != Some(&key) => {
-                    dispatch.dispatch(Select::Focus(key))
-                }
-                Some(Touch::Pick(pick)) => on_pick.emit(pick),
-                Some(Touch::Heal) => on_command.emit(Command::Heal),
-                None if dispatch.session().selection.pick.is_some() => {
-                    dispatch.dispatch(Select::Pick(None))
-                }
-                None => {}
-            }
-        }
-    };
-    let list = is_listing.then(|| {
-        let (act, is_listing) = (act.clone(), is_listing.setter());
-        let on_press = Callback::from(move |(node, button)| {
-            // Closed by the browser, it returns the keyboard focus to its link.
-            if let Some(dialog) = find("#other-nodes") {
-                dialog.unchecked_into::<HtmlDialogElement>().close();
-            }
-            act(Some(Touch::Pick(Pick::Node(node))), button);
-        });
-        let on_close = Callback::from(move |()| is_listing.set(false));
-        node_list(sight, size, props.has_power && !hand.is_out, on_press, on_close)
-    });
-    let touched = {
-        let sight = sight.clone();
-        move |id: &str| sight.touch(frame, id)
-    };
-
-    let onpointerdown = {
-        let (press, field, sight) = (press.clone(), field.clone(), sight.clone());
-        Callback::from(move |event: PointerEvent| {
-            if event.is_primary() && event.button() == 0 {
-                *press.borrow_mut() = Press::begin(&event, field.cast::<Element>(), &sight, frame);
-            }
-        })
-    };
-    let onpointermove = {
-        let (press, field, hand) = (press.clone(), field.clone(), hand.clone());
-        Callback::from(move |event: PointerEvent| {
-            let mut press = press.borrow_mut();
-            let (Some(press), Some(field)) = (press.as_mut(), field.cast::<Element>()) else {
-                return;
-            };
-            press.has_moved |= event.buttons() != 0 && press.is_drag(&event);
-            if is_drawn_on && press.has_moved && (press.is_free || hand.is_out) {
-                // Receives moves outside the stage, too. Without the capture a line ends at the
-                // edge.
-                let _ = field.set_pointer_capture(event.pointer_id());
-                press.draw_to(place_in(&field, size, &event));
-                hand.stroke.set(press.line.clone());
-            }
-        })
-    };
-    let onpointerup = {
-        let (press, hand, act) = (press.clone(), hand.clone(), act.clone());
-        let sight = sight.clone();
-        Callback::from(move |_: PointerEvent| {
-            let Some(press) = press.borrow_mut().take() else { return };
-            if !press.line.is_empty() {
-                hand.finish(&sight, &press.line);
-            } else if !press.has_moved {
-                act(press.touch.clone(), press.button);
-            }
-        })
-    };
-    let onpointercancel = {
-        let (press, hand) = (press.clone(), hand.clone());
-        Callback::from(move |_: PointerEvent| {
-            *press.borrow_mut() = None;
-            hand.rest();
-        })
-    };
-    let onclick = {
-        let (act, touched) = (act.clone(), touched.clone());
-        Callback::from(move |event: MouseEvent| {
-            // Pointer clicks were handled when the pointer went up. This click comes from a screen
-            // reader or a script.
-            if event.detail() == 0 {
-                item_at(&event).iter().for_each(|id| act(touched(id), Button::of(id)));
-            }
-        })
-    };
-    let onkeydown = {
-        let (press, hand, sight) = (press.clone(), hand.clone(), sight.clone());
-        Callback::from(move |event: KeyboardEvent| {
-            if event.ctrl_key() || event.meta_key() || event.alt_key() {
-                return;
-            }
-            let item = item_at(&event);
-            match shortcuts::key(&event).as_str() {
-                " " if presentation::is_on() => {}
-                "Enter" | " " => item.iter().for_each(|id| {
-                    event.prevent_default();
-                    act(touched(id), Button::of(id));
-                }),
-                "x" => item.iter().for_each(|id| {
-                    hand.mark(&sight.view, touched(id).as_ref());
-                }),
-                "c" if hand.is_out => hand.cut_marked(&sight.view),
-                "Escape" if press.borrow_mut().take().is_some() => hand.rest(),
-                "Escape" if hand.is_out => {
-                    event.prevent_default();
-                    hand.put_away();
-                }
-                _ => {}
-            }
-        })
-    };
-
-    let marks = if differences.is_empty() || sight.mode != Mode::Key {
-        Vec::new()
-    } else {
-        compare::marks_at(&sight.view, size, differences)
-    };
+    let gestures = &use_gestures(props, &field, is_listing.setter());
+    let Gestures { sight, frame, hand, is_drawn_on, .. } = &**gestures;
     let drawn = sight.drawn();
-    let is_drawn = !hand.stroke.is_empty() || hand.is_out;
+    let class = classes!(
+        "stage-field",
+        (hand.is_out || !hand.stroke.is_empty()).then_some("cutting"),
+        (!is_drawn_on).then_some("is-quiet"),
+        props.is_event.then_some("is-event")
+    );
     html! {
         <div class="stage-frame">
-        if hand.is_out { { hand_bar(&sight.view, &hand) } }
+        if hand.is_out { { hand_bar(&sight.view, hand) } }
         <div
             ref={field}
-            class={classes!("stage-field", is_drawn.then_some("cutting"), (!is_drawn_on).then_some("is-quiet"), props.is_event.then_some("is-event"))}
+            {class}
             role="group"
             // Can have the keyboard focus, so that Escape works while a line is drawn.
             tabindex="-1"
-            aria-label={label(&drawn, name.as_deref())}
+            aria-label={label(&drawn, props.name.as_deref())}
             data-nodes={drawn.nodes.len().to_string()}
-            {onpointerdown} {onpointermove} {onpointerup} {onpointercancel} {onclick} {onkeydown}
+            onpointerdown={gestures.on(Gestures::pointer_down)}
+            onpointermove={gestures.on(Gestures::pointer_move)}
+            onpointerup={gestures.on(Gestures::pointer_up)}
+            onpointercancel={gestures.on(Gestures::pointer_cancel)}
+            onclick={gestures.on(Gestures::click)}
+            onkeydown={gestures.on(Gestures::key_down)}
         >
-            <Layers sight={sight.clone()} {frame} />
-            <svg class="stage is-over" viewBox={size.view_box()} aria-hidden="true">
-                <g key="twins" class="twins-differ">{ for marks.iter().map(element) }</g>
+            <Layers sight={sight.clone()} frame={*frame} />
+            <svg class="stage is-over" viewBox={frame.size.view_box()} aria-hidden="true">
+                <g key="twins" class="twins-differ">{ differences(sight, frame.size, &props.differences) }</g>
                 { hand.preview(&drawn) }
             </svg>
         </div>
-        { list.unwrap_or_default() }
+        if *is_listing { { other_nodes(gestures) } }
         </div>
     }
 }
 
-/// The size of the scene for an element of some size, which is zero until it is measured.
-fn size((width, height): (f64, f64)) -> Size {
-    if width < 1.0 || height < 1.0 {
-        return Size::default();
+/// Lays the scene out for the size of its element, and prepares to handle input on it.
+#[hook]
+fn use_gestures(
+    props: &StageProps,
+    field: &NodeRef,
+    is_listing: UseStateSetter<bool>,
+) -> Rc<Gestures> {
+    let measured = use_size(field);
+    let magnifier = use_magnifier(&props.sight, field, measured);
+    let sight = Sight { magnifier, has_links: true, ..props.sight.clone() };
+    let size = sight.layout(*use_memo(measured, |measured| zoom::scene_size(*measured)));
+    let hand = use_hand(props.cutting, size, props.on_cutting.clone(), props.on_command.clone());
+    Rc::new(Gestures {
+        sight,
+        frame: Frame { size, has_power: props.has_power },
+        is_drawn_on: props.is_drawn_on || hand.is_out,
+        hand,
+        field: field.clone(),
+        press: use_mut_ref(|| None),
+        is_listing,
+        dispatch: use_dispatch(),
+        on_pick: props.on_pick.clone(),
+        on_command: props.on_command.clone(),
+    })
+}
+
+/// Marks what differs from the second run of a comparison.
+fn differences(sight: &Sight, size: Size, aspects: &[Aspect]) -> Html {
+    if aspects.is_empty() || sight.mode != Mode::Key {
+        return Html::default();
     }
-    let root = gloo_utils::document_element();
-    let style = gloo_utils::window().get_computed_style(&root).ok().flatten();
-    let font = style.and_then(|it| it.get_property_value("font-size").ok());
-    let text = font.map_or(1.0, |it| js_sys::parse_float(&it) / FONT);
-    let (largest, text) = match presentation::is_on() {
-        true if find(".views.is-staged, .views.is-chosen").is_some() => {
-            (LARGEST_PRESENTED, text.max(f64::from(root.client_width()) / SCREEN))
+    compare::marks_at(&sight.view, size, aspects).iter().map(element).collect()
+}
+
+/// The dialog with the nodes that are only dots on a magnified ring.
+fn other_nodes(gestures: &Rc<Gestures>) -> Html {
+    let Gestures { sight, frame, hand, .. } = &**gestures;
+    let on_press = gestures.on(|gestures, (node, button)| {
+        // Closed by the browser, it returns the keyboard focus to its link.
+        if let Some(dialog) = find("#other-nodes") {
+            dialog.unchecked_into::<HtmlDialogElement>().close();
         }
-        true => (LARGEST_PRESENTED, text),
-        false => (LARGEST, text),
-    };
-    let fitting = |scene: (f64, f64)| (width / scene.0).min(height / scene.1);
-    let zoom = fitting(largest).max(text.min(fitting(SMALLEST))).max(1.0);
-    Size::new(width / zoom, height / zoom)
+        gestures.press_node(node, button);
+    });
+    let on_close = gestures.on(|gestures, ()| gestures.is_listing.set(false));
+    node_list(sight, frame.size, frame.has_power && !hand.is_out, on_press, on_close)
 }
 
 /// The whole stage in a sentence, for screen readers.

@@ -2,3 +2,4 @@
 
 pub mod shown;
 pub mod store;
+pub mod surface;

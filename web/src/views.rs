@@ -102,7 +102,7 @@ pub fn Views(props: &ViewsProps) -> Html {
     // author has to see what students will.
     let session = dispatch.session();
     let is_authoring = session.selection.tool == Some(Tool::Steps);
-    let is_free = *has_modes && session.document.study().is_none() && !is_authoring;
+    let is_free = *has_modes && session.offers().extras && !is_authoring;
     let body = match (selected, shown.report.clone()) {
         (Tab::Replicas, _) => replicas::replicas(&shown),
         (Tab::Versions, _) => html! { <versions::Versions {key} {shown} /> },

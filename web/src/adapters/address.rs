@@ -11,7 +11,9 @@ use dynamo_session::tour::chapter::{free_play, tour_cluster};
 use dynamo_sim::Setup;
 
 use crate::adapters::{library, package, reload};
-use crate::platform::location::{base, hash, is_embedded, parameter};
+pub use crate::platform::location::Form;
+use crate::platform::location::{base, hash, parameter};
+use crate::platform::query::{Controls, Query};
 use crate::platform::{progress, random};
 
 /// The action for a hash, or for what is packaged with the page. `None` stands for free play.
@@ -49,7 +51,7 @@ pub fn embedded() -> Session {
     let session = with_options(begun(tour_cluster()), &hash());
     // Whoever acts or steps must see the state from which they start.
     let is_operated =
-        parameter("clicker").is_some() || parameter("controls").as_deref() == Some("all");
+        parameter("clicker").is_some() || Query::current().controls == Some(Controls::All);
     if is_operated { session } else { figure::with_poster(session, &hash()) }
 }
 
@@ -81,28 +83,6 @@ fn caught_up(mut session: Session) -> Session {
         });
     }
     session
-}
-
-/// The form in which the page is shown.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Form {
-    /// The whole playground.
-    Page,
-    /// The stage and its controls, for a frame in another page.
-    Embed,
-    /// Lessons for printing: `?print`.
-    Paper,
-}
-
-impl Form {
-    /// The form that the address asks for.
-    pub fn of_the_address() -> Self {
-        match () {
-            () if is_embedded() => Form::Embed,
-            () if parameter("print").is_some() => Form::Paper,
-            () => Form::Page,
-        }
-    }
 }
 
 /// The address of the open lesson at its step, or that of the shown run.

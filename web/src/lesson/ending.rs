@@ -16,8 +16,9 @@ use super::options::Options;
 use super::score::{self, Credit};
 use super::text::Text;
 use crate::kit::tag;
-use crate::platform::{location, progress};
+use crate::platform::progress;
 use crate::state::store::Dispatch;
+use crate::state::surface::Surface;
 
 /// The text and its buttons. Without `credit`, nothing mentions points.
 pub fn ending(
@@ -69,7 +70,7 @@ pub fn ending(
         <>
             <h2 tabindex="-1" data-focus="end">{ title }</h2>
             if !questions.is_empty() { <ol class="lesson-questions" data-say="off" data-next={(!is_answered).then_some("answer the review questions")}>{ for questions.iter().enumerate().map(question) }</ol> }
-            if let Some(credit) = credit { { score::summary(study, results, credit) } }
+            if let Some(credit) = credit { { score::summary(study, results, credit, Surface::of(&dispatch.session()).stores) } }
         </>
     };
     let buttons = html! {
@@ -88,7 +89,7 @@ pub fn ending(
 fn drill_button(dispatch: &Dispatch, study: &Study) -> Option<Html> {
     let (label, set) = match &study.practice {
         // An embed grades only the problems that it assigned.
-        _ if location::is_embedded() => return None,
+        _ if !Surface::of(&dispatch.session()).navigation => return None,
         Some(practice) => ("New problems", practice.set),
         None => ("Practise this", drill::of(&[study.name.as_deref()?])?),
     };
@@ -107,7 +108,7 @@ fn next(dispatch: &Dispatch, study: &Study) -> Option<(String, Callback<MouseEve
     };
     match next {
         Some(next) => Some((say::watch::next(onward::title(&next)), onward::open(dispatch, next))),
-        None if location::is_embedded() => None,
+        None if !Surface::of(&dispatch.session()).navigation => None,
         None => {
             Some(("Open the lessons".into(), dispatch.callback(Select::Tool(Some(Tool::Lessons)))))
         }

@@ -7,7 +7,7 @@ use dynamo_session::course::task::TaskKind;
 use dynamo_session::session::{Action, Session};
 
 use crate::kit::prelude::*;
-use crate::platform::{location, progress};
+use crate::platform::progress;
 use crate::state::store::use_dispatch;
 
 /// Who receives the score of a lesson.
@@ -88,7 +88,7 @@ pub fn help_cost(study: &Study, results: &Results, is_tip: bool) -> Option<Strin
 }
 
 /// The score, the points of each task, and the rule.
-pub fn summary(study: &Study, results: &Results, credit: Credit) -> Html {
+pub fn summary(study: &Study, results: &Results, credit: Credit, is_stored: bool) -> Html {
     if study.tasks.is_empty() {
         return html! {};
     }
@@ -120,7 +120,7 @@ pub fn summary(study: &Study, results: &Results, credit: Credit) -> Html {
                 if credit == Credit::Reported && standing.open > 0 { { format!(" Your course counts a task as 0 until you answer it, so it has {reported}% for now.") } }
                 if is_kept { { " Your higher score from an earlier visit is kept." } }
                 if credit == Credit::Private {
-                    { if location::is_embedded() { " No learning platform has confirmed that it records this score." } else { " This score stays on this device and is not sent to a teacher." } }
+                    { if is_stored { " This score stays on this device and is not sent to a teacher." } else { " No learning platform has confirmed that it records this score." } }
                 }
             </p>
         </section>

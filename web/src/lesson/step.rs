@@ -21,6 +21,7 @@ use crate::lesson::text::{Text, inlines};
 use crate::parts::reading::{KeptInView, read_on, use_reading_place};
 use crate::platform::{location, progress, skip};
 use crate::state::store::{Dispatch, use_dispatch};
+use crate::state::surface::Surface;
 
 /// The props of [`LessonStep`].
 #[derive(Clone, PartialEq, Properties)]
@@ -132,7 +133,7 @@ pub fn LessonStep(props: &StepProps) -> Html {
         .checked_sub(1)
         .map(|before| tag::button("button", say::lesson::BACK, reader(Reader::Turns(before))));
     let exit = match study.step == 0 || study.problem().is_some() {
-        _ if location::is_embedded() => Html::default(),
+        _ if !Surface::of(&dispatch.session()).navigation => Html::default(),
         true => tag::button("link lesson-free", say::lesson::SKIP, leave),
         false => tag::button(
             "link lesson-free",

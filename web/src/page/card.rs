@@ -21,6 +21,7 @@ use crate::panels::selected::selection_bar;
 use crate::parts::enlarge::{Size, size_button};
 use crate::platform::shortcuts;
 use crate::state::store::{Dispatch, use_dispatch};
+use crate::state::surface::Surface;
 
 /// The card, if it has a region. `size` is the room that it can take.
 pub fn card(
@@ -111,8 +112,8 @@ fn selected_node(shown: &Shown) -> Option<NodeId> {
 
 /// K crashes or restarts the selected node, wherever the focus is.
 #[hook]
-pub fn use_crash_key(dispatch: &Dispatch, shown: &Shown, can_act: bool) {
-    let command = selected_node(shown).filter(|_| can_act).and_then(|id| {
+pub fn use_crash_key(dispatch: &Dispatch, shown: &Shown, surface: Surface) {
+    let command = selected_node(shown).filter(|_| surface.commands).and_then(|id| {
         let is_up = shown.in_turn().view.nodes.get(&id)?.is_up();
         Some(if is_up { Command::Crash(id) } else { Command::Restart(id) })
     });

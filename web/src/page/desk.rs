@@ -31,7 +31,7 @@ pub fn desk(
         return slide;
     }
     let (is_playing, is_lesson) = (session.player.is_playing(), session.document.is_lesson());
-    let is_free = !is_lesson && session.chapter().is_none();
+    let is_free = session.offers().controls;
     let mut totals = totals(shown).filter(|_| !is_wide);
     // In the other modes, their own controls matter more.
     let is_watched =

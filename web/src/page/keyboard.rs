@@ -16,7 +16,7 @@ use crate::kit::hooks::{find, use_window_event};
 use crate::kit::prelude::*;
 use crate::platform::{presentation, shortcuts};
 use crate::state::store::Dispatch;
-use crate::timeline::bar::{present, toggle};
+use crate::timeline::transport::{present, toggle};
 
 /// The controls that keep only Space.
 const KEEPS_SPACE: &str = "button:not([aria-disabled]), a, summary, label";

@@ -8,6 +8,8 @@ use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
 
+use crate::state::surface::Surface;
+
 /// Something that fills a region.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
@@ -67,6 +69,18 @@ pub enum Room {
     Compact,
     /// The stage and a view.
     Presenting,
+}
+
+impl Room {
+    pub fn of(surface: Surface, is_wide: bool) -> Room {
+        if surface.is_presenting {
+            Room::Presenting
+        } else if is_wide {
+            Room::Wide
+        } else {
+            Room::Compact
+        }
+    }
 }
 
 /// What the page or an embed has to show.

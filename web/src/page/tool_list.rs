@@ -8,16 +8,16 @@ use dynamo_words as say;
 
 use super::dialogs::Open;
 use super::header::{FREE_PLAY, use_free_play};
-use super::regions::Desk;
 use crate::kit::fields::on_choose;
 use crate::kit::hooks::{WIDE, use_media};
 use crate::kit::pane::pane;
 use crate::kit::prelude::*;
 use crate::kit::tag;
+use crate::platform::manual;
 use crate::platform::theme::Theme;
-use crate::platform::{location, manual};
 use crate::state::store::use_dispatch;
-use crate::timeline::bar::present;
+use crate::state::surface::Surface;
+use crate::timeline::transport::present;
 
 /// The props of [`ToolList`].
 #[derive(Clone, PartialEq, Properties)]
@@ -51,22 +51,26 @@ pub fn ToolList(props: &ToolListProps) -> Html {
         ),
     ];
     // A narrow header has room only for Lessons, and an embed has no header.
-    let (is_wide, is_embedded) = (use_media(WIDE), location::is_embedded());
+    let session = dispatch.session();
+    let surface = Surface::of(&session);
+    let has_full_header = use_media(WIDE) && !surface.is_embed;
     let free_play = use_free_play();
     let mut overflow = Vec::new();
-    if is_embedded || !is_wide {
-        overflow.extend((!is_embedded).then(|| ("Tour", dispatch.callback(Touring::Return))));
-        overflow.push(if is_embedded { tool(Tool::Lessons) } else { (FREE_PLAY, free_play) });
+    if !has_full_header {
+        overflow.extend(surface.navigation.then(|| ("Tour", dispatch.callback(Touring::Return))));
+        overflow.push(if surface.navigation {
+            (FREE_PLAY, free_play)
+        } else {
+            tool(Tool::Lessons)
+        });
         overflow.extend([Tool::Runs, Tool::Laboratory].map(tool));
         overflow.push(dialog(say::top::SHARE, Open::Share));
         let dispatch = dispatch.clone();
         overflow.push(("Present", Callback::from(move |_| present(&dispatch))));
     }
     // Elsewhere, the tabs are beneath this list. A comparison has no view but Traffic.
-    let session = dispatch.session();
     let is_compared = session.document.comparison.is_some();
-    let has_views =
-        Desk::of(&session) == Desk::Controls && (is_embedded || !is_wide || is_compared);
+    let has_views = session.offers().controls && (!has_full_header || is_compared);
     let views = Tab::of_free_play(*mode, is_compared).into_iter().map(|view| {
         tag::button(
             "button",
@@ -99,7 +103,7 @@ pub fn ToolList(props: &ToolListProps) -> Html {
             <section>
                 { tag::heading("Read") }
                 <ul class="plain">
-                    if let Some(article) = manual::article("tool-name").filter(|_| !is_embedded) { <li>{ article }</li> }
+                    if let Some(article) = manual::article("tool-name").filter(|_| surface.navigation) { <li>{ article }</li> }
                     if let Some(href) = manual::address("index.html") {
                         <li><a class="tool-name" {href} target="_blank">{ "Manual" }</a></li>
                     }

@@ -19,9 +19,9 @@ use crate::panels::selected::selection_bar;
 use crate::panels::{compare, faults, findings, laboratory, log};
 use crate::panels::{risks, settings};
 use crate::parts::enlarge::{Size, size_button};
-use crate::platform::location::is_embedded;
 use crate::platform::theme::Theme;
 use crate::state::store::use_dispatch;
+use crate::state::surface::Surface;
 use crate::timeline::branches::branches;
 use crate::timeline::list::StepList;
 use crate::timeline::tools::time_tools;
@@ -72,8 +72,9 @@ pub fn Tools(props: &ToolsProps) -> Html {
     // Without an open tool the others still wait, out of sight.
     let (is_open, tool) = (tool.is_some(), tool.unwrap_or(Tool::All));
     let class = classes!("tool", tool.is_full_width().then_some("is-full"));
-    // An embed stores no work.
-    let tabs = if tool == Tool::Runs && is_embedded() { &[] } else { tool.tabs() };
+    // The other tab of the examples lists the stored work.
+    let stores = Surface::of(&dispatch.session()).stores;
+    let tabs = if tool == Tool::Runs && !stores { &[] } else { tool.tabs() };
     let selected = tabs.iter().position(|it| *it == tool);
     let on_select = {
         let dispatch = dispatch.clone();

@@ -41,14 +41,20 @@ pub enum Fault {
     Conflict,
 }
 
-/// The width of the window, given whether it has room for the client and the value.
+/// What the window has room for.
 #[hook]
-pub fn use_width(has_fields: bool) -> Width {
-    match (use_media("(width >= 52rem)"), use_media("(width >= 44rem)")) {
-        (true, _) => Width::Key,
-        (_, true) => Width::Conflict,
-        _ if has_fields => Width::Fields,
-        _ => Width::Buttons,
+pub fn use_width() -> Width {
+    let has_key = use_media("(width >= 52rem)");
+    let has_conflict = use_media("(width >= 44rem)");
+    let has_fields = use_media("(width >= 36rem)");
+    if has_key {
+        Width::Key
+    } else if has_conflict {
+        Width::Conflict
+    } else if has_fields {
+        Width::Fields
+    } else {
+        Width::Buttons
     }
 }
 

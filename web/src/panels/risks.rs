@@ -24,9 +24,9 @@ use crate::kit::hooks::find;
 use crate::kit::pane::reveal_start;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::platform::location::is_embedded;
 use crate::state::shown::PanelProps;
 use crate::state::store::{Dispatch, use_dispatch};
+use crate::state::surface::Surface;
 use wording::{Wording, heading, question, wording};
 
 const NOT_SHOWN: &str = "This could not be shown in the present run, so nothing was added. \
@@ -41,7 +41,7 @@ pub fn Risks(PanelProps { shown }: &PanelProps) -> Html {
     let dispatch = use_dispatch();
     let last = use_mut_ref(|| Last::None);
     // They could be the answers to a lesson's prediction.
-    let has_answers = !dispatch.session().document.is_lesson();
+    let has_answers = dispatch.session().offers().spoilers;
     let ontoggle = |_| _ = find(".risks > details[open]").inspect(reveal_start);
     html! {
         <div class="risks">
@@ -141,7 +141,8 @@ fn show(dispatch: &Dispatch, shown: &Shown, risk: Risk, last: &RefCell<Last>) {
     let run = &next.document.run;
     last.replace((!run.is_same_run(&shown.run)).then(|| (risk, run.clone())));
     // In an embed the panel lies over the ring.
-    dispatch.replace(if is_embedded() { next.reduce(Select::Tool(None)) } else { next });
+    let is_embed = Surface::of(&next).is_embed;
+    dispatch.replace(if is_embed { next.reduce(Select::Tool(None)) } else { next });
     // A very short window scrolls as a whole, and has the ring at its top.
     gloo_utils::window().scroll_to_with_x_and_y(0.0, 0.0);
 }

@@ -5,8 +5,8 @@ use crate::kit::dialog::Dialog;
 use crate::kit::fields::{on_submit, on_type};
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::platform::location::is_embedded;
 use crate::state::store::{Dispatch, use_dispatch};
+use crate::state::surface::Surface;
 use dynamo_session::course::outdated;
 use dynamo_session::files::{Unreadable, opening};
 use dynamo_session::session::{Action, Navigate, Select, Session};
@@ -113,7 +113,7 @@ pub fn RunText(props: &RunTextProps) -> Html {
                     if let Some(wrong) = &*error { <p class="error" role="alert">{ told(wrong) }</p> }
                     <div aria-live="polite">{ warnings }</div>
                 </div>
-                if is_unstored && !is_embedded() { <p class="work-warning" role="alert">{ UNSTORED }</p> }
+                if is_unstored && Surface::of(&dispatch.session()).stores { <p class="work-warning" role="alert">{ UNSTORED }</p> }
                 <div class="actions">
                     <button type="submit" class="button is-main">{ if is_stale { "Apply as a new document" } else { say::run_text::APPLY } }</button>
                     if is_stale {

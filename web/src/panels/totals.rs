@@ -63,7 +63,7 @@ pub fn Totals(TotalsProps { report, has_latency }: &TotalsProps) -> Html {
         tag::button("button is-small", name, onclick)
     };
     let session = dispatch.session();
-    let is_free = !session.document.is_lesson() && !report.is_added;
+    let is_free = session.offers().spoilers && !report.is_added;
     let siblings = is_free.then(|| why_siblings(&session.document.run, report.until())).flatten();
     let toggle = {
         let is_open = is_open.clone();

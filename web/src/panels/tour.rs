@@ -15,6 +15,7 @@ use crate::parts::{Term, chip, version};
 use crate::platform::presentation::use_presenting;
 use crate::platform::{location, manual, progress};
 use crate::state::store::use_dispatch;
+use crate::state::surface::Surface;
 
 /// The props of [`Tour`].
 #[derive(PartialEq, Properties)]
@@ -39,7 +40,8 @@ pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html
     let until = session.player.stop().map_or(shown.view.moment, |it| it.end);
     let inputs = (shown.run.clone(), shown.run.events_at(until), shown.focus.clone(), *chapter);
     let suggestion = use_memo(inputs, |_| session.suggestion());
-    let lessons = use_memo(*chapter, |it| lessons(*it));
+    let can_leave = Surface::of(&session).navigation;
+    let lessons = use_memo(*chapter, |it| lessons(*it, can_leave));
     let is_presenting = use_presenting();
     let (node, insight) = (use_node_ref(), session.insight());
     let stop = (*chapter, insight.as_ref().map(|it| it.heading.clone()));
@@ -93,10 +95,9 @@ pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html
             </button>
         }
     };
-    let is_page = !location::is_embedded();
     // These are rendered twice, because only the style sheet knows whether they have room outside
     // the text.
-    let links = (is_page && is_opening).then(|| {
+    let links = (can_leave && is_opening).then(|| {
         let onclick = dispatch.callback::<()>(Navigate::FreePlay).reform(|_: MouseEvent| progress::leave());
         html! {
             <div class="tour-links">
@@ -105,7 +106,7 @@ pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html
             </div>
         }
     });
-    let has_exit = is_page && !is_opening;
+    let has_exit = can_leave && !is_opening;
     let exit = has_exit.then(|| tag::button("link tour-leave", "Show all controls", leave));
     let body = html! {
         <>
@@ -122,9 +123,9 @@ pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html
                 </div>
                 { links.clone() }
                 if is_over && !is_watching { { Html::clone(&lessons) } }
-                if is_page { <p class="tour-place">{ format!("Chapter {} of {}: {}", chapter.number(), Chapter::all().count(), chapter.row().heading) }</p> }
+                if can_leave { <p class="tour-place">{ format!("Chapter {} of {}: {}", chapter.number(), Chapter::all().count(), chapter.row().heading) }</p> }
             </div>
-            if is_page { <nav class="tour-chapters" aria-label="Chapters">{ for Chapter::all().map(entry) }</nav> }
+            if can_leave { <nav class="tour-chapters" aria-label="Chapters">{ for Chapter::all().map(entry) }</nav> }
             { exit.clone() }
             { after.clone() }
         </>
@@ -164,8 +165,8 @@ pub fn marked_up(shown: &Shown, text: &str) -> Html {
 }
 
 /// Links to the lessons of a chapter. An embed opens them in a new tab.
-fn lessons(chapter: Chapter) -> Html {
-    let target = location::is_embedded().then_some("_blank");
+fn lessons(chapter: Chapter, can_leave: bool) -> Html {
+    let target = (!can_leave).then_some("_blank");
     let base = target.map(|_| location::base()).unwrap_or_default();
     let link = |it: dynamo_lessons::Entry| html! { <a href={format!("{base}#lesson={}", it.name)} {target}>{ it.title }</a> };
     html! { <p class="tour-lessons"><b>{ "Lessons:" }</b>{ for chapter.lessons().into_iter().map(link) }</p> }

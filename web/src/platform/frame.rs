@@ -1,9 +1,8 @@
-//! This page in a frame of another one: the options of its address, and the messages that go back
+//! This page in a frame of another one: the texts in its address, and the messages that go back
 //! and forth. `docs/embedding.md` says what each means.
 
 use std::cell::Cell;
 
-use dynamo_words as say;
 use gloo_utils::window;
 use js_sys::{Object, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
@@ -11,49 +10,7 @@ use web_sys::MessageEvent;
 use yew::prelude::*;
 
 use crate::kit::hooks::use_window_event;
-use crate::platform::location::{hash, parameters};
-use crate::platform::theme::Theme;
-
-/// What a reader can do in a frame.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Controls {
-    /// Write, read, and act on nodes.
-    All,
-    /// Play, pause, go to a moment.
-    Time,
-    /// Look.
-    None,
-}
-
-impl Controls {
-    fn named(name: &str) -> Option<Self> {
-        match name {
-            "all" => Some(Controls::All),
-            "time" => Some(Controls::Time),
-            "none" => Some(Controls::None),
-            _ => None,
-        }
-    }
-
-    /// Those that the address asks for. What it says that is no option is named in the console.
-    pub fn of_the_address() -> Option<Self> {
-        let mut controls = None;
-        for (name, value) in parameters() {
-            let is_known = match name.as_str() {
-                // The second is set by `retryAfterRedeploy` in `web/publish/head.mjs`.
-                "embed" | "retry" | "clicker" | "autoplay" | "merge" | "power" | "quorums" => true,
-                "theme" => Theme::named(&value).is_some(),
-                "controls" => Controls::named(&value).map(|it| controls = Some(it)).is_some(),
-                _ => false,
-            };
-            if !is_known {
-                let option = if value.is_empty() { name } else { format!("{name}={value}") };
-                web_sys::console::warn_1(&say::frame::no_option(option).into());
-            }
-        }
-        controls
-    }
-}
+use crate::platform::location::hash;
 
 /// The author's text in the fragment, such as that of `description=`.
 pub fn text_option(name: &str) -> Option<String> {

@@ -28,6 +28,28 @@ pub fn is_embedded() -> bool {
     parameter("embed").is_some()
 }
 
+/// The form in which the page is shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Form {
+    /// The whole playground.
+    Page,
+    /// The stage and its controls, for a frame in another page.
+    Embed,
+    /// Lessons for printing: `?print`.
+    Paper,
+}
+
+impl Form {
+    /// The form that the address asks for.
+    pub fn of_the_address() -> Self {
+        match () {
+            () if is_embedded() => Form::Embed,
+            () if parameter("print").is_some() => Form::Paper,
+            () => Form::Page,
+        }
+    }
+}
+
 /// The part of the address from the `#` on.
 pub fn hash() -> String {
     location().and_then(|location| location.hash().ok()).unwrap_or_default()

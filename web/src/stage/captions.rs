@@ -103,7 +103,7 @@ pub fn narration(session: &Session, shown: &Shown, is_busy: bool) -> Html {
         false if let Some(text) = trees::caption(session, shown) => Some(text),
         false if rests || shown.mode != Mode::Key || shown.why.is_some() => sentence(shown, held),
         false => {
-            let event = run.row_at(view.moment).filter(|_| !session.document.is_lesson());
+            let event = run.row_at(view.moment).filter(|_| session.offers().spoilers);
             let event = event.map(|it| {
                 format!(" {} {}", words::who(&it.row.who), Entry::of(shown, &it.row).what)
             });

@@ -51,7 +51,10 @@ pub fn use_magnifier(sight: &Sight, field: &NodeRef, measured: (f64, f64)) -> Op
         }
         // The observer has yet to report the size in a new arrangement.
         if let Some(field) = field.cast::<Element>().filter(|field| field.client_height() > 0) {
-            let size = super::size((field.client_width().into(), field.client_height().into()));
+            let size = super::zoom::scene_size((
+                field.client_width().into(),
+                field.client_height().into(),
+            ));
             stage_room::note((size.width, size.height));
         }
         if stage_room::get() != before {

@@ -12,7 +12,7 @@ use crate::kit::tag;
 use crate::kit::text::woven;
 use crate::parts::time;
 use crate::state::store::{Dispatch, use_dispatch};
-use crate::timeline::bar::span;
+use crate::timeline::scale::span;
 use crate::timeline::tracks::Tracks;
 use crate::words;
 

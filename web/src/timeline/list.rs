@@ -28,8 +28,8 @@ use crate::kit::hooks::{find, focus_first};
 use crate::kit::icons::Icon;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::platform::location::is_embedded;
 use crate::state::store::{Dispatch, use_dispatch};
+use crate::state::surface::Surface;
 use change::Change;
 use fields::Fields;
 use question::QuestionForm;
@@ -193,7 +193,7 @@ pub fn StepList(props: &StepListProps) -> Html {
             if !steps.is_empty() {
                 <div class="pane-foot actions steps-foot">
                     { tag::button("link", "Edit as Markdown", props.on_markdown.clone()) }
-                    if !is_embedded() { { try_it } }
+                    if Surface::of(&session).navigation { { try_it } }
                     { tag::button("button is-main", "Share", props.on_share.clone()) }
                 </div>
             }

@@ -12,7 +12,6 @@ use web_sys::Element;
 
 use crate::kit::prelude::*;
 use crate::state::store::Dispatch;
-use crate::timeline::bar::per_cent;
 use crate::words;
 
 /// The props of [`Tracks`].
@@ -197,4 +196,9 @@ fn row_at(rows: &[Place], lines: &Element, y: i32) -> Place {
     let height = f64::from(y) - lines.get_bounding_client_rect().top();
     let row = (height.max(0.0) as usize / HEIGHT).min(rows.len().saturating_sub(1));
     rows.get(row).copied().unwrap_or_default()
+}
+
+/// A number as a length in per cent.
+fn per_cent(share: f64) -> String {
+    format!("{share:.3}%")
 }

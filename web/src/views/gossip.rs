@@ -35,8 +35,7 @@ pub fn gossip(shown: &Shown, dispatch: &Dispatch) -> Html {
         Rumour::Nothing => String::new(),
     };
     // In a lesson or the tour, an explanation could answer the open question.
-    let explains =
-        !dispatch.session().document.is_lesson() && dispatch.session().chapter().is_none();
+    let explains = dispatch.session().offers().controls;
     let (title, head, lines, note): (String, Html, Html, _) = match rumour {
         Rumour::Nothing => return nothing(say::views::NO_CHANGE),
         Rumour::Change(spread, tellings, _) => {

@@ -70,6 +70,16 @@ impl OperationForm {
         request: dynamo_core::RequestId,
         n: u8,
     ) -> Result<Command, OperationErrors> {
+        self.operation(verb, request, n).map(Command::Operation)
+    }
+
+    /// The request of that command.
+    pub fn operation(
+        &self,
+        verb: Verb,
+        request: dynamo_core::RequestId,
+        n: u8,
+    ) -> Result<OperationCommand, OperationErrors> {
         let mut errors = OperationErrors::default();
         if self.key.is_empty() {
             errors.key = Some(say::form::KEY_MISSING.to_string());
@@ -93,8 +103,7 @@ impl OperationForm {
         };
         let via = node(&self.via);
         let strictness = None;
-        let operation = OperationCommand { request, kind, key, via, needed, strictness };
-        Ok(Command::Operation(operation))
+        Ok(OperationCommand { request, kind, key, via, needed, strictness })
     }
 }
 

@@ -5,17 +5,17 @@ use std::rc::Rc;
 
 use dynamo_core::ClientId;
 use dynamo_session::host::figure::ScriptError;
-use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
 
 use super::remote::Remote;
 use crate::kit::hooks::{REDUCED_MOTION, media_matches, use_intersection, use_media};
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::panels::{merge, quorums};
+use crate::panels::merge;
 use crate::platform::location::parameter;
 use crate::state::store::Dispatch;
-use crate::timeline::bar::play_or_pause;
+use crate::state::surface::Surface;
+use crate::timeline::transport::play_or_pause;
 
 fn has_autoplay() -> bool {
     parameter("autoplay").is_some()
@@ -38,17 +38,17 @@ pub fn use_autoplay(remote: &Rc<Remote>) -> Html {
 }
 
 /// Merge for `?merge`, and Pause unless the time bar has it.
-pub fn corner(remote: &Rc<Remote>, shown: &Shown, dispatch: &Dispatch, has_bar: bool) -> Html {
-    let session = dispatch.session();
+pub fn corner(remote: &Rc<Remote>, shown: &Shown, dispatch: &Dispatch, surface: Surface) -> Html {
+    if surface.action_bar {
+        return Html::default();
+    }
     let is_moving = remote.is_moving();
     // The siblings of a poster have yet to be read.
-    let is_reached = shown.view.moment <= session.playhead();
-    let can_merge = is_reached
-        && !is_moving
-        && session.document.study().is_none()
-        && parameter("merge").is_some();
+    let is_reached = shown.view.moment <= dispatch.session().playhead();
+    let can_merge = surface.merge && is_reached && !is_moving;
     let merge = can_merge.then(|| merge::offer(shown, dispatch, ClientId(1), Callback::noop()));
-    let has_toggle = !has_bar && (is_moving || remote.is_interrupted() || has_autoplay());
+    let can_play = is_moving || remote.is_interrupted() || has_autoplay();
+    let has_toggle = can_play && !surface.time_bar;
     let (icon, name) = play_or_pause(is_moving);
     let remote = remote.clone();
     let onclick = move |_| if is_moving { remote.pause() } else { remote.play() };
@@ -60,12 +60,6 @@ pub fn corner(remote: &Rc<Remote>, shown: &Shown, dispatch: &Dispatch, has_bar: 
             }
         </div>
     }
-}
-
-/// The drawing for `?quorums`, unless it could answer a question of a lesson or the tour.
-pub fn quorums(session: &Session, shown: &Shown) -> Option<Html> {
-    let is_guided = session.document.study().is_some() || session.chapter().is_some();
-    (parameter("quorums").is_some() && !is_guided).then(|| quorums::drawing(shown, true))
 }
 
 /// The wrong line and its remedy, in place of the figure.

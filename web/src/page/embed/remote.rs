@@ -18,7 +18,8 @@ use crate::kit::hooks::use_intersection;
 use crate::kit::prelude::*;
 use crate::page::ring::Power;
 use crate::platform::frame::{field, use_messages};
-use crate::platform::location::{hash, parameter};
+use crate::platform::location::hash;
+use crate::platform::query::Query;
 use crate::state::store::Dispatch;
 
 /// How long the last caption of a queued command stays before the next begins, in milliseconds.
@@ -76,13 +77,10 @@ pub fn use_remote(dispatch: &Dispatch, is_printing: bool) -> Rc<Remote> {
     remote
 }
 
-fn has_power() -> bool {
-    parameter("power").is_some()
-}
-
 fn new_queue() -> Queue {
-    let mut queue = Queue::new(has_power());
-    queue.has_quorums = parameter("quorums").is_some();
+    let query = Query::current();
+    let mut queue = Queue::new(query.has_power);
+    queue.has_quorums = query.has_quorums;
     queue
 }
 
@@ -145,7 +143,7 @@ impl Remote {
     /// The buttons of `?power`.
     pub fn power(self: &Rc<Self>) -> Option<Power> {
         let remote = self.clone();
-        has_power().then(|| Power {
+        Query::current().has_power.then(|| Power {
             waiting: self.queue.borrow().waiting_nodes(),
             on_switch: Callback::from(move |command| {
                 remote.queue.borrow_mut().switch(command);

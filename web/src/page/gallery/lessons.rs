@@ -19,8 +19,9 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::onward;
 use crate::platform::manual;
-use crate::platform::{location, progress};
+use crate::platform::progress;
 use crate::state::store::{Dispatch, use_dispatch};
+use crate::state::surface::Surface;
 use crate::words;
 
 const PAPER: &str = "https://www.allthingsdistributed.com/files/amazon-dynamo-sosp2007.pdf";
@@ -46,7 +47,7 @@ pub fn Lessons(props: &LessonsProps) -> Html {
     let forget = Callback::from(move |_: MouseEvent| {
         progress::forget();
         // In an embed, the results belong to the host.
-        if !location::is_embedded() {
+        if Surface::of(&forgetful.session()).stores {
             forgetful.dispatch(Action::ForgetResults);
         }
         asked.emit(false);
@@ -74,7 +75,7 @@ pub fn Lessons(props: &LessonsProps) -> Html {
                 </section>
             }) }
             <p class="actions">
-                if !location::is_embedded() { { tag::button("button is-small", CREATE, create) } }
+                if Surface::of(&dispatch.session()).navigation { { tag::button("button is-small", CREATE, create) } }
                 { tag::button("button is-small", say::author::EDIT, props.on_edit.clone()) }
                 { tag::button("button is-small", say::lesson::FORGET, ask.reform(|_: MouseEvent| true)) }
                 <a class="link" href="?print" target="_blank" rel="noopener">{ say::paper::LINK }</a>

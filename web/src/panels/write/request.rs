@@ -1,14 +1,12 @@
 //! The fields and buttons of a request.
 
-use std::rc::Rc;
-
-use dynamo_core::ClientId;
-use dynamo_session::commands::forms::{OperationErrors, Verb};
+use dynamo_session::commands::forms::Verb;
 use dynamo_words as say;
 
-use super::target::{Known, LINE, Target};
+use super::Piece;
+use super::state::RequestState;
+use super::target::{LINE, Target};
 use super::value::ValueField;
-use super::{FormState, Piece};
 use crate::kit::fields::{Field, on_type};
 use crate::kit::hooks::find;
 use crate::kit::prelude::*;
@@ -17,36 +15,27 @@ use crate::kit::tag;
 #[derive(Clone, PartialEq, Properties)]
 pub struct RequestProps {
     pub(crate) pieces: Vec<Piece>,
-    pub known: Rc<Known>,
-    pub client: UseStateHandle<ClientId>,
-    pub form: FormState,
-    pub value: ValueField,
-    /// The siblings that a put would replace.
-    pub replaced: Option<String>,
+    pub state: RequestState,
     /// Whether Put is the main button.
     pub is_main: bool,
-    pub errors: UseStateHandle<OperationErrors>,
-    pub ask: Callback<Verb>,
 }
 
 /// The characters that fit into Key beside Value.
 const SHORT_KEY: usize = 8;
 
-impl RequestProps {
-    /// Whether the key and the value need a row each.
-    pub fn is_long(&self) -> bool {
-        self.has_long_key() || self.value.length > Some(LINE) || self.value.text.contains('\n')
-    }
+/// Whether the key and the value need a row each.
+pub fn has_long_fields(state: &RequestState) -> bool {
+    has_long_key(state) || state.value.length > Some(LINE) || state.value.text.contains('\n')
+}
 
-    fn has_long_key(&self) -> bool {
-        self.form.key.chars().count() > SHORT_KEY
-    }
+fn has_long_key(state: &RequestState) -> bool {
+    state.form.key.chars().count() > SHORT_KEY
 }
 
 /// The fields and the buttons. Nothing here depends on the moment, so it rests while time passes.
 #[component]
-pub fn Request(props: &RequestProps) -> Html {
-    let RequestProps { pieces, known, client, form, value, replaced, is_main, errors, ask } = props;
+pub fn Request(RequestProps { pieces, state, is_main }: &RequestProps) -> Html {
+    let RequestState { known, client, form, value, replaced, errors, ask, .. } = state;
     let has = |piece| pieces.contains(&piece);
     let ValueField { text: value, length, is_open, on_open, on_input, .. } = value.clone();
     let warning = replaced.as_ref().map(|siblings| format!("Put replaces {siblings}"));
@@ -64,10 +53,9 @@ pub fn Request(props: &RequestProps) -> Html {
     // The field may show only a line or two, which should be the first.
     let onblur = |_| find("#put-value").iter().for_each(|field| field.set_scroll_top(0));
     let lines = length.map_or(1, |length| length.div_ceil(LINE));
-    let (has_long_key, is_long) = (props.has_long_key(), props.is_long());
     html! {
         <>
-            <div class={classes!("request-fields", is_long.then_some("is-long"), has_long_key.then_some("has-long-key"), length.map(|_| "grows"), is_open.then_some("is-open"))}>
+            <div class={classes!("request-fields", has_long_fields(state).then_some("is-long"), has_long_key(state).then_some("has-long-key"), length.map(|_| "grows"), is_open.then_some("is-open"))}>
                 <Target pieces={pieces.clone()} known={known.clone()} client={client.clone()} form={form.clone()} error={errors.key.clone()} />
                 if has(Piece::Value) { { Field { id: "put-value", label: say::play::VALUE, error: errors.value.as_deref(), ..Field::default() }.around(html! {
                     <>

@@ -23,7 +23,7 @@ pub fn actions(
         let is_replacement =
             matches!(command, Command::Membership { change: Change::Replace { .. }, .. });
         // In a lesson, it could be the ready-made solution of an exercise.
-        if is_replacement && dispatch.session().document.is_lesson() {
+        if is_replacement && !dispatch.session().offers().spoilers {
             continue;
         }
         let full_label = format!("{label}: {}", view.name(id));

@@ -1,0 +1,111 @@
+//! An embed's row of actions, and the panel under its More.
+
+use std::rc::Rc;
+
+use dynamo_session::address::options;
+use dynamo_session::selection::tool::Tool;
+use dynamo_session::session::{Action, Navigate, Select, Session};
+use dynamo_session::shown::Shown;
+use dynamo_words as say;
+
+use super::fit::is_exercise;
+use super::layout::{Layout, Situation};
+use crate::adapters::address;
+use crate::kit::prelude::*;
+use crate::kit::tag;
+use crate::page::regions;
+use crate::page::shell::region;
+use crate::panels::bar::Width;
+use crate::panels::cluster::{ClusterControls, Part};
+use crate::panels::exercise;
+use crate::panels::modes::{ModeControls, Modes, Place};
+use crate::panels::write::{Row, Write};
+use crate::platform::location::hash;
+use crate::state::store::Dispatch;
+
+/// Whether More is open.
+///
+/// It makes way for a card or a tool. Where it covers the ring, it also closes at any action.
+#[hook]
+pub fn use_more(session: &Session, shown: &Shown, width: Width) -> UseStateHandle<bool> {
+    let is_open = use_state_eq(|| false);
+    let covers_ring = width < Width::Fields;
+    let covered = covers_ring.then_some((Rc::as_ptr(&shown.tree), session.selection.topic()));
+    let panels = (shown.pick.clone(), session.selection.panel());
+    let close = is_open.setter();
+    use_effect_with((covered, panels), move |_| close.set(false));
+    let close = is_open.setter();
+    use_effect_with(covers_ring && session.player.is_playing(), move |hides_playback| {
+        if *hides_playback {
+            close.set(false);
+        }
+    });
+    is_open
+}
+
+/// The row of actions as the request form gets it.
+#[hook]
+pub fn use_row(layout: &Layout, is_open: UseStateHandle<bool>) -> Row {
+    let of_more = layout.regions.find(|part| part == regions::Part::More);
+    // A new callback would render the form again in every frame.
+    let place = use_callback((region_of_row(layout), of_more), |(row, more), (of_row, of_more)| {
+        html! { <>{ region(*of_row, row) }{ region(*of_more, more) }</> }
+    });
+    Row { bar: layout.bar, is_open, place }
+}
+
+fn region_of_row(layout: &Layout) -> Option<&'static str> {
+    layout.has_actions.then_some("actions")
+}
+
+/// The controls of free play, or those of an exercise.
+pub fn actions(situation: Situation<'_>, layout: &Layout, row: Row, dispatch: &Dispatch) -> Html {
+    let Situation { session, shown, surface, .. } = situation;
+    if surface.action_bar {
+        return free_play(situation, row, dispatch);
+    }
+    if !is_exercise(session) {
+        return Html::default();
+    }
+    let controls = html! { <div class="action-row">{ exercise::controls(session, shown) }</div> };
+    region(region_of_row(layout), controls)
+}
+
+fn free_play(situation: Situation<'_>, row: Row, dispatch: &Dispatch) -> Html {
+    let Situation { session, shown, surface, .. } = situation;
+    let topic = session.selection.topic();
+    let bar = row.bar;
+    let cluster = |part| html! { <ClusterControls shown={shown.clone()} can_reset=false {bar} {part} {topic} /> };
+    let faults = html! {
+        <>
+            <ModeControls shown={shown.in_turn()} topic={bar.topic} place={Place::Bar} />
+            { cluster(Part::Faults) }
+        </>
+    };
+    let place = if surface.modes { Place::More } else { Place::Column };
+    html! {
+        <Write shown={shown.clone()} {row} {faults}>
+            <Modes {topic} />
+            <ModeControls shown={shown.in_turn()} {topic} {place} />
+            { cluster(Part::Rest) }
+            <div class="actions">
+                { quiet_button(Tool::All.name(), dispatch.callback(Select::Tool(Some(Tool::All)))) }
+                { quiet_button(say::controls::RESET, reset(dispatch)) }
+            </div>
+        </Write>
+    }
+}
+
+pub fn quiet_button(text: &str, onclick: Callback<MouseEvent>) -> Html {
+    tag::button("button is-small is-quiet", text, onclick)
+}
+
+/// Returns to what the address opens.
+fn reset(dispatch: &Dispatch) -> Callback<MouseEvent> {
+    let dispatch = dispatch.clone();
+    Callback::from(move |_| {
+        let opening = address::asked(&hash()).unwrap_or(Action::Navigate(Navigate::Reset));
+        let opened = dispatch.session().reduce(opening);
+        dispatch.replace(options::with_options(opened, &hash()));
+    })
+}

@@ -1,0 +1,186 @@
+//! Decides what an embed shows, and where. It needs no browser.
+
+use dynamo_session::host::figure::is_unplayed;
+use dynamo_session::selection::panel::Panel;
+use dynamo_session::selection::tab::Tab;
+use dynamo_session::selection::topic::Topic;
+use dynamo_session::session::Session;
+use dynamo_session::shown::Shown;
+
+use super::fit::{Fit, is_exercise};
+use crate::page::regions::{Desk, More, Part, Regions, Room, Wanted};
+use crate::panels::bar::{Bar, Width};
+use crate::parts::enlarge::Size;
+use crate::state::surface::Surface;
+
+/// The room that the iframe has.
+#[derive(Clone, Copy)]
+pub struct Space {
+    /// What its row of actions has room for.
+    pub width: Width,
+    /// Whether a card or a tool has room beside both a text and the ring.
+    pub is_wide: bool,
+    pub is_narrow: bool,
+    pub is_low: bool,
+    /// Whether the totals fit beside the health chart. Otherwise they are in the Traffic view.
+    pub fits_totals: bool,
+    /// The size of the stage, in pixels.
+    pub stage: (f64, f64),
+}
+
+/// What the address and the reader have asked for.
+#[derive(Clone, Copy, Default)]
+pub struct Choices {
+    /// Whether the address selects a view.
+    pub has_view: bool,
+    /// Whether the embed waits for a presenter's clicker.
+    pub has_clicker: bool,
+    pub is_more_open: bool,
+    /// Whether the reader has switched to the view, or else to the ring.
+    pub switched: Option<bool>,
+}
+
+/// All that a layout depends on.
+#[derive(Clone, Copy)]
+pub struct Situation<'a> {
+    pub session: &'a Session,
+    pub shown: &'a Shown,
+    pub surface: Surface,
+    pub space: Space,
+    pub choices: Choices,
+}
+
+/// What an embed shows, and where.
+pub struct Layout {
+    pub wanted: Wanted,
+    pub regions: Regions,
+    /// The view that shares the stage with the ring.
+    pub view: Option<Tab>,
+    pub fit: Fit,
+    pub bar: Bar,
+    /// Whether the row of actions is in view.
+    pub has_actions: bool,
+    /// Whether the totals of the traffic are in the Traffic view.
+    pub has_totals_in_view: bool,
+    pub has_chart: bool,
+    /// Whether a button on the picture invites the reader to play it.
+    pub is_inviting: bool,
+    /// The room that a card or a tool can take.
+    pub panel_size: Option<Size>,
+}
+
+impl Situation<'_> {
+    pub fn layout(self) -> Layout {
+        let view = self.view();
+        let fit = self.fit(view);
+        let wanted = self.wanted();
+        let regions = self.regions(wanted);
+        Layout {
+            wanted,
+            regions,
+            view,
+            fit,
+            bar: self.bar(),
+            has_actions: self.has_actions(&regions),
+            has_totals_in_view: self.has_totals_in_view(),
+            has_chart: self.has_report() && !self.is_crowded(wanted, fit),
+            is_inviting: self.is_inviting(),
+            panel_size: self.space.is_narrow.then_some(Size::Window(wanted.fills_window)),
+        }
+    }
+
+    fn is_merging(self) -> bool {
+        self.shown.merging.is_some() && !self.session.is_text_only()
+    }
+
+    /// Whether there is traffic to report on. The chart is a part of the time bar.
+    fn has_report(self) -> bool {
+        self.shown.chart().is_some() && self.surface.time_bar && !self.session.is_text_only()
+    }
+
+    fn has_totals_in_view(self) -> bool {
+        self.has_report() && !self.space.fits_totals
+    }
+
+    fn view(self) -> Option<Tab> {
+        if self.session.is_text_only() || self.is_merging() {
+            return None;
+        }
+        self.session.selection.view.or(self.has_totals_in_view().then_some(Tab::Traffic))
+    }
+
+    fn fit(self, view: Option<Tab>) -> Fit {
+        let Situation { session, shown, surface, space, choices } = self;
+        // Present has a layout of its own.
+        let size = if surface.is_presenting { (f64::MAX, 0.0) } else { space.stage };
+        // Such a view is the point of the embed, so it stays while something plays.
+        let is_subject = surface.is_figure() || choices.has_view && !surface.commands;
+        let is_mode = surface.modes && view == Some(Tab::Merkle);
+        Fit::of(session, shown, view, size, choices.switched, is_subject || is_mode)
+    }
+
+    fn bar(self) -> Bar {
+        // The tour changes the mode by itself, and keeps the buttons of One key.
+        let topic = if self.surface.modes { self.session.selection.topic() } else { Topic::OneKey };
+        Bar { topic, width: self.space.width }
+    }
+
+    fn wanted(self) -> Wanted {
+        let Situation { session, shown, surface, space, .. } = self;
+        let selection = &session.selection;
+        let has_tour = session.chapter().is_some() && surface.time_bar;
+        let has_text = session.document.study().is_some() || has_tour;
+        // An inspector has commands, but an explanation has none.
+        let has_panel = surface.commands || shown.why.is_some();
+        Wanted {
+            desk: has_text.then(|| Desk::of(session)),
+            is_text_only: session.is_text_only(),
+            // These share the region of the ring.
+            view: None,
+            has_totals: false,
+            is_staged: false,
+            tool: if surface.commands { selection.tool } else { None },
+            panel: if has_panel { selection.panel() } else { Panel::View },
+            has_replay: session.replay().is_some(),
+            fills_window: space.is_narrow && selection.fills_window(),
+            more: Some(self.more()),
+        }
+    }
+
+    fn more(self) -> More {
+        if !self.choices.is_more_open || !self.surface.action_bar {
+            More::Closed
+        } else if self.space.width >= Width::Fields {
+            More::BesideRing
+        } else {
+            More::InPlaceOfRing
+        }
+    }
+
+    fn regions(self, wanted: Wanted) -> Regions {
+        let room = Room::of(self.surface, self.space.is_wide);
+        let regions = Regions::of(wanted, self.shown, room);
+        // The corner has the commands for a selected message.
+        if self.surface.commands { regions } else { Regions { corner: None, ..regions } }
+    }
+
+    fn has_actions(self, regions: &Regions) -> bool {
+        let is_covered = !regions.is_timed() || regions.stage == Part::Card || self.is_merging();
+        let is_plain_slide = self.surface.is_presenting && !self.session.is_solvable_slide();
+        !is_covered && !is_plain_slide
+    }
+
+    /// In a small iframe, the chart gives way to the controls, or to a text with its view.
+    fn is_crowded(self, wanted: Wanted, fit: Fit) -> bool {
+        let has_controls = self.surface.action_bar || is_exercise(self.session);
+        if self.space.is_low {
+            return has_controls || self.shown.step_view.takes_stage;
+        }
+        self.space.is_narrow && wanted.desk.is_some() && (has_controls || fit.is_staged())
+    }
+
+    fn is_inviting(self) -> bool {
+        let is_directed = self.surface.is_presenting || self.choices.has_clicker;
+        is_unplayed(self.session) && self.surface.time_bar && !is_directed
+    }
+}

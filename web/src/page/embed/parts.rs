@@ -1,0 +1,171 @@
+//! Draws the parts of an embed, as its layout has decided.
+
+use std::rc::Rc;
+
+use dynamo_session::selection::panel::Panel;
+use dynamo_session::session::{Action, Playback, Session};
+use dynamo_words as say;
+
+use super::actions::quiet_button;
+use super::figure;
+use super::fit::Fit;
+use super::head::{self, Authored};
+use super::layout::{Layout, Situation};
+use super::open_link::OpenLink;
+use super::remote::Remote;
+use crate::kit::prelude::*;
+use crate::kit::tag;
+use crate::lesson::feedback::feedback;
+use crate::lesson::score::Credit;
+use crate::lesson::slide::presented;
+use crate::lesson::step::LessonStep;
+use crate::page::notices::Notices;
+use crate::page::regions::Part;
+use crate::page::ring::RingArea;
+use crate::panels::quorums;
+use crate::panels::selected::selection_bar;
+use crate::panels::totals::Totals;
+use crate::panels::tour::Tour;
+use crate::state::store::Dispatch;
+use crate::timeline::health::HealthPanel;
+use crate::views::Views;
+
+/// What the parts are drawn from.
+pub struct Drawing<'a> {
+    pub situation: Situation<'a>,
+    pub layout: &'a Layout,
+    /// The session that the ring shows: the situation's, or else its poster.
+    pub pictured: &'a Rc<Session>,
+    pub dispatch: &'a Dispatch,
+    pub remote: &'a Rc<Remote>,
+    pub credit: Credit,
+}
+
+impl Drawing<'_> {
+    pub fn header(&self, authored: &Authored, switch: UseStateSetter<Option<bool>>) -> Html {
+        let Situation { session, surface, .. } = self.situation;
+        let buttons = surface.time_bar.then(|| {
+            html! {
+                <>
+                    { self.stage_switch(switch) }
+                    if surface.commands && session.can_undo() {
+                        { quiet_button(say::top::UNDO, self.dispatch.callback(Action::Undo)) }
+                    }
+                    if !head::has_points_at_stake(session, self.credit) {
+                        <OpenLink is_graded={self.credit != Credit::Private} />
+                    }
+                </>
+            }
+        });
+        let title = head::title(session, surface, authored);
+        head::head(title, authored.description.as_deref(), buttons)
+    }
+
+    /// The button that exchanges the ring and the view, unless both have room.
+    fn stage_switch(&self, switch: UseStateSetter<Option<bool>>) -> Html {
+        let Layout { view: Some(view), fit, .. } = *self.layout else { return Html::default() };
+        if fit.is_wide() && self.situation.choices.switched.is_none() {
+            return Html::default();
+        }
+        let other = if fit.is_staged() { "Ring" } else { view.label() };
+        let onclick = move |_| switch.set(Some(!fit.is_staged()));
+        html! { <button type="button" class="button is-small stage-switch" aria-label={format!("Show {other}")} {onclick}>{ other }</button> }
+    }
+
+    /// The text of a slide, a lesson or the tour.
+    pub fn desk(&self) -> Html {
+        let Situation { session, shown, surface, choices, .. } = self.situation;
+        let is_playing = session.player.is_playing();
+        let credit = if choices.has_clicker { Credit::Hidden } else { self.credit };
+        let chapter = if surface.time_bar { session.chapter() } else { None };
+        html! {
+            <>
+                if let Some(slide) = presented(session) {
+                    { slide }
+                } else if let Some(study) = session.document.study().cloned() {
+                    <LessonStep results={session.results(&study)} is_over={session.is_step_over()} {is_playing} {credit} {study} is_aside={!session.document.is_lesson()} />
+                }
+                if let Some(chapter) = chapter { <Tour shown={shown.clone()} {chapter} {is_playing} /> }
+            </>
+        }
+    }
+
+    /// The ring, and the view or the drawing that shares its region.
+    pub fn stage(&self, node: NodeRef) -> Html {
+        let Situation { session, shown, surface, .. } = self.situation;
+        html! {
+            <div class={classes!("embed-stage", self.layout.fit.class())} ref={node}>
+                if !session.is_text_only() { <div class="embed-ring">{ self.ring() }</div> }
+                { self.views() }
+                if surface.quorums && self.layout.view.is_none() { { quorums::drawing(shown, true) } }
+            </div>
+        }
+    }
+
+    fn ring(&self) -> Html {
+        let Situation { shown, surface, .. } = self.situation;
+        let corner = figure::corner(self.remote, shown, self.dispatch, surface);
+        // With commands of their own, the power buttons need not wait for the host's.
+        let power = if surface.commands { None } else { self.remote.power() };
+        let notes = html! {
+            <>
+                if self.are_notes_below_ring() { { self.notes() } }
+                if self.layout.is_inviting {
+                    { tag::button("button is-main invitation", "Watch this run", self.dispatch.callback::<MouseEvent>(Playback::Toggle)) }
+                }
+            </>
+        };
+        html! { <RingArea session={self.pictured.clone()} shown={shown.clone()} {surface} {corner} {power} {notes} /> }
+    }
+
+    fn views(&self) -> Html {
+        let Situation { session, shown, surface, .. } = self.situation;
+        let Layout { view: Some(view), fit, wanted, .. } = *self.layout else {
+            return Html::default();
+        };
+        if fit == Fit::Ring {
+            return Html::default();
+        }
+        let has_bar = surface.tools && wanted.panel != Panel::Inspector;
+        let bar = if has_bar { selection_bar(shown, true) } else { Html::default() };
+        let totals = if self.layout.has_totals_in_view { self.totals() } else { None };
+        html! {
+            <Views shown={shown.clone()} {view} is_staged={fit.is_staged()} has_modes={surface.modes} {bar}
+                can_close={session.selection.has_whole_view()} {totals} />
+        }
+    }
+
+    fn totals(&self) -> Option<Html> {
+        self.situation.shown.chart().map(|report| html! { <Totals {report} /> })
+    }
+
+    pub fn chart(&self) -> Option<Html> {
+        if !self.layout.has_chart {
+            return None;
+        }
+        let report = self.situation.shown.chart()?;
+        let totals = if self.layout.has_totals_in_view { None } else { self.totals() };
+        let now = self.pictured.playhead().time;
+        Some(html! { <div class="embed-health">{ totals }<HealthPanel {report} {now} /></div> })
+    }
+
+    /// The notes, if they have no room below the ring.
+    pub fn notice(&self) -> Html {
+        if self.are_notes_below_ring() { Html::default() } else { self.notes() }
+    }
+
+    fn are_notes_below_ring(&self) -> bool {
+        self.layout.regions.stage == Part::Ring && !self.layout.fit.is_staged()
+    }
+
+    /// The verdict on an exercise, and the last notice.
+    fn notes(&self) -> Html {
+        let session = self.situation.session;
+        html! {
+            <>
+                if !session.player.is_playing() || session.is_live() { { feedback(session, self.dispatch) } }
+                <Notices notice={session.notice.clone()} />
+            </>
+        }
+    }
+}

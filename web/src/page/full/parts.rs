@@ -1,0 +1,137 @@
+//! Draws the parts of the page, as its layout has decided.
+
+use std::rc::Rc;
+
+use dynamo_session::selection::panel::Panel;
+use dynamo_session::selection::tab::Tab;
+use dynamo_session::session::Session;
+use dynamo_session::shown::Shown;
+
+use super::layout::Layout;
+use crate::kit::pane::pane;
+use crate::kit::prelude::*;
+use crate::lesson::feedback::feedback;
+use crate::lesson::slide;
+use crate::page::desk::{desk, totals};
+use crate::page::dialogs::Open;
+use crate::page::header::Header;
+use crate::page::interruption;
+use crate::page::notices::Notices;
+use crate::page::regions::{Part, Room};
+use crate::page::ring::RingArea;
+use crate::panels::selected::selection_bar;
+use crate::panels::status::{ClusterStatus, Place};
+use crate::panels::totals::Totals;
+use crate::state::store::Dispatch;
+use crate::state::surface::Surface;
+use crate::views::Views;
+
+/// What the parts are drawn from.
+pub struct Drawing<'a> {
+    pub session: &'a Rc<Session>,
+    pub shown: &'a Shown,
+    /// What the views show. It lags behind while the run changes too quickly to be read.
+    pub readable: Option<Shown>,
+    pub surface: Surface,
+    pub layout: Layout,
+    pub dispatch: &'a Dispatch,
+}
+
+impl Drawing<'_> {
+    pub fn header(&self, on_open: Callback<Open>) -> Html {
+        let Drawing { session, surface, layout, dispatch, .. } = *self;
+        // A compact window has no column for the switch of modes.
+        let has_menu = surface.modes && !layout.is_wide() && layout.regions.is_timed();
+        let menu = has_menu.then(|| session.selection.topic());
+        let editing = dispatch.workspace().editing(session.handle()).map(String::from);
+        let title = if self.is_presented_run() { session.document.title() } else { None };
+        html! {
+            <>
+                <Header skips={layout.skips()} can_undo={session.can_undo()} can_redo={session.can_redo()} is_free={session.offers().controls}
+                    is_tour={session.chapter().is_some()} is_own={session.is_own()} {editing} tool={layout.visible_tool()} {menu} {on_open} />
+                { interruption::bar(session, dispatch) }
+                if let Some(title) = title { <h1 class="present-title">{ title }</h1> }
+            </>
+        }
+    }
+
+    /// Where a presented run is. A slide says that by itself.
+    pub fn footer(&self) -> Html {
+        html! {
+            if self.is_presented_run() { <footer class="present-place">{ slide::position(self.session) }</footer> }
+        }
+    }
+
+    fn is_presented_run(&self) -> bool {
+        self.surface.is_presenting && self.session.offers().controls
+    }
+
+    pub fn desk(&self) -> Html {
+        let views = if self.layout.has_views_in_desk { self.views() } else { None };
+        let is_wide = self.layout.is_wide();
+        desk(self.session, self.shown, self.dispatch, is_wide, views.unwrap_or_default())
+    }
+
+    pub fn ring(&self) -> Html {
+        let Drawing { session, shown, surface, layout, .. } = *self;
+        if layout.wanted.is_text_only {
+            return Html::default();
+        }
+        // The Load view has the same counts as the middle of the ring.
+        let is_counted = layout.room == Room::Wide && layout.wanted.view == Some(Tab::Load);
+        let notes = if self.are_notes_below_ring() { self.notes() } else { Html::default() };
+        html! { <RingArea session={session.clone()} shown={shown.clone()} {surface} {is_counted} {notes} /> }
+    }
+
+    /// The status, and the notes if they have no room below the ring.
+    pub fn notice(&self) -> Html {
+        let notes = if self.are_notes_below_ring() { Html::default() } else { self.notes() };
+        let status = if self.layout.has_status() { self.shown.status.clone() } else { None };
+        html! { <>{ notes }<ClusterStatus {status} place={Place::Stage} /></> }
+    }
+
+    fn are_notes_below_ring(&self) -> bool {
+        self.layout.regions.stage == Part::Ring
+    }
+
+    /// The verdict on an exercise, and the last notice.
+    fn notes(&self) -> Html {
+        let has_feedback = self.session.document.is_lesson() && self.layout.regions.is_timed();
+        html! {
+            <>
+                if has_feedback { { feedback(self.session, self.dispatch) } }
+                <Notices notice={self.session.notice.clone()} />
+            </>
+        }
+    }
+
+    /// The region of the views. Without a view, it has the totals of the traffic.
+    pub fn side(&self) -> Html {
+        let Layout { wanted, has_views_in_desk, .. } = self.layout;
+        let side = match wanted.view {
+            Some(_) if !has_views_in_desk => self.views(),
+            None if wanted.has_totals => {
+                totals(self.shown).map(|totals| pane("", totals, Html::default()))
+            }
+            _ => None,
+        };
+        side.unwrap_or_default()
+    }
+
+    fn views(&self) -> Option<Html> {
+        let Layout { wanted, regions, .. } = self.layout;
+        let view = wanted.view?;
+        let shown = self.readable.clone()?;
+        let has_modes = self.surface.modes;
+        // In a compact window, the desk has the totals, unless the view covers it.
+        let has_totals = self.layout.is_wide() || wanted.fills_window;
+        let report = if has_totals { shown.report.clone() } else { None };
+        let totals = report.map(|report| html! { <Totals {report} has_latency={!has_modes} /> });
+        let has_bar = self.surface.tools && wanted.panel != Panel::Inspector;
+        let bar = if has_bar { selection_bar(&shown, true) } else { Html::default() };
+        let can_close = regions.stage == Part::Views && wanted.fills_window;
+        Some(
+            html! { <Views {totals} {shown} {view} is_staged={wanted.is_staged} {has_modes} {bar} {can_close} /> },
+        )
+    }
+}

@@ -1,0 +1,54 @@
+//! Decides what the ring shows of a session on a surface. It needs no browser.
+
+use dynamo_scene::Pick;
+use dynamo_session::selection::Mode;
+use dynamo_session::selection::topic::Topic;
+use dynamo_session::session::Session;
+use dynamo_session::shown::Shown;
+use dynamo_session::shown::sight::Sight;
+use dynamo_session::trace::cluster::is_changing;
+
+use crate::state::surface::Surface;
+
+/// The ring with its marks, and with the offers that both the activity and the surface allow.
+pub fn sight(session: &Session, shown: &Shown, surface: Surface, is_animated: bool) -> Sight {
+    let offers = session.offers();
+    let has_remedies = surface.tools && offers.remedies;
+    // Merkle has this offer as its first step.
+    let is_one_key = session.selection.topic() == Topic::OneKey;
+    let explained_key = shown.why.as_ref().and_then(|why| why.key.clone());
+    let mut sight = Sight {
+        offers_one_token: has_remedies && is_one_key && !is_changing(&shown.view),
+        is_brief: has_remedies && shown.open_chart().is_some() && !surface.is_embed,
+        is_animated,
+        is_fast: is_animated && session.is_fast(),
+        has_shortcuts: offers.shortcuts,
+        pick: lit(session, shown),
+        marked: session.marked_nodes(),
+        hidden: if surface.commands { shown.hidden_nodes() } else { Vec::new() },
+        quorums: shown.quorums(),
+        focus: explained_key.or_else(|| shown.focus.clone()),
+        ..Sight::new(&shown.run, shown.view.clone(), shown.events, &session.selection)
+    };
+    // At rest, the picture is that of the step's own request, even if a later one has begun.
+    if sight.pick.is_none() && !session.player.is_playing() && shown.why.is_none() {
+        sight.pick = sight.overlapped().map(Pick::Request);
+    }
+    sight
+}
+
+/// What is marked on the ring: what a text speaks of, what its step has led to, or what is picked.
+fn lit(session: &Session, shown: &Shown) -> Option<Pick> {
+    // In the other modes a selected node changes the subject of the picture.
+    if shown.mode != Mode::Key {
+        let lit = session.selection.lit.clone().filter(|_| shown.mode == Mode::Keys);
+        return lit.or_else(|| shown.pick.clone());
+    }
+    let event = session.document.lesson().and_then(|study| study.event(session.playhead()));
+    let event = || event.and_then(|event| session.document.run.row_of(event)?.pick);
+    if let Some(reason) = shown.reason() {
+        return reason.request.map(Pick::Request);
+    }
+    let picked = session.selection.lit.clone().or_else(|| shown.pick.clone());
+    picked.or_else(event)
+}

@@ -1,0 +1,65 @@
+//! What stands below the request form: the answer, or a reason why there is none.
+
+use dynamo_core::ClientId;
+use dynamo_scene::replicas::latest_request;
+use dynamo_session::commands::forms::{OperationForm, Verb};
+use dynamo_session::selection::Mode;
+use dynamo_session::shown::Shown;
+use dynamo_sim::trace::Ended;
+use dynamo_words as say;
+
+use super::state::RequestState;
+use crate::kit::prelude::*;
+use crate::kit::tag;
+use crate::panels::answer::Answer;
+use crate::panels::dropped::Dropped;
+
+/// The answer to the last request, with `before` above it. A delete without a context has an offer
+/// in place of both.
+pub fn result(shown: &Shown, state: &RequestState, can_fold: bool, before: Html) -> Html {
+    if state.needs_read {
+        return read_first(*state.client, &state.form, state.ask.reform(|_| Verb::Get));
+    }
+    // In the other modes, the stage shows the result of a batch or a membership change.
+    let has_answer = shown.mode == Mode::Key && !can_fold
+        || shown.run.index().chronicle.requested(shown.events).is_some();
+    html! {
+        <>
+            { before }
+            if has_answer { <Answer shown={shown.clone()} client={*state.client} on_edit={state.on_edit.clone()} /> }
+        </>
+    }
+}
+
+/// What the user's last put has dropped from its siblings.
+pub fn losses(shown: &Shown) -> Option<Html> {
+    let last = latest_request(&shown.view, shown.focus.as_ref()?)?;
+    let put = last.started.request;
+    let is_stored = matches!(last.ended, Some((_, Ended::Stored, _)));
+    (is_stored && shown.run.index().is_scripted(put))
+        .then(|| html! { <Dropped shown={shown.clone()} {put} /> })
+}
+
+/// What Put would do to the siblings, while its value is folded away.
+pub fn hidden_put(siblings: &str, value: &str) -> Html {
+    html! {
+        <p class="hidden-put" title={value.to_string()}>
+            { format!("Put replaces {siblings}") }
+            <span>if value.is_empty() { { " once you enter a value" } } else { { " with “" }<bdi translate="no">{ value }</bdi>{ "”" } }</span>
+        </p>
+    }
+}
+
+/// Says why a client cannot delete a key, and offers to read it.
+fn read_first(client: ClientId, form: &OperationForm, onclick: Callback<MouseEvent>) -> Html {
+    html! {
+        <div class="answer read-first">
+            if form.forgets {
+                <p role="alert">{ format!("A delete needs a context. Turn off “{}” under More options.", say::client::BLIND_WRITE) }</p>
+            } else {
+                <p role="alert">{ format!("{client} has seen no version of this key, and a delete removes only those that its client has seen.") }</p>
+                { tag::button("button is-small is-main", "Get it first", onclick) }
+            }
+        </div>
+    }
+}

@@ -1,0 +1,134 @@
+//! What each surface offers: the page, an embed or a printout. `session/offers.rs` in
+//! `dynamo-session` has the same for each activity.
+//!
+//! | surface | commands | time bar | tools | pencil | stores |
+//! |---|---|---|---|---|---|
+//! | page | yes | yes | yes | outside lessons and the tour | yes |
+//! | page, presenting | on the ring | yes | no | no | yes |
+//! | embed, `controls=all` | yes | yes | yes | outside lessons | no |
+//! | embed of `#free` without that option | yes | yes | yes | no | no |
+//! | embed of a lesson, any `controls` | the exercise's | unless `none` | yes | no | no |
+//! | embed, `time` or `none` | `power`, `merge` | with `time` | no | no | no |
+//! | print | no | no | no | no | no |
+
+use dynamo_session::session::Session;
+
+use crate::kit::prelude::*;
+use crate::platform::location::Form;
+use crate::platform::presentation;
+use crate::platform::query::{Controls, Query};
+
+/// What the user may do here. It depends on the open activity, so derive it in each render.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Surface {
+    /// Whether it is a part of somebody else's page.
+    pub is_embed: bool,
+    /// Whether it has the layout for presenting.
+    pub is_presenting: bool,
+    /// Commands on the ring, in views and inspectors, and as keyboard shortcuts.
+    pub commands: bool,
+    /// The nodes' power buttons.
+    pub power: bool,
+    /// An embed's row with the controls of free play.
+    pub action_bar: bool,
+    /// The switch between the modes of free play.
+    pub modes: bool,
+    /// Merge in a corner of the picture, for an embed without commands.
+    pub merge: bool,
+    /// The drawing of the quorums beside the ring.
+    pub quorums: bool,
+    /// The time bar.
+    pub time_bar: bool,
+    /// The choice of a speed in the time bar.
+    pub speed: bool,
+    /// The tools, and the offers that lead away from the picture.
+    pub tools: bool,
+    /// The button that edits the steps.
+    pub pencil: bool,
+    /// Links that leave the open activity for another one.
+    pub navigation: bool,
+    /// Whether work and results are kept in the browser.
+    pub stores: bool,
+}
+
+impl Surface {
+    /// The surface of this window.
+    pub fn of(session: &Session) -> Surface {
+        Surface::new(&Query::current(), presentation::is_on(), session)
+    }
+
+    /// The surface that an address asks for.
+    pub fn new(query: &Query, is_presenting: bool, session: &Session) -> Surface {
+        let mut surface = match query.form {
+            Form::Page => Surface::page(session),
+            Form::Embed => Surface::embed(query, session),
+            Form::Paper => return Surface::default(),
+        };
+        // The switch belongs to free play. The tour and lessons change the mode by themselves.
+        surface.modes &= session.offers().controls;
+        // A lesson offers faults only in its exercises, and has its own editor.
+        if let Some(study) = session.document.followed_lesson() {
+            surface.power = study.is_at_exercise();
+            surface.pencil = false;
+        }
+        if is_presenting { surface.presenting() } else { surface }
+    }
+
+    fn page(session: &Session) -> Surface {
+        // A newcomer's first screens have as few controls as possible.
+        let is_tour = session.chapter().is_some();
+        Surface {
+            commands: true,
+            power: true,
+            modes: true,
+            time_bar: true,
+            speed: !is_tour,
+            tools: true,
+            pencil: !is_tour,
+            navigation: true,
+            stores: true,
+            ..Surface::default()
+        }
+    }
+
+    fn embed(query: &Query, session: &Session) -> Surface {
+        // Free play has nothing to watch.
+        let default = if session.is_own() { Controls::All } else { Controls::Time };
+        let controls = query.controls.unwrap_or(default);
+        let has_all = controls == Controls::All;
+        // The goals of a lesson are reached by what a reader does, with the exercise's controls.
+        let has_lesson = session.document.study().is_some();
+        let commands = has_all || has_lesson;
+        let action_bar = has_all && !has_lesson;
+        Surface {
+            is_embed: true,
+            commands,
+            power: commands || query.has_power,
+            action_bar,
+            modes: action_bar,
+            merge: query.has_merge && !commands,
+            // The drawing could answer a question of a lesson or the tour.
+            quorums: query.has_quorums && !has_lesson && session.chapter().is_none(),
+            time_bar: controls != Controls::None,
+            speed: true,
+            tools: commands,
+            pencil: query.controls == Some(Controls::All),
+            ..Surface::default()
+        }
+    }
+
+    fn presenting(self) -> Surface {
+        Surface { is_presenting: true, modes: false, tools: false, pencil: false, ..self }
+    }
+
+    /// Whether it is an embed with nothing but its picture.
+    pub fn is_figure(self) -> bool {
+        self.is_embed && !self.commands && !self.time_bar
+    }
+}
+
+/// Like [`Surface::of`], but renders the component again when presenting begins or ends.
+#[hook]
+pub fn use_surface(session: &Session) -> Surface {
+    Surface::new(&Query::current(), presentation::use_presenting(), session)
+}

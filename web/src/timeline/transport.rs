@@ -1,0 +1,81 @@
+//! The buttons that play, pause, step and present.
+
+use dynamo_session::session::{Playback, Presenting};
+use dynamo_session::trace::order::Way;
+use dynamo_words as say;
+
+use crate::kit::icons::Icon;
+use crate::kit::prelude::*;
+use crate::kit::tag;
+use crate::parts::reading::read_on;
+use crate::platform::presentation;
+use crate::state::store::{Dispatch, use_dispatch};
+
+/// The props of [`Transport`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct TransportProps {
+    /// Whether time passes.
+    pub playing: bool,
+    /// Whether this is the first screen, which has no earlier step.
+    pub is_first: bool,
+}
+
+/// Buttons for play and pause, and for one step back or forward.
+#[component]
+pub fn Transport(props: &TransportProps) -> Html {
+    let dispatch = use_dispatch();
+    let (icon, name) = play_or_pause(props.playing);
+    let step = |way: Way, name: &'static str, icon: &'static str| {
+        let dispatch = dispatch.clone();
+        let onclick = move |_| {
+            let action = if presentation::is_on() { Playback::Page } else { Playback::Advance };
+            dispatch.dispatch(action(way));
+        };
+        html! {
+            <button type="button" class="button is-icon is-quiet" aria-label={name} title={name} {onclick}>{ icon_html(icon) }</button>
+        }
+    };
+    let (player, presenter) = (dispatch.clone(), dispatch.clone());
+    html! {
+        <div class={classes!("transport", props.is_first.then_some("is-first"))} role="group" aria-label={say::time::TRANSPORT}>
+            <button type="button" class="button is-main is-play" title={say::keyboard::SPACE}
+                onclick={move |_| toggle(&player)}>
+                { icon }<span>{ name }</span>
+            </button>
+            { step(Way::Back, "Previous step", BACK) }
+            { step(Way::Forward, "Next step", FORWARD) }
+            <button type="button" class="button is-icon is-quiet present" aria-label="Present" title="Present (P)" onclick={move |_| present(&presenter)}>{ Icon::Present.html() }</button>
+            { tag::button("button is-quiet present-exit", "Exit", |_| presentation::set(false)) }
+        </div>
+    }
+}
+
+/// The icon and the name of the button that starts or pauses playback.
+pub fn play_or_pause(is_playing: bool) -> (Html, &'static str) {
+    match is_playing {
+        true => (icon_html(PAUSE), say::time::PAUSE),
+        false => (icon_html(PLAY), say::time::PLAY),
+    }
+}
+
+/// Plays or pauses. Like Next, Play shows the rest of a lesson's text before it leaves the step.
+pub fn toggle(dispatch: &Dispatch) {
+    if !(dispatch.session().play_leaves_step() && read_on(".is-play")) {
+        dispatch.dispatch(Playback::Toggle);
+    }
+}
+
+/// Begins to present.
+pub fn present(dispatch: &Dispatch) {
+    dispatch.dispatch(Presenting::Begin(presentation::presenter()));
+    presentation::set(true);
+}
+
+const PLAY: &str = "M4 2.5v11l9-5.5z";
+const PAUSE: &str = "M4 3h3v10H4zM9 3h3v10H9z";
+const FORWARD: &str = "M4 3l6 5-6 5zM10.5 3h2v10h-2z";
+const BACK: &str = "M12 3L6 8l6 5zM5.5 3h-2v10h2z";
+
+fn icon_html(path: &'static str) -> Html {
+    html! { <svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d={path} /></svg> }
+}

@@ -1,0 +1,119 @@
+//! The table of `src/state/surface.rs`, row by row.
+
+use dynamo_session::address;
+use dynamo_session::course::study::Reader;
+use dynamo_session::session::{Action, Session};
+use dynamo_web::platform::location::Form;
+use dynamo_web::platform::query::Query;
+use dynamo_web::state::surface::Surface;
+
+use crate::integration::driver::asked;
+
+pub const EXAMPLE: &str = "#open=the-write-that-survives";
+const TOUR: &str = "#chapter=handoff";
+const LESSON: &str = "the-hint-that-comes-home";
+
+/// The options of a query such as `embed&controls=all`, and the warnings about it.
+pub fn parsed(query: &str) -> (Query, Vec<String>) {
+    let parameter = |text: &str| {
+        let (name, value) = text.split_once('=').unwrap_or((text, ""));
+        (name.to_string(), value.to_string())
+    };
+    let parameters: Vec<_> = query.split_terminator('&').map(parameter).collect();
+    let form = match parameters.first().map(|(name, _)| name.as_str()) {
+        Some("embed") => Form::Embed,
+        Some("print") => Form::Paper,
+        _ => Form::Page,
+    };
+    Query::parse(form, &parameters)
+}
+
+pub fn surface(query: &str, session: &Session) -> Surface {
+    Surface::new(&parsed(query).0, false, session)
+}
+
+pub fn at(hash: &str) -> Session {
+    Session::default().begun_by(asked(hash).expect(hash))
+}
+
+pub fn lesson() -> Session {
+    Session::default().begun_by(address::lesson(LESSON, 0))
+}
+
+fn exercise() -> Session {
+    let start = lesson();
+    let steps = (0..20).map(|step| start.reduce(Action::Read(Reader::Turns(step))));
+    let is_exercise = |session: &Session| session.document.study().expect(LESSON).is_at_exercise();
+    steps.into_iter().find(is_exercise).expect("an exercise")
+}
+
+/// The columns of the table that a surface has.
+fn row(surface: Surface) -> String {
+    let columns = [
+        (surface.commands, "commands"),
+        (surface.power, "power"),
+        (surface.merge, "merge"),
+        (surface.action_bar, "bar"),
+        (surface.modes, "modes"),
+        (surface.time_bar, "time"),
+        (surface.tools, "tools"),
+        (surface.pencil, "pencil"),
+        (surface.navigation, "navigation"),
+        (surface.stores, "stores"),
+    ];
+    let offered = columns.into_iter().filter(|(is_offered, _)| *is_offered);
+    offered.map(|(_, name)| name).collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn each_surface_offers_its_row_of_the_table() {
+    let free = &Session::default();
+    let example = &at(EXAMPLE);
+    let tour = &at(TOUR);
+    let lesson = &lesson();
+    let exercise = &exercise();
+    for (query, session, expected) in [
+        ("", free, "commands power modes time tools pencil navigation stores"),
+        ("controls=none", example, "commands power modes time tools pencil navigation stores"),
+        ("", tour, "commands power time tools navigation stores"),
+        ("", lesson, "commands time tools navigation stores"),
+        ("", exercise, "commands power time tools navigation stores"),
+        ("embed&controls=all", free, "commands power bar modes time tools pencil"),
+        ("embed&controls=all&merge", free, "commands power bar modes time tools pencil"),
+        ("embed&controls=all", tour, "commands power bar time tools pencil"),
+        ("embed", free, "commands power bar modes time tools"),
+        ("embed&controls=all", lesson, "commands time tools"),
+        ("embed&power&merge", lesson, "commands time tools"),
+        ("embed", exercise, "commands power time tools"),
+        ("embed&controls=none", exercise, "commands power tools"),
+        ("embed", example, "time"),
+        ("embed&controls=time", free, "time"),
+        ("embed&power&merge", example, "power merge time"),
+        ("embed&controls=none", example, ""),
+        ("embed&controls=none&power&merge", example, "power merge"),
+        ("print", example, ""),
+    ] {
+        assert_eq!(row(surface(query, session)), expected, "{query}");
+    }
+}
+
+#[test]
+fn presenting_keeps_the_commands_on_the_ring_but_no_tool() {
+    let presented = |query| row(Surface::new(&parsed(query).0, true, &Session::default()));
+    assert_eq!(presented(""), "commands power time navigation stores");
+    assert_eq!(presented("embed&controls=all"), "commands power bar time");
+}
+
+#[test]
+fn the_drawing_of_the_quorums_answers_no_question() {
+    let sessions = [at(EXAMPLE), at(TOUR), lesson()];
+    let drawn = sessions.map(|session| surface("embed&quorums", &session).quorums);
+    assert_eq!(drawn, [true, false, false]);
+}
+
+#[test]
+fn an_unknown_option_is_named_and_ignored() {
+    let (query, warnings) = parsed("embed&theme=blue&autoplay&loop");
+    assert_eq!(query, parsed("embed").0);
+    assert!(matches!(&warnings[..], [a, b] if a.contains("theme=blue") && b.contains("loop")));
+}
