@@ -12,7 +12,6 @@ use crate::document::route::Route;
 use crate::selection::step_view::StepView;
 use crate::session::{Action, Navigate, Select, Session, Touring};
 use crate::{files, words};
-use options::options;
 
 /// The action for a hash. `None` stands for free play. A practice set without a seed gets a new one.
 pub fn asked(hash: &str, new_seed: fn() -> u32) -> Option<Action> {
@@ -74,6 +73,6 @@ pub fn fragment(session: &Session) -> Result<String, String> {
     let implied = lesson.map(|it| StepView::of(&it.lesson, it.step));
     let (mode, view) =
         implied.map_or_else(|| (session.default_mode(), None), |it| (it.mode, it.tab));
-    let whole = fragment.clone() + &options(session, mode, view);
+    let whole = fragment.clone() + &options::of_link(session, mode, view);
     Ok(if whole.len() <= MAX_CHARACTERS { whole } else { fragment })
 }

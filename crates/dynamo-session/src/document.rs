@@ -26,6 +26,7 @@ use dynamo_words as say;
 use crate::course::exercise::Exercise;
 use crate::course::study::Study;
 use crate::document::activity::Activity;
+use crate::selection::why::Side;
 use crate::trace::shared::SharedRun;
 pub use comparison::Comparison;
 pub use edit::Edit;
@@ -42,7 +43,7 @@ pub struct Contents<Run = SharedRun, Other = Comparison> {
     pub tree: Rc<Tree>,
     /// The branch that is shown.
     pub place: Place,
-    /// The run of that branch.
+    /// The run of that branch, and never a variant of it: this is what is stored and graded.
     pub run: Run,
     /// The second run, if two runs are compared.
     pub comparison: Option<Other>,
@@ -117,10 +118,14 @@ impl Document {
         })
     }
 
-    /// Adopts a handle of the shown run that has been simulated further.
+    /// Adopts a handle of one of its runs that has been simulated further.
     pub(super) fn extend(&mut self, run: SharedRun) {
         if run.is_same_run(&self.run) {
             self.0.run = run;
+        } else if let Some(other) = &mut self.0.comparison
+            && run.is_same_run(&other.run)
+        {
+            other.run = run;
         }
     }
 
@@ -211,22 +216,24 @@ impl Document {
         self.custom_lesson().or(self.lesson())
     }
 
-    /// The variant, if its run is shown in place of the script's.
-    pub fn shown_variant(&self) -> Option<Variant> {
-        self.comparison.as_ref().filter(|it| it.is_first)?.variant
+    /// The setting under which the run is compared with itself.
+    pub fn variant(&self) -> Option<Variant> {
+        self.comparison.as_ref()?.variant
+    }
+
+    /// The run of one side of that comparison. Without one, there is only the user's run.
+    pub(super) fn run_of(&self, side: Side) -> &SharedRun {
+        match &self.comparison {
+            Some(other) if side == Side::Variant && other.variant.is_some() => &other.run,
+            _ => &self.run,
+        }
     }
 
     /// The names of the script's run and of its variant, if the two are compared.
     pub fn variant_names(&self) -> Option<[String; 2]> {
-        let variant = self.comparison.as_ref()?.variant?;
-        let own = variant.in_script(self.own_run().get().script());
+        let variant = self.variant()?;
+        let own = variant.in_script(self.run.get().script());
         Some([own.map_or(say::health::THIS_RUN.into(), Variant::name), variant.name()])
-    }
-
-    /// The run of the script, even while a variant is shown.
-    pub fn own_run(&self) -> &SharedRun {
-        let other = self.comparison.as_ref().filter(|_| self.shown_variant().is_some());
-        other.map_or(&self.run, |it| &it.run)
     }
 
     /// Whether the end is part of a prepared script, so that playback pauses there under traffic.

@@ -130,6 +130,11 @@ impl Selection {
         (self.why, self.before_why) = (Some(asked), before);
     }
 
+    /// The run that is pictured: that of the open explanation, or else the user's.
+    pub fn side(&self) -> why::Side {
+        self.why.as_ref().map_or(why::Side::Own, |asked| asked.side)
+    }
+
     /// What All keys and Gossip need to know of it.
     pub fn viewer(&self) -> Viewer {
         Viewer { client: self.client, entered: self.entered }
@@ -166,7 +171,13 @@ impl Selection {
 
     /// Drops references to events, whose IDs are valid in one run only.
     pub(super) fn forget_events(&mut self) {
-        self.pick.take_if(|pick| matches!(pick, Pick::Message(_)));
+        self.forget_messages();
         self.why = None;
+    }
+
+    /// Drops a selected or highlighted message. Nodes, keys and requests are the same in any run.
+    pub(super) fn forget_messages(&mut self) {
+        self.pick.take_if(|pick| matches!(pick, Pick::Message(_)));
+        self.lit.take_if(|lit| matches!(lit, Pick::Message(_)));
     }
 }

@@ -21,6 +21,7 @@ mod merge;
 mod modes;
 mod offers;
 mod open;
+mod pictured;
 mod plans;
 mod playback;
 mod presentation;
@@ -178,24 +179,44 @@ impl Session {
     }
 
     /// Every change ends here, where all that depends on the document and the playhead follows.
+    /// Each group of steps reads what the groups before it have settled.
     fn finish(mut self, before: &Session) -> Session {
+        // Leaving "Add steps" gives the remaining commands, which changes the run and the playhead.
         self.follow_adding();
+
+        // What the user looks at follows those two.
         self.follow_replay(before);
         self.follow_step(before);
         self.follow_listed_step(before);
+        self.follow_side(before);
+
+        // Reminders belong to a document's handle, which leaving a lesson's text may renew.
         self.separate_lesson(before);
         self.follow_answers(before);
+
+        // The grade and the second run are for the moment that the action has led to. Loading comes
+        // after them, because it rewinds a playhead that is ahead of the simulation.
         self.sync_comparison();
         self.follow_lesson();
         self.follow_loading(before);
+
+        // A get that has ended opens its merge, and so can change the mode. The next turn and the
+        // schedule look ahead from the final state.
         self.follow_get_to_merge();
         self.follow_rest();
         self.follow_schedule();
-        let was_at_limit = before.is_at_limit() && before.document.run == self.document.run;
-        if self.is_at_limit() && !was_at_limit {
-            self.say(problems::run_ends(&self.document.run), true);
-        }
+
+        // This notice comes last, so that no other replaces it.
+        self.report_limit(before);
         self
+    }
+
+    /// Says once that the playhead has reached the last moment that can be played.
+    fn report_limit(&mut self, before: &Session) {
+        let was_at_limit = before.is_at_limit() && before.pictured_run() == self.pictured_run();
+        if self.is_at_limit() && !was_at_limit {
+            self.say(problems::run_ends(self.pictured_run()), true);
+        }
     }
 
     /// Applies a change completely, or reports why it fails and changes nothing.
@@ -236,12 +257,14 @@ impl Session {
     /// The record whose caption is shown in place of the newest one: the one that is being read
     /// during playback, or else the event that a step of the lesson or of the run has led to.
     pub fn caption(&self) -> Option<EventId> {
-        let (document, now) = (&self.document, self.playhead());
         if self.player.is_playing() {
             return self.player.caption();
         }
-        let of_lesson = document.lesson().and_then(|it| it.event(now));
-        of_lesson.or_else(|| document.run.index().steps.paused(now))
+        let now = self.playhead();
+        // The events of a lesson are those of its own run.
+        let lesson = self.document.lesson().filter(|_| self.pictured_variant().is_none());
+        let of_lesson = lesson.and_then(|it| it.event(now));
+        of_lesson.or_else(|| self.pictured_run().index().steps.paused(now))
     }
 
     /// The state of the cluster at the current moment.
@@ -259,12 +282,15 @@ impl Session {
         }
     }
 
-    /// Changes the document in a way that may replace its run. Event IDs are valid in one run only.
+    /// Changes the document in a way that may replace a run. Event IDs are valid in one run only.
     fn rewrite<T>(&mut self, change: impl FnOnce(&mut Document) -> T) -> T {
         let old = self.document.run.clone();
+        let pictured = self.pictured_run().clone();
         let result = change(self.document_mut());
-        if !self.document.run.is_same_run(&old) {
+        if !self.pictured_run().is_same_run(&pictured) {
             self.selection_mut().forget_events();
+        }
+        if !self.document.run.is_same_run(&old) {
             self.pending.race = None;
         }
         result

@@ -47,7 +47,7 @@ pub struct Shown {
     pub tree: Rc<Tree>,
     /// Which run of the tree is shown.
     pub place: Place,
-    /// The run.
+    /// The pictured run: that one, or its variant while "Why?" explains it.
     pub run: SharedRun,
     /// The view of the run at the current moment.
     pub view: Rc<View>,

@@ -4,6 +4,7 @@ mod actions;
 mod answers;
 mod chapters;
 mod clicks;
+mod comparing;
 mod course;
 mod driver;
 mod figure;

@@ -87,7 +87,7 @@ pub(super) fn with_view(
 }
 
 fn started(session: &Session) -> Session {
-    let last = session.document.run.index().steps.all().last().map(|it| it.end);
+    let last = session.pictured_run().index().steps.all().last().map(|it| it.end);
     let goes_on = session.document.study().is_none() && last > Some(session.playhead());
     // An example may begin after the workload that stores its keys, which alone would fill the file.
     let staged = session.document.activity.staging().filter(|it| it.start > Time::ZERO);

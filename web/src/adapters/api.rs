@@ -110,7 +110,7 @@ impl Dynamo {
 
     /// The text of the shown run.
     pub fn text(&self) -> String {
-        self.page.session().document.run.get().script().to_string()
+        self.page.session().pictured_run().get().script().to_string()
     }
 
     /// The current moment: `{ micros, after }`.
@@ -133,7 +133,7 @@ impl Dynamo {
     /// The records up to the current moment, as plain values.
     pub fn trace(&self) -> Result<JsValue, JsValue> {
         let session = self.page.session();
-        let run = session.document.run.get();
+        let run = session.pictured_run().get();
         let count = run.trace().count_until(session.playhead());
         let serializer = Serializer::new().serialize_large_number_types_as_bigints(true);
         let value = run.trace().records()[..count].serialize(&serializer)?;
@@ -143,7 +143,7 @@ impl Dynamo {
     /// A hash of every record of the run up to its horizon.
     #[wasm_bindgen(js_name = traceHash)]
     pub fn trace_hash(&self) -> String {
-        let script = self.page.session().document.run.get().script().clone();
+        let script = self.page.session().pictured_run().get().script().clone();
         hash(&Run::new(script))
     }
 
@@ -156,8 +156,8 @@ impl Dynamo {
     pub fn transcript(&self) -> String {
         let session = self.page.session();
         // This extends a partial run in place.
-        session.document.run.clone().known_to(session.document.run.horizon());
-        let run = session.document.run.get();
+        session.pictured_run().clone().known_to(session.pictured_run().horizon());
+        let run = session.pictured_run().get();
         transcript::transcript(run.script(), run.trace(), run.script().horizon())
     }
 

@@ -74,7 +74,7 @@ pub fn take_along(
 ) {
     let diagram = view.map(|it| &it.picture);
     // Not borrowed here, because an animation simulates further.
-    let run = &session.document.run;
+    let run = session.pictured_run();
     let until = run.horizon().max(session.playhead().time).min(run.known_until());
     let (ending, text) = match what {
         Export::Png => return png(session.clone(), diagram, dispatch.clone()),

@@ -80,8 +80,7 @@ pub fn dialog(
             };
             let script = match which {
                 Open::Markdown => session.markdown(),
-                _ => lesson
-                    .map_or_else(|| document.own_run().get().script().to_string(), String::from),
+                _ => lesson.map_or_else(|| document.run.get().script().to_string(), String::from),
             };
             let preview = Callback::from(|text: String| html! { <Preview {text} /> });
             html! { <RunText {script} {preview} {on_close} /> }

@@ -64,7 +64,7 @@ pub fn Totals(TotalsProps { report, has_latency }: &TotalsProps) -> Html {
     };
     let session = dispatch.session();
     let is_free = session.offers().spoilers && !report.is_added;
-    let siblings = is_free.then(|| why_siblings(&session.document.run, report.until())).flatten();
+    let siblings = is_free.then(|| why_siblings(session.pictured_run(), report.until())).flatten();
     let toggle = {
         let is_open = is_open.clone();
         Callback::from(move |_: MouseEvent| is_open.set(!*is_open))

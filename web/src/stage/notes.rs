@@ -20,7 +20,7 @@ pub fn Notes(props: &PanelProps) -> Html {
                 { inspect::eyes(&shown.view, shown.focus.as_ref(), node) }{ " " }
                 { tag::button("link", say::eyes::SEE_ALL, dispatch.callback::<MouseEvent>(Select::Eyes(None))) }
             </p>
-        } else if let Some(variant) = dispatch.session().document.shown_variant() {
+        } else if let Some(variant) = dispatch.session().pictured_variant() {
             <p class="eyes-said" data-say="text">{ say::health::shows_other(variant.name()) }</p>
         }
     }

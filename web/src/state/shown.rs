@@ -27,7 +27,7 @@ pub struct PanelProps {
 #[hook]
 pub fn use_shown(session: &Session) -> Shown {
     let cursor = use_mut_ref(|| None::<(SharedRun, Cursor)>);
-    let run = &session.document.run;
+    let run = session.pictured_run();
     let last = cursor.borrow_mut().take();
     let mut now = match last {
         Some((of, cursor)) if of.is_same_run(run) => cursor,

@@ -43,7 +43,9 @@ pub fn TimeBar(TimeBarProps { session, surface, chart_end }: &TimeBarProps) -> H
     let scale = Scale::of(session, *chart_end);
     let scrubber = use_scrubber(session, scale, &dispatch);
     let (class, shows_steps) = match scale {
-        Scale::Chart(_) => (Some("is-axis"), !session.document.run.index().steps.all().is_empty()),
+        Scale::Chart(_) => {
+            (Some("is-axis"), !session.pictured_run().index().steps.all().is_empty())
+        }
         Scale::Time(_) => (None, false),
         Scale::Steps => (Some("is-steps"), true),
     };
@@ -83,7 +85,7 @@ fn use_scrubber(session: &Session, scale: Scale, dispatch: &Dispatch) -> Html {
     let press = use_state_eq(|| None::<Press>);
     let labels = use_labels(session, scale);
     let room = (use_size(&node).0 - THUMB).max(0.0);
-    let run = &session.document.run;
+    let run = session.pictured_run();
     let steps = &run.index().steps;
     let current = steps.current(session.playhead());
     let (axis, labelled) = match scale {
@@ -122,7 +124,7 @@ fn use_scrubber(session: &Session, scale: Scale, dispatch: &Dispatch) -> Html {
 #[hook]
 fn use_labels(session: &Session, scale: Scale) -> Rc<Vec<Label>> {
     let focus = if session.mode() == Mode::Key { session.selection.focus.clone() } else { None };
-    let labelled = (scale == Scale::Steps).then(|| (session.document.run.clone(), focus));
+    let labelled = (scale == Scale::Steps).then(|| (session.pictured_run().clone(), focus));
     use_memo(labelled, |labelled| match labelled {
         Some((run, focus)) => labels::of(run, focus.as_ref()),
         None => Vec::new(),
@@ -152,7 +154,7 @@ fn spoken(session: &Session, labels: &[Label], current: Option<usize>, known: us
 
 /// Seeks to the slider's value, which is a time or else a distance along the cells.
 fn on_drag(session: &Session, axis: &Rc<Axis>, dispatch: &Dispatch) -> Callback<InputEvent> {
-    let run = session.document.run.clone();
+    let run = session.pictured_run().clone();
     let axis = axis.clone();
     let dispatch = dispatch.clone();
     on_type(move |text| {

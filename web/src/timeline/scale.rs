@@ -23,7 +23,7 @@ pub enum Scale {
 impl Scale {
     /// The scale of a session, given the end of its health chart.
     pub fn of(session: &Session, chart_end: Option<Time>) -> Scale {
-        let run = &session.document.run;
+        let run = session.pictured_run();
         let steps = &run.index().steps;
         match chart_end {
             Some(end) if !steps.is_after_traffic() => Scale::Chart(end),
@@ -50,7 +50,7 @@ pub fn cells(session: &Session, mut widths: Vec<f64>, anchor: usize, room: f64) 
 
 /// How many steps the bar may name. A lesson asks what will happen, so its bar must not tell.
 pub fn known_steps(session: &Session) -> usize {
-    let steps = &session.document.run.index().steps;
+    let steps = &session.pictured_run().index().steps;
     let now = session.playhead();
     if session.offers().spoilers {
         // The copy of a slide still has the steps that the class has yet to predict.

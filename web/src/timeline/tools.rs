@@ -18,7 +18,8 @@ pub fn time_tools(shown: &Shown, dispatch: &Dispatch) -> Html {
         let onclick = dispatch.callback::<MouseEvent>(action);
         html! { <button type="button" class="button is-small" title={keys} {onclick}>{ name }</button> }
     };
-    let search = session.player.search().map(|search| (search, session.document.run.known_until()));
+    let search =
+        session.player.search().map(|search| (search, session.pictured_run().known_until()));
     let controls = html! {
         <>
             <div class="actions">

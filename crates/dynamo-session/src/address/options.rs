@@ -60,11 +60,20 @@ pub fn with_options(session: Session, hash: &str) -> Session {
 
 /// The options that [`with_options`] reads, without a mode and a view that are implied.
 pub fn options(session: &Session, mode: Mode, view: Option<Tab>) -> String {
-    let variant = session.document.comparison.as_ref().filter(|it| !it.is_first);
+    written(session, session.document.variant(), mode, view)
+}
+
+/// The same for a link. If that has the variant as its run, there is nothing to compare it with.
+pub(super) fn of_link(session: &Session, mode: Mode, view: Option<Tab>) -> String {
+    let compared = session.document.variant().filter(|_| session.pictured_variant().is_none());
+    written(session, compared, mode, view)
+}
+
+fn written(session: &Session, compared: Option<Variant>, mode: Mode, view: Option<Tab>) -> String {
     let option = |name, it: Option<&str>| it.map(|it| format!("&{name}={it}")).unwrap_or_default();
     let view = session.selection.view.filter(|it| Some(*it) != view);
     option("chapter", session.chapter().map(Chapter::name))
-        + &option("compare", variant.and_then(|it| it.variant).map(variant_name).as_deref())
+        + &option("compare", compared.map(variant_name).as_deref())
         + &option("mode", Some(session.mode()).filter(|it| *it != mode).map(Mode::name))
         + &option("view", view.map(Tab::name).as_deref())
 }

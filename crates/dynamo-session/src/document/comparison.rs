@@ -15,7 +15,7 @@ pub struct Comparison {
     /// Whether it is drawn before the shown run.
     pub is_first: bool,
     /// The changed setting, if the two are the same branch with different settings. Commands then
-    /// go to both, and the changed run is shown only while one of its requests is explained.
+    /// go to both, and the changed run always stays the second one.
     pub variant: Option<Variant>,
 }
 
@@ -24,7 +24,7 @@ impl Comparison {
     pub(super) fn of(tree: &Tree, place: Place, is_first: bool, variant: Option<Variant>) -> Self {
         let script = tree.script(place);
         let run = SharedRun::play(variant.map(|it| it.apply(&script)).unwrap_or(script));
-        Comparison { place, run, is_first: is_first && variant.is_none(), variant }
+        Comparison { place, run, is_first, variant }
     }
 
     /// Gives a variant the command that has been added to the branch at `place`.

@@ -50,7 +50,7 @@ pub enum Edit {
     Compare(Place),
     /// Compares the shown run with itself under another setting.
     Vary(Variant),
-    /// Swaps the two runs.
+    /// Swaps two compared branches. A variant is no branch, and stays the second run.
     Swap,
     /// Ends the comparison.
     Part,
@@ -276,6 +276,9 @@ impl Document {
 
     fn swap(&mut self) {
         let Contents { place, run, comparison: Some(other), .. } = &mut self.0 else { return };
+        if other.variant.is_some() {
+            return;
+        }
         swap(place, &mut other.place);
         swap(run, &mut other.run);
         other.is_first = !other.is_first;

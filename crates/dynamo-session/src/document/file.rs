@@ -39,16 +39,16 @@ impl Document {
 
     /// What a saved file contains.
     pub fn saved(&self, bookmark: Bookmark) -> Saved {
-        Saved { recorded: recording(self.own_run()), ..self.unrecorded(bookmark) }
+        Saved { recorded: recording(&self.run), ..self.unrecorded(bookmark) }
     }
 
-    /// What a link contains: only the shown run.
-    pub fn link(&self, bookmark: Bookmark) -> Link {
-        let mut script = self.run.get().script().clone();
+    /// A link to one of its runs, without the other branches.
+    pub(crate) fn link(&self, run: &SharedRun, bookmark: Bookmark) -> Link {
+        let mut script = run.get().script().clone();
         if let Some(title) = self.title().filter(|_| !self.is_as_described()) {
             script.about = vec![format!("# {title}")];
         }
-        Link { script, bookmark: Some(bookmark), recorded: recording(&self.run) }
+        Link { script, bookmark: Some(bookmark), recorded: recording(run) }
     }
 }
 

@@ -46,11 +46,23 @@ impl Subject {
     }
 }
 
+/// The run that a question is about, while a run is compared with itself under another setting.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Side {
+    /// The user's run.
+    #[default]
+    Own,
+    /// The run under the other setting.
+    Variant,
+}
+
 /// What has been asked, and where the reader is.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Asked {
     /// What it is about.
     pub subject: Subject,
+    /// The run that it is about, which is pictured for as long as it is open.
+    pub side: Side,
     /// The steps of a request describe the run up to here, whichever of them is selected.
     pub until: Moment,
     /// The selected step of a request. Several can have the same moment.

@@ -22,7 +22,7 @@ impl Session {
         if self.answered_results().next().is_none() {
             return Vec::new();
         }
-        let mut all = Predicted::all(self.document.own_run());
+        let mut all = Predicted::all(&self.document.run);
         all.retain(|new| self.answered_results().any(|old| old.contradicts(new.outcome)));
         all
     }
@@ -67,7 +67,7 @@ impl Session {
 
     /// Adds those of version 0.2.2, which hashed captions, where the result has certainly changed.
     pub(crate) fn import_answers(&mut self, text: &str) {
-        for new in Predicted::all(self.document.own_run()) {
+        for new in Predicted::all(&self.document.run) {
             if let Some(result) = new.caption_hash
                 && let Some(old) =
                     outcomes(text).find(|old| old.contradicts(Outcome { result, ..new.outcome }))
@@ -82,7 +82,7 @@ impl Session {
     pub(super) fn follow_rewording(&mut self, unchecked: &[Predicted], continues: bool) {
         for old in unchecked {
             let noted = self.answered_results().find(|noted| noted.contradicts(old.outcome));
-            let all = Predicted::all(self.document.own_run());
+            let all = Predicted::all(&self.document.run);
             if let Some((noted, new)) = noted.zip(all.iter().find(|new| new.step == old.step)) {
                 if continues {
                     self.forget_answer(noted.question);
@@ -94,15 +94,15 @@ impl Session {
 
     /// Notes the results that an edit has changed.
     pub(super) fn follow_answers(&mut self, before: &Session) {
-        let (document, old_run) = (self.handle(), before.document.own_run());
+        let (document, old_run) = (self.handle(), &before.document.run);
         let is_edit = self.document.identity.is_work
             && document == before.handle()
-            && !self.document.own_run().is_same_run(old_run)
+            && !self.document.run.is_same_run(old_run)
             && self.document.tree != before.document.tree;
         if !is_edit {
             return;
         }
-        let (now, mut changed) = (Predicted::all(self.document.own_run()), Predicted::all(old_run));
+        let (now, mut changed) = (Predicted::all(&self.document.run), Predicted::all(old_run));
         changed.retain(|old| now.iter().any(|new| old.outcome.contradicts(new.outcome)));
         if changed.is_empty() {
             return;

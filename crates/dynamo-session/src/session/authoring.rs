@@ -60,7 +60,7 @@ impl Session {
 
     /// The lesson that the shown run makes, as Markdown.
     pub fn markdown(&self) -> String {
-        self.outline().markdown(self.document.own_run())
+        self.outline().markdown(&self.document.run)
     }
 
     /// The state in which that lesson is open, as its author tries it.
@@ -69,7 +69,7 @@ impl Session {
     ///
     /// Why it is not ready for students, and the step that this is about.
     pub fn trial(&self) -> Result<Session, (Option<usize>, String)> {
-        self.outline().obstacle(self.document.own_run()).map_or(Ok(()), Err)?;
+        self.outline().obstacle(&self.document.run).map_or(Ok(()), Err)?;
         let text = self.markdown();
         let study = Study::custom(&text, text.parse().map_err(|it| (None, format!("{it}")))?);
         let mut next = self.clone();

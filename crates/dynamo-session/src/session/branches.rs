@@ -1,8 +1,7 @@
 //! Switches between branches, edits them, and compares two runs.
 
 use dynamo_lab::health::variant::Variant;
-use dynamo_sim::explain::Question;
-use dynamo_sim::{EventId, Moment, Place};
+use dynamo_sim::{Moment, Place};
 
 use super::Session;
 use crate::document::Edit;
@@ -45,10 +44,7 @@ impl Session {
             Branching::Compare(place) => self.compare(place),
             Branching::Vary(variant) => self.vary(variant)?,
             Branching::Swap => self.swap(),
-            Branching::Part => {
-                self.leave_variant();
-                self.change(Edit::Part);
-            }
+            Branching::Part => self.change(Edit::Part),
         }
         Ok(())
     }
@@ -92,14 +88,13 @@ impl Session {
         let Some(branch) = old.tree.branches().get(index) else { return };
         self.checkpoint();
         self.change(Edit::Drop(index));
-        if !self.document.run.is_same_run(old.own_run()) {
+        if !self.document.run.is_same_run(&old.run) {
             self.seek(self.playhead().max(self.document.run.start()));
         }
         self.say(words::dropped(&branch.name), false);
     }
 
     fn compare(&mut self, place: Place) {
-        self.leave_variant();
         if place != self.document.place && self.document.row(place).is_some() {
             self.change(Edit::Compare(place));
             self.player.set_playing(false);
@@ -107,7 +102,7 @@ impl Session {
     }
 
     /// Lets commands go to the other of two compared branches.
-    fn swap(&mut self) {
+    pub(super) fn swap(&mut self) {
         if self.document.comparison.as_ref().is_some_and(|it| it.place != self.document.place) {
             self.change(Edit::Swap);
         }
@@ -115,39 +110,6 @@ impl Session {
 
     pub(super) fn vary(&mut self, variant: Variant) -> Result<(), String> {
         self.close_why();
-        self.leave_variant();
         self.document_mut().apply(Edit::Vary(variant))
-    }
-
-    /// Shows the second run and explains one of its responses.
-    pub(super) fn ask_why_in_other(&mut self, id: EventId) {
-        self.close_why();
-        match self.document.comparison.as_ref().and_then(|it| it.variant) {
-            Some(_) => self.swap_variant(),
-            None => self.swap(),
-        }
-        self.ask_why(Question::Event(id));
-    }
-
-    /// Shows the script's own run again.
-    pub(super) fn leave_variant(&mut self) {
-        if self.document.shown_variant().is_some() {
-            self.swap_variant();
-        }
-    }
-
-    fn swap_variant(&mut self) {
-        self.change(Edit::Swap);
-        self.simulate_to(self.playhead().time);
-    }
-
-    /// Simulates the second run up to the current moment.
-    pub(super) fn sync_comparison(&mut self) {
-        if self.selection.why.is_none() {
-            self.leave_variant();
-        }
-        if let Some(document) = self.document.synced(self.playhead().time) {
-            self.document = document.into();
-        }
     }
 }

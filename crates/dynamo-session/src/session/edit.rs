@@ -68,14 +68,14 @@ impl Session {
 
     /// The state after the user has deleted a note whose step is missing.
     pub fn without_note(&self, note: &LooseNote) -> Session {
-        let mut script = self.document.own_run().get().script().clone();
+        let mut script = self.document.run.get().script().clone();
         note.remove(&mut script);
         self.changed(|next| next.annotate(script, false))
     }
 
     /// The steps of the shown run with their notes.
     pub fn outline(&self) -> Outline {
-        Outline::of(self.document.own_run(), self.document.activity.base_look())
+        Outline::of(&self.document.run, self.document.activity.base_look())
     }
 
     /// The state after the texts, questions or looks of the outline have changed. If it `continues`
@@ -88,8 +88,8 @@ impl Session {
         let (old, look) = (self.outline(), self.step_look());
         let mut new = old.clone();
         change(&mut new);
-        let script = new.annotated(&old, self.document.own_run());
-        if script != *self.document.own_run().get().script() {
+        let script = new.annotated(&old, &self.document.run);
+        if script != *self.document.run.get().script() {
             let unchecked = self.unchecked_answers();
             self.annotate(script, continues);
             self.follow_rewording(&unchecked, continues);
@@ -101,7 +101,7 @@ impl Session {
     /// The state after the title or the description of the run has changed.
     pub fn with_title(&self, title: &str, description: &str, continues: bool) -> Session {
         let about = outline::about(title, description);
-        let script = Script { about, ..self.document.own_run().get().script().clone() };
+        let script = Script { about, ..self.document.run.get().script().clone() };
         self.changed(|next| next.annotate(script, continues))
     }
 
@@ -109,7 +109,6 @@ impl Session {
         if !continues {
             self.checkpoint();
         }
-        self.leave_variant();
         self.change(Edit::Annotate(Box::new(script)));
     }
 

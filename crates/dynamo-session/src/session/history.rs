@@ -29,7 +29,6 @@ impl Session {
 
     /// Records the state before a change of the document.
     pub(super) fn checkpoint(&mut self) {
-        self.leave_variant();
         let snapshot = self.snapshot();
         Rc::make_mut(&mut self.trail.history).record(snapshot);
         (self.notice, self.pending.race) = (None, None);

@@ -77,7 +77,6 @@ impl Session {
         if lecture.presenter != Presenter::Teacher || is_practice {
             return self.end_lecture();
         }
-        self.leave_variant();
         self.player.set_playing(false);
         let (slide, history) = (self.snapshot(), self.trail.history.clone());
         let of_lesson = self.document.followed_lesson().map(|study| study.step + study.question);

@@ -115,7 +115,6 @@ impl Session {
             branch.filter(|_| !self.document.is_lesson()).map(|branch| branch.name.clone());
         // A tool has the place of the views.
         let origin = self.selection_mut().tool.take().filter(|tool| *tool == Tool::Steps);
-        self.leave_variant();
         let (before, trail, notice) = (self.snapshot(), self.trail.clone(), self.notice.clone());
         let is_teacher = presenter == Presenter::Teacher;
         // Outside the editor, the end of a run is only where its author has stopped.

@@ -244,7 +244,11 @@ impl Session {
 
     /// What a saved file contains.
     pub fn saved(&self) -> Saved {
-        let shared = self.with_all_clicks();
+        let mut shared = self.with_all_clicks();
+        // A file has the user's run, in which a message of the variant does not exist.
+        if shared.pictured_variant().is_some() {
+            shared.selection_mut().forget_messages();
+        }
         shared.document.saved(shared.bookmark())
     }
 
@@ -254,10 +258,10 @@ impl Session {
         lesson.map_or_else(|| self.saved().to_string(), String::from)
     }
 
-    /// What a link contains: only the shown run.
+    /// What a link contains: only the pictured run.
     pub fn link(&self) -> Link {
         let shared = self.with_all_clicks();
-        shared.document.link(shared.bookmark())
+        shared.document.link(shared.pictured_run(), shared.bookmark())
     }
 
     /// A file or a link must not reopen before the clicks that the picture has yet to reach.

@@ -23,7 +23,6 @@ impl Session {
 
     fn go_to_end(&mut self) {
         self.close_why();
-        self.leave_variant();
         self.skip_to_result();
         let last = self.after_last_command();
         let end = self.look_ahead(|run| Stop::unfinished(run, last)).end;
@@ -98,7 +97,7 @@ impl Session {
     /// Adds a fault and goes to its moment, which it returns.
     fn inject(&mut self, id: EventId, fault: MessageFault) -> Result<Moment, String> {
         let commands = {
-            let run = self.document.run.get();
+            let run = self.pictured_run().get();
             let is_changeable = is_changeable(&run, id, fault == MessageFault::Lose);
             commands(&run, id, self.playhead(), fault).filter(|_| is_changeable)
         };

@@ -74,7 +74,7 @@ impl Session {
             Playback::Speed(speed) => self.user.habits.speed = speed,
             Playback::RunUntil(condition) => {
                 self.player.set_playing(false);
-                self.look(Search::new(condition, &self.document.run, self.playhead()));
+                self.look(Search::new(condition, self.pictured_run(), self.playhead()));
             }
         }
     }
@@ -100,7 +100,7 @@ impl Session {
         })
     }
 
-    /// Adopts a handle of the shown run that has been simulated further.
+    /// Adopts a handle of the user's run or of its variant that has been simulated further.
     pub(super) fn extend(&mut self, run: SharedRun) {
         if run != self.document.run {
             self.document_mut().extend(run);
@@ -117,13 +117,16 @@ impl Session {
 
     pub(super) fn simulate_to(&mut self, time: Time) {
         self.extend(self.document.run.clone().known_to(time));
+        if self.pictured_variant().is_some() {
+            self.extend(self.pictured_run().clone().known_to(time));
+        }
     }
 
     pub(super) fn seek(&mut self, moment: Moment) {
         self.pending.keeps_look = false;
         self.simulate_to(moment.time);
         // Only now is it known whether the run goes that far.
-        let limit = self.document.run.limit();
+        let limit = self.pictured_run().limit();
         self.player.jump(if limit < moment.time { Moment::at(limit) } else { moment });
     }
 
@@ -134,20 +137,20 @@ impl Session {
 
     /// Whether the current moment is the last that can be played.
     pub(super) fn is_at_limit(&self) -> bool {
-        self.playhead().time >= self.document.run.limit()
+        self.playhead().time >= self.pictured_run().limit()
     }
 
     /// Goes to the nearest event in either of the compared runs.
     fn step(&mut self, way: Way) {
         let find = |session: &Session| {
             let other = session.document.comparison.as_ref().filter(|it| it.variant.is_none());
-            nearest_event(&session.document.run, other.map(|it| &it.run), session.playhead(), way)
+            nearest_event(session.pictured_run(), other.map(|it| &it.run), session.playhead(), way)
         };
         let mut found = find(self);
         // Something may happen after the played part, such as the delivery of a hint.
         if found.is_none() && way == Way::Forward {
-            self.simulate_to(self.document.run.known_until() + Duration::micros(1));
-            found = find(self).or(Some(Moment::at(self.document.run.known_until())));
+            self.simulate_to(self.pictured_run().known_until() + Duration::micros(1));
+            found = find(self).or(Some(Moment::at(self.pictured_run().known_until())));
         }
         self.pause_at(found.unwrap_or_default());
     }
@@ -192,7 +195,7 @@ impl Session {
     }
 
     fn show(&mut self, id: EventId, pick: Option<Pick>) {
-        let moment = self.document.run.get().trace().get(id).map(|record| record.moment);
+        let moment = self.pictured_run().get().trace().get(id).map(|record| record.moment);
         if let Some(moment) = moment {
             self.seek(moment);
         }
@@ -238,7 +241,7 @@ impl Session {
     }
 
     pub(super) fn go_to(&mut self, index: usize) {
-        let run = self.document.run.clone();
+        let run = self.pictured_run().clone();
         let Some(step) = run.index().steps.all().get(index) else { return };
         self.selection_mut().why = None;
         self.selection_mut().follow_step(step);
@@ -249,17 +252,17 @@ impl Session {
     /// Plays and searches one more slice.
     fn search_on(&mut self) {
         let Some(search) = self.player.search() else { return };
-        self.simulate_to(self.document.run.known_until() + Duration::micros(1));
-        let reached = Moment::at(self.document.run.known_until().min(search.bound));
+        self.simulate_to(self.pictured_run().known_until() + Duration::micros(1));
+        let reached = Moment::at(self.pictured_run().known_until().min(search.bound));
         self.player.skip_to(reached);
         self.look(search);
     }
 
     /// Goes to the event if it is found, or to the bound if the search is over.
     fn look(&mut self, search: Search) {
-        match search.read_on(&self.document.run) {
+        match search.read_on(self.pictured_run()) {
             Progress::Found(id, time) => {
-                let row = self.document.run.row_of(id);
+                let row = self.pictured_run().row_of(id);
                 let text = words::reached(&search.condition, time, row.as_ref().map(|it| &it.row));
                 self.say(text, false);
                 self.show(id, row.and_then(|row| row.pick));

@@ -17,7 +17,6 @@ impl Session {
         if !self.offers().remedies {
             return Err("Recover all is not available in a lesson or in the tour.".into());
         }
-        self.leave_variant();
         self.finish_step();
         let before = self.clone();
         self.checkpoint();

@@ -62,7 +62,7 @@ impl Session {
 
     /// A setting under which the result that a question is about ends differently.
     pub fn find_replay(&self, question: &Question) -> Option<Replay> {
-        let run = &self.document.run;
+        let run = self.pictured_run();
         let script = run.get().script().clone();
         Replay::find(run, question, &|variant| match has_workload(&script) {
             // The parser knows which settings exclude each other.
@@ -173,7 +173,7 @@ impl Session {
     }
 
     fn switch_last_write_wins(&mut self, is_on: bool) -> Result<(), String> {
-        let script = self.document.own_run().get().script().clone();
+        let script = self.document.run.get().script().clone();
         let premise = Premise::of_variant(Variant::LastWriteWins(is_on), &script);
         let rule = if is_on { "the later timestamp wins" } else { "both stay as siblings" };
         let mut text = format!("Your steps were replayed. Of two concurrent writes, {rule}.");
@@ -203,7 +203,6 @@ impl Session {
     /// Replaces the run with its replay, at the same point of its story.
     pub(super) fn replay_in_place(&mut self, premise: &Premise) -> Result<Replayed, String> {
         self.close_why();
-        self.leave_variant();
         self.skip_to_result();
         let replayed = self.document.replayed(premise)?;
         self.continue_from(&replayed, self.playhead(), false);
@@ -237,7 +236,6 @@ impl Session {
     /// Opens the script again with other settings and the same times. A large run loads in slices.
     fn reopen_with(&mut self, premise: &Premise) -> Result<(), String> {
         self.close_why();
-        self.leave_variant();
         let (saved, look) = (self.autosave(), self.selection.look());
         let tree = Tree::begin(premise.apply(&saved.script())?);
         self.edit(Saved { tree, shown: dynamo_sim::Place::Trunk, ..saved });

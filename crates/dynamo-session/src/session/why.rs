@@ -7,7 +7,7 @@ use dynamo_sim::{EventId, Moment};
 
 use super::{Playback, Session};
 use crate::commands::premise::Premise;
-use crate::selection::why::{self, Answer, Asked, Subject};
+use crate::selection::why::{self, Answer, Asked, Side, Subject};
 use crate::selection::{BeforeWhy, Mode};
 use crate::trace::order::Way;
 use crate::trace::replay::Replay;
@@ -16,9 +16,9 @@ use crate::trace::stops;
 /// A request for an explanation.
 #[derive(Clone, Debug)]
 pub enum Explain {
-    /// Explains something.
+    /// Explains something in the pictured run.
     Why(Question),
-    /// Shows the second run, and explains one of its responses.
+    /// Shows the run beside that one, and explains one of its responses.
     WhyInOther(EventId),
     /// Shows a card of the open story, or a step of the explained or selected request.
     Step(usize),
@@ -37,7 +37,7 @@ pub enum Explain {
 impl Session {
     pub(super) fn explain(&mut self, action: Explain) -> Result<(), String> {
         match action {
-            Explain::Why(question) => self.ask_why(question),
+            Explain::Why(question) => self.ask_why(self.selection.side(), question),
             Explain::WhyInOther(id) => self.ask_why_in_other(id),
             Explain::Step(index) => self.show_reason(index),
             Explain::Turn(way) => {
@@ -71,10 +71,20 @@ impl Session {
         Ok(())
     }
 
-    /// Opens an explanation at its moment.
-    pub(super) fn ask_why(&mut self, question: Question) {
+    /// Explains a response of the run beside the pictured one.
+    fn ask_why_in_other(&mut self, id: EventId) {
+        let is_of_variant = self.document.variant().is_some() && self.selection.side() == Side::Own;
         self.close_why();
-        let run = self.document.run.clone();
+        // Of two branches, the explained one becomes the one that commands go to.
+        self.swap();
+        let side = if is_of_variant { Side::Variant } else { Side::Own };
+        self.ask_why(side, Question::Event(id));
+    }
+
+    /// Opens an explanation at its moment.
+    fn ask_why(&mut self, side: Side, question: Question) {
+        self.close_why();
+        let run = self.document.run_of(side).clone();
         let mut moment = stops::explanation(&run, &question).unwrap_or(self.playhead());
         // The hints of a put come after its result, and a lesson may be asking about them.
         if self.awaits_prediction() {
@@ -83,14 +93,14 @@ impl Session {
         if let Some(key) = why::workload_key(&run, &question) {
             self.selection_mut().focus = Some(key);
         }
-        self.open_why(Subject::of(&run, question), moment);
+        self.open_why(side, Subject::of(&run, question), moment);
     }
 
-    fn open_why(&mut self, subject: Subject, moment: Moment) {
+    fn open_why(&mut self, side: Side, subject: Subject, moment: Moment) {
         let now = self.playhead();
         let was_live = self.player.is_playing() && self.is_live();
         let before = BeforeWhy { moment: now, mode: self.mode(), was_live };
-        let asked = Asked { subject, until: now.max(moment), step: None, moment };
+        let asked = Asked { subject, side, until: now.max(moment), step: None, moment };
         self.selection_mut().ask_why(asked, before);
         self.show_explained(None, moment);
     }
@@ -115,7 +125,7 @@ impl Session {
 
     /// Returns from the steps of a request to their story, or else closes the explanation.
     pub(super) fn leave_why(&mut self) {
-        let (run, now) = (self.document.run.clone(), self.playhead());
+        let (run, now) = (self.pictured_run().clone(), self.playhead());
         let Some(asked) = &mut self.selection_mut().why else { return };
         let Subject::Request { story: Some(question), .. } = asked.subject.clone() else {
             return self.close_why();
@@ -137,7 +147,7 @@ impl Session {
     }
 
     fn open_answer(&self) -> Option<Answer> {
-        Some(why::open(&self.document.run, &self.selection)?.answer.clone())
+        Some(why::open(self.pictured_run(), &self.selection)?.answer.clone())
     }
 
     /// The steps of a selected request have followed the playhead. From now on they stay.
@@ -145,13 +155,13 @@ impl Session {
         if let (None, Some(Pick::Request(id))) = (&self.selection.why, &self.selection.pick) {
             let subject = Subject::Request { id: *id, story: None };
             self.selection_mut().close();
-            self.open_why(subject, self.playhead());
+            self.open_why(Side::Own, subject, self.playhead());
         }
     }
 
     fn show_reason(&mut self, index: usize) {
         self.keep_steps();
-        let run = self.document.run.clone();
+        let run = self.pictured_run().clone();
         let moment = match self.open_answer() {
             None => return,
             Some(Answer::Story(story)) => story.reasons.get(index).map(|card| card.moment),

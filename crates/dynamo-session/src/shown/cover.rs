@@ -78,7 +78,7 @@ fn is_merkle(session: &Session) -> bool {
 
 /// The open run at the moment that it is about.
 pub fn of_session(session: &Session) -> Session {
-    let run = &session.document.run;
+    let run = session.pictured_run();
     let differs =
         run.index().steps.all().iter().position(|step| step.subject == Subject::TreesDiffer);
     session.reduce(match differs.filter(|_| is_merkle(session)) {

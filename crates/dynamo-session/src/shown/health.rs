@@ -51,11 +51,11 @@ impl PartialEq for Report {
 }
 
 /// The runs in the order in which they are drawn, and the index of the shown one.
-fn runs(document: &Document) -> (Vec<SharedRun>, usize) {
-    let other = document.comparison.as_ref();
-    let shown = usize::from(other.is_some_and(|it| it.is_first));
-    let mut runs: Vec<SharedRun> = other.map(|it| it.run.clone()).into_iter().collect();
-    runs.insert(shown, document.run.clone());
+fn runs(session: &Session) -> (Vec<SharedRun>, usize) {
+    let other = session.run_beside();
+    let shown = usize::from(other.as_ref().is_some_and(|it| it.is_first));
+    let mut runs: Vec<SharedRun> = other.map(|it| it.run).into_iter().collect();
+    runs.insert(shown, session.pictured_run().clone());
     (runs, shown)
 }
 
@@ -71,13 +71,13 @@ impl Report {
         let is_live = workloads(run.script()).any(Workload::is_unlimited);
         let planned = (!is_live || document.has_planned_end()).then(|| run.script().horizon());
         drop(run);
-        let (of, shown) = runs(document);
+        let (of, shown) = runs(session);
         let is_same = |one: &SharedRun, other: &SharedRun| one.is_same_run(other);
         let last = last.filter(|it| is_same(&it.of[0], &of[0]));
         let now = player.playhead().time;
         let now = if player.is_playing() { Time(now.as_micros() / STEP * STEP) } else { now };
         let until = now.max(planned.or(last.as_deref().map(Report::until)).unwrap_or_default());
-        let until = until.min(document.run.limit());
+        let until = until.min(session.pictured_run().limit());
         let last = last.filter(|it| {
             (it.until(), it.shown, it.of.len()) == (until, shown, of.len())
                 && it.of.iter().zip(&of).all(|(one, other)| is_same(one, other))
@@ -94,8 +94,8 @@ impl Report {
         until: Time,
         end: Time,
     ) -> Self {
-        let script = document.own_run().get().script().clone();
-        let variant = document.comparison.as_ref().and_then(|it| it.variant);
+        let script = document.run.get().script().clone();
+        let variant = document.variant();
         let name = |index: usize| match (document.variant_names(), &document.comparison) {
             (Some(names), _) => names[index].clone(),
             (None, Some(other)) if index != shown => words::run_name(&document.tree, other.place),

@@ -85,7 +85,7 @@ pub fn beside(
     has_room: bool,
 ) -> Option<Rc<Beside>> {
     let Some(Comparison { place, run, is_first, variant }) =
-        session.document.comparison.clone().filter(|it| has_room || it.variant.is_none())
+        session.run_beside().filter(|it| has_room || it.variant.is_none())
     else {
         *cache = Cache::default();
         return None;
@@ -99,7 +99,7 @@ pub fn beside(
     cache.cursor = Some((run.clone(), cursor));
     let of = Inputs {
         events: [events, run.events_at(session.playhead())],
-        runs: [session.document.run.clone(), run],
+        runs: [session.pictured_run().clone(), run],
         focus: session.selection.focus.clone(),
     };
     let last = cache.last.take();

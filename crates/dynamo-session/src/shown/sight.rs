@@ -107,13 +107,13 @@ impl PartialEq for Sight {
 }
 
 impl Sight {
-    /// A session's run at a moment, with its selection.
+    /// A session's pictured run at a moment, with its selection.
     pub fn of(session: &Session, moment: Moment) -> Self {
         let has_shortcuts = session.offers().shortcuts;
         Sight {
             has_shortcuts,
             magnifier: Magnifier::of(session, None),
-            ..Sight::at(&session.document.run, moment, &session.selection)
+            ..Sight::at(session.pictured_run(), moment, &session.selection)
         }
     }
 

@@ -46,7 +46,7 @@ impl Watch {
             *self = Watch::default();
             return None;
         }
-        let (run, now) = (&session.document.run, on_screen.moment);
+        let (run, now) = (session.pictured_run(), on_screen.moment);
         let inputs = Inputs {
             run: run.clone(),
             events: run.events_at(now),

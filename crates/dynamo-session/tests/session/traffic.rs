@@ -118,7 +118,7 @@ fn the_same_run_with_a_strict_quorum_gets_the_same_traffic_and_faults() {
     let failure = other.total.examples[1].expect("a failed request");
     let asking = session.reduce(both.why(1, failure));
     assert!(asking.text().starts_with(&session.document.tree.trunk().to_string()));
-    assert!(asking.document.shown_variant().is_some() && asking.mode() == Mode::Key);
+    assert!(asking.pictured_variant().is_some() && asking.mode() == Mode::Key);
     let back = asking.reduce(Select::Close);
     assert!(back.document.run.is_same_run(&session.document.run) && back.player.is_playing());
     assert_eq!((back.playhead(), back.mode()), (session.playhead(), Mode::Keys));

@@ -80,10 +80,11 @@ impl Player {
     /// Schedules what is about to play, so that its first picture has its caption. One key takes
     /// that from a record, and responds sooner if it plans with the next frame.
     pub(crate) fn prepare(&mut self, document: &Document, habits: &Habits, watched: &Watched) {
-        self.drop_outdated_schedule(&document.run, watched);
+        let run = document.run_of(watched.side);
+        self.drop_outdated_schedule(run, watched);
         let is_due = self.is_playing() && !self.is_lagging() && habits.speed == Speed::Automatic;
         if is_due && self.progress.is_none() && !watched.shows_every_step() {
-            self.progress = self.plan(&runs(document, &document.run), habits, watched);
+            self.progress = self.plan(&runs(document, run), habits, watched);
         }
     }
 
@@ -98,7 +99,7 @@ impl Player {
         let millis = millis.clamp(0.0, LONGEST_FRAME);
         let now = self.playhead();
         let soon = now.time + Duration::millis(500);
-        let run = document.run.clone().known_to(soon);
+        let run = document.run_of(watched.side).clone().known_to(soon);
         run.work_ahead(soon);
         let runs = runs(document, &run);
         if habits.speed == Speed::Automatic
@@ -176,7 +177,7 @@ impl Player {
         watched: &Watched,
     ) -> SharedRun {
         let now = self.playhead();
-        let run = document.run.clone().known_to(now.time + Duration::millis(500));
+        let run = document.run_of(watched.side).clone().known_to(now.time + Duration::millis(500));
         if let Some(moment) = self.follow_schedule(&runs(document, &run), habits, watched, None) {
             self.advance(moment, moment.time >= run.limit());
             return run;

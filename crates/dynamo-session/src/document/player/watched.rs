@@ -7,12 +7,15 @@ use dynamo_sim::rate::Rate;
 use dynamo_sim::script::Workload;
 
 use crate::selection::tab::Tab;
+use crate::selection::why::Side;
 use crate::selection::{Mode, Selection};
 use crate::trace::shared::Viewer;
 
 /// The part of the selection on which a schedule depends.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Watched {
+    /// The run that is pictured, and so the one that plays.
+    pub(super) side: Side,
     pub(super) mode: Mode,
     /// Whether the Merkle view is open.
     pub(super) has_trees: bool,
@@ -30,6 +33,7 @@ impl Watched {
     pub fn of(selection: &Selection) -> Watched {
         let (mode, has_trees) = (selection.mode, selection.view == Some(Tab::Merkle));
         Watched {
+            side: selection.side(),
             mode,
             has_trees,
             key: selection.focus.clone().filter(|_| has_trees),

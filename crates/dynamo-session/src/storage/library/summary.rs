@@ -55,8 +55,8 @@ impl Entry {
         if let Some(study) = document.custom_lesson() {
             return Entry::of_lesson(study.source().unwrap_or_default(), &study.lesson);
         }
-        let steps = document.own_run().index().steps.all();
-        let mut labels = labels(document.own_run()).into_iter();
+        let steps = document.run.index().steps.all();
+        let mut labels = labels(&document.run).into_iter();
         let entry = Entry::of_run(session.autosave(), &document.activity, &mut labels);
         let items =
             if entry.text.contains(" part=") { session.outline().items } else { Vec::new() };
