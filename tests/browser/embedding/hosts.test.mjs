@@ -4,6 +4,8 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { addressed, EXAMPLES, grow, inside, playFrames, POLL } from "../helpers/hosts.mjs";
+import { expect } from "../helpers/expect.mjs";
+import { hosted } from "../helpers/hosted.mjs";
 import { hostJourney } from "../helpers/journey.mjs";
 import { test } from "../suite.mjs";
 import { step } from "../helpers/page.mjs";
@@ -40,6 +42,56 @@ standIn("moodle", "Moodle plays a run, and shows its picture where the editor ha
 standIn("canvas", "Canvas plays a run and gives its frame the height that it asks for", async ({ page }) => {
   await playFrames(page, 1);
   await grow(page, 560);
+});
+
+// Canvas with a lesson at its exercise. `window.asked` counts the embed's requests for its state.
+function canvasWithLesson(url) {
+  const html = addressed(join(EXAMPLES, "canvas.html"), url).replace("#open=the-write-that-survives", "#lesson=the-hint-that-comes-home&step=5");
+  return { html: `${html}<script>var asked = 0; addEventListener("message", ({ data }) => { asked += data.subject === "SPLICE.getState"; });</script>` };
+}
+
+// Loads the page again, with a frame whose intervals run only when the test calls `elapse`.
+async function withHeldIntervals(page) {
+  await page.addInitScript(() => {
+    const intervals = new Map();
+    let last = 0;
+    globalThis.setInterval = (then) => (intervals.set(++last, then), last);
+    globalThis.clearInterval = (id) => intervals.delete(id);
+    globalThis.elapse = () => [...intervals.values()].forEach((then) => then());
+  });
+  await page.reload();
+  return inside(page.locator("iframe"));
+}
+
+// How often the frame asks for its state while its intervals elapse once.
+async function requestsPerInterval(page, frame) {
+  const arrived = async (action) => {
+    await page.evaluate(() => { window.marked = new Promise((done) => addEventListener("message", ({ data }) => data.subject === "mark" && done())); });
+    await frame.evaluate(action);
+    await frame.evaluate(() => parent.postMessage({ subject: "mark" }, "*"));
+    return page.evaluate(() => window.marked.then(() => window.asked));
+  };
+  const before = await arrived(() => {});
+  return await arrived(() => globalThis.elapse()) - before;
+}
+
+hostJourney("a lesson in Canvas, which knows no SPLICE, is as private as without a host", async (visit) => {
+  await hosted(visit, canvasWithLesson(visit.url), async (page) => {
+    const frame = await withHeldIntervals(page);
+    await expect.poll(() => requestsPerInterval(page, frame)).toBe(0);
+    await expect(frame.getByRole("link", { name: /^Open/ })).toBeVisible();
+    await page.evaluate(() => frames[0].postMessage({ subject: "dynamo.set", step: 6 }, "*"));
+    await expect(frame.getByText("No learning platform has confirmed")).toBeAttached();
+  });
+});
+
+hostJourney("after any other error, a lesson waits for its host and asks again", async (visit) => {
+  await hosted(visit, canvasWithLesson(visit.url), async (page) => {
+    const frame = await withHeldIntervals(page);
+    await page.evaluate(() => frames[0].postMessage({ subject: "SPLICE.getState.response", error: { code: "unavailable" } }, "*"));
+    await expect(frame.getByRole("link", { name: /^Open/ })).toHaveCount(0);
+    await expect.poll(() => requestsPerInterval(page, frame)).toBe(1);
+  });
 });
 
 standIn("google-sites", "Google Sites plays a run in a frame within a frame", async ({ page }) => {

@@ -42,6 +42,8 @@ struct Grade {
     is_ungraded: bool,
     is_loaded: bool,
     has_failed: bool,
+    /// Whether the host has said that it does not know the protocol, as Canvas does.
+    is_unsupported: bool,
     retries: u32,
 }
 
@@ -50,9 +52,30 @@ fn is_untouched(assigned: &Study, results: &Results) -> bool {
 }
 
 impl Grade {
+    /// Takes in a response to the request for the stored state.
+    fn receive(&mut self, message: &JsValue, dispatch: &Dispatch) {
+        let error = field(message, "error");
+        if field(&error, "code") == "unsupported_subject" {
+            // Another script of the same page may know it, and what that one has said counts.
+            self.is_unsupported = true;
+            return;
+        }
+        self.has_failed = error.is_truthy();
+        if !self.has_failed {
+            self.load(message, dispatch);
+        }
+    }
+
+    /// Whether to go on asking for the stored state. A host that has failed may still record scores.
+    fn is_waiting(&self) -> bool {
+        let may_have_state = self.has_failed || !self.is_unsupported;
+        self.assigned.is_some() && !self.is_loaded && may_have_state
+    }
+
     /// Whether the score may be reported now.
     fn is_reportable(&self, assigned: &Study, results: &Results) -> bool {
-        let is_stateless = !self.has_failed && self.retries >= STATELESS_AFTER;
+        let is_stateless =
+            !self.has_failed && (self.is_unsupported || self.retries >= STATELESS_AFTER);
         let is_over = results.is_done || results.is_complete(assigned);
         let is_final = is_over && (is_stateless || results.score(assigned) >= 1.0);
         !self.is_ungraded && ((self.is_loaded && !is_untouched(assigned, results)) || is_final)
@@ -153,16 +176,10 @@ pub fn use_grading(session: &Session) -> Credit {
     use_messages({
         let (shared, render) = (shared.clone(), render.clone());
         move |message| {
-            let mut grade = shared.borrow_mut();
-            if field(&message, "subject") != "SPLICE.getState.response" {
-                return;
+            if field(&message, "subject") == "SPLICE.getState.response" {
+                shared.borrow_mut().receive(&message, &dispatch);
+                render.force_update();
             }
-            grade.has_failed = field(&message, "error").is_truthy();
-            if !grade.has_failed {
-                grade.load(&message, &dispatch);
-            }
-            drop(grade);
-            render.force_update();
         }
     });
     let refresh = {
@@ -183,7 +200,7 @@ pub fn use_grading(session: &Session) -> Credit {
         grade.assigned = session.document.study().cloned();
     }
     let counted = shared.clone();
-    use_effect_with(grade.assigned.is_some() && !grade.is_loaded, move |is_waiting| {
+    use_effect_with(grade.is_waiting(), move |is_waiting| {
         let retries = is_waiting.then(|| {
             request_state();
             Interval::new(RETRY, move || {
