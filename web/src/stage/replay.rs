@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use dynamo_scene::words::Tone;
-use dynamo_session::session::{OpenReplay, Replaying, Session};
+use dynamo_session::document::replay::OpenReplay;
+use dynamo_session::session::{Replaying, Session};
 use dynamo_session::shown::replay::{Comparison, Side};
 use dynamo_session::trace::order::Way;
 use gloo_timers::callback::Timeout;

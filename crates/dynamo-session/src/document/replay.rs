@@ -4,6 +4,7 @@
 //! their times.
 
 mod difference;
+mod open;
 
 use dynamo_core::{Key, RequestId};
 use dynamo_scene::steps::{Step, lines};
@@ -18,6 +19,7 @@ use crate::trace::problems::refusals;
 use crate::trace::shared::SharedRun;
 pub use difference::{Difference, Verdict};
 pub(crate) use difference::{latency, returned};
+pub use open::OpenReplay;
 
 /// A run and its replay. In each pair of values, the user's own run comes first.
 #[derive(Debug)]

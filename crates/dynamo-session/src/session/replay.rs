@@ -10,7 +10,7 @@ use dynamo_sim::{Moment, Saved, Tree, View};
 
 use super::{Action, Explain, Playback, Select, Session};
 use crate::commands::premise::{Offer, Premise};
-use crate::document::replay::{Replayed, Verdict};
+use crate::document::replay::{OpenReplay, Replayed, Verdict};
 use crate::trace::order::{self, Way};
 use crate::trace::replay::Replay;
 
@@ -34,16 +34,6 @@ pub enum Replaying {
     Adopt,
     /// Switches last write wins. Stored versions cannot be converted, so that replaces the run.
     LastWriteWins(bool),
-}
-
-/// The replay that is shown in place of the ring.
-#[derive(Clone, Debug, PartialEq)]
-pub struct OpenReplay {
-    premise: Premise,
-    /// Both runs and the answer, once they are simulated.
-    pub result: Option<(Rc<Replayed>, Verdict)>,
-    /// The index of the turn that is shown.
-    pub turn: usize,
 }
 
 impl Session {
@@ -79,7 +69,11 @@ impl Session {
         match action {
             Replaying::Open(premise) => self.open_replay(premise)?,
             Replaying::Simulate => self.simulate_replay(),
-            Replaying::Turn(way) => self.turn_replay(way),
+            Replaying::Turn(way) => {
+                if let Some(open) = &mut self.pending.replay {
+                    Rc::make_mut(open).turn(way);
+                }
+            }
             Replaying::Close => self.pending.replay = None,
             Replaying::Adopt => self.adopt_replay(),
             Replaying::LastWriteWins(is_on) => self.switch_last_write_wins(is_on)?,
@@ -130,40 +124,20 @@ impl Session {
             self.skip_to_result();
         }
         self.player.set_playing(false);
-        self.pending.replay = Some(Rc::new(OpenReplay { premise, result: None, turn: 0 }));
+        self.pending.replay = Some(Rc::new(OpenReplay::new(premise)));
         Ok(())
     }
 
     fn simulate_replay(&mut self) {
         let Some(open) = self.pending.replay.take() else { return };
-        match self.document.replayed(&open.premise) {
-            Ok(replayed) if replayed.turns.is_empty() => {
-                self.say("There is nothing to replay yet. Put a key first.".into(), true);
-            }
-            Ok(replayed) => {
-                let (premise, verdict) = (open.premise.clone(), replayed.verdict());
-                let (turn, result) = (verdict.turn(), Some((Rc::new(replayed), verdict)));
-                self.pending.replay = Some(Rc::new(OpenReplay { premise, result, turn }));
-            }
+        match open.simulated(&self.document) {
+            Ok(simulated) => self.pending.replay = Some(Rc::new(simulated)),
             Err(why) => self.say(why, true),
         }
     }
 
-    fn turn_replay(&mut self, way: Way) {
-        if let Some(open) = self.pending.replay.as_mut().map(Rc::make_mut)
-            && let Some((replayed, _)) = &open.result
-        {
-            open.turn = match way {
-                Way::Forward => (open.turn + 1).min(replayed.turns.len() - 1),
-                Way::Back => open.turn.saturating_sub(1),
-            };
-        }
-    }
-
     fn adopt_replay(&mut self) {
-        let Some((replayed, _)) = self.replay().and_then(|open| open.result.clone()) else {
-            return;
-        };
+        let Some(replayed) = self.replay().and_then(OpenReplay::replayed).cloned() else { return };
         self.close_why();
         // Every branch would get the new setup, and with it other results.
         let needs_copy = !self.document.tree.branches().is_empty();

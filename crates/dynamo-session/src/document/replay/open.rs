@@ -1,0 +1,53 @@
+//! The open replay: its premise, both runs once they are simulated, and the turn that is shown.
+
+use std::rc::Rc;
+
+use super::{Replayed, Verdict};
+use crate::commands::premise::Premise;
+use crate::document::Document;
+use crate::trace::order::Way;
+
+/// The replay that is shown in place of the ring.
+#[derive(Clone, Debug, PartialEq)]
+pub struct OpenReplay {
+    premise: Premise,
+    /// Both runs and the answer, once they are simulated.
+    pub result: Option<(Rc<Replayed>, Verdict)>,
+    /// The index of the turn that is shown.
+    pub turn: usize,
+}
+
+impl OpenReplay {
+    /// An empty replay, so that the page can respond before it is simulated.
+    pub(crate) fn new(premise: Premise) -> Self {
+        OpenReplay { premise, result: None, turn: 0 }
+    }
+
+    /// The same replay with both runs, at the turn that its answer is about.
+    pub(crate) fn simulated(&self, document: &Document) -> Result<OpenReplay, String> {
+        let replayed = document.replayed(&self.premise)?;
+        if replayed.turns.is_empty() {
+            return Err("There is nothing to replay yet. Put a key first.".into());
+        }
+        let verdict = replayed.verdict();
+        Ok(OpenReplay {
+            premise: self.premise.clone(),
+            turn: verdict.turn(),
+            result: Some((Rc::new(replayed), verdict)),
+        })
+    }
+
+    /// Both runs, once they are simulated.
+    pub(crate) fn replayed(&self) -> Option<&Rc<Replayed>> {
+        self.result.as_ref().map(|(replayed, _)| replayed)
+    }
+
+    /// Shows the next or the previous command, if there is one.
+    pub(crate) fn turn(&mut self, way: Way) {
+        let Some(replayed) = self.replayed() else { return };
+        self.turn = match way {
+            Way::Forward => (self.turn + 1).min(replayed.turns.len() - 1),
+            Way::Back => self.turn.saturating_sub(1),
+        };
+    }
+}
