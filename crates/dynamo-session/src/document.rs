@@ -10,6 +10,7 @@ pub mod file;
 pub(super) mod history;
 mod order;
 pub mod player;
+pub mod reading;
 pub mod rearrange;
 pub mod replay;
 pub mod revision;

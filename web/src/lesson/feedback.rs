@@ -19,8 +19,12 @@ pub fn feedback(session: &Session, dispatch: &Dispatch) -> Html {
     let Session { document, player, .. } = session;
     let Some(study) = document.study() else { return html! {} };
     let is_due = player.stop().is_none() && (!player.is_playing() || session.is_live());
-    let has_moved = session.has_attempt() || is_due && document.place != Place::Trunk;
-    if !study.is_at_exercise() || !has_moved || session.is_revealing() || session.is_step_over() {
+    let has_moved = session.reading().has_attempt() || is_due && document.place != Place::Trunk;
+    if !study.is_at_exercise()
+        || !has_moved
+        || session.reading().is_revealing()
+        || session.is_step_over()
+    {
         return html! {};
     }
     html! {

@@ -33,7 +33,7 @@ pub fn skips_exercise(session: &Session, way: Way) -> bool {
     way == Way::Forward
         && presenter() == Presenter::Student
         && session.selection.why.is_none()
-        && session.is_before_solution()
+        && session.reading().is_before_solution()
 }
 
 /// Presents the open lesson for as long as the page is in the view for presenting.

@@ -24,19 +24,6 @@ fn grafted(trunk: Script, file: &Saved) -> Option<(Tree, Place)> {
 }
 
 impl Session {
-    /// Whether the shown run is the student's own attempt at the open exercise.
-    pub fn has_attempt(&self) -> bool {
-        self.document
-            .followed_lesson()
-            .is_some_and(|study| study.attempt == Some(self.document.place))
-    }
-
-    /// Whether a command now begins or continues that attempt, and not a solution that was shown.
-    pub(super) fn extends_attempt(&self) -> bool {
-        self.has_attempt()
-            || self.document.exercise().is_some() && self.document.place == Place::Trunk
-    }
-
     pub(super) fn note_attempt(&mut self) {
         let branch = Some(self.document.place).filter(|place| *place != Place::Trunk);
         self.document_mut().change_study(&|study| study.attempt = branch);
@@ -50,17 +37,12 @@ impl Session {
 
     /// The student's commands in the open exercise, wherever the playhead is.
     pub(crate) fn attempt_moves(&self) -> Vec<(Moment, Command)> {
-        if self.has_attempt() { moves(&self.autosave()) } else { Vec::new() }
-    }
-
-    /// Whether the student's own attempt has reached the goal at the playhead.
-    pub(crate) fn has_solved(&self) -> bool {
-        self.has_attempt() && self.is_step_over()
+        if self.reading().has_attempt() { moves(&self.autosave()) } else { Vec::new() }
     }
 
     /// The attempt at the result of its last action, unless it has reached the goal.
     pub(crate) fn attempt_text(&self) -> Option<String> {
-        if !self.has_attempt() || self.is_step_over() {
+        if !self.reading().has_attempt() || self.is_step_over() {
             return None;
         }
         let (file, trunk) = (self.autosave(), self.document.tree.trunk().without_comments());

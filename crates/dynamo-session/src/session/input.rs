@@ -97,7 +97,7 @@ impl Session {
         self.pending.guess = None;
         self.take_up_step();
         let has_rewound = !input.has_own_time() && self.rewind_exercise();
-        let is_attempt = self.extends_attempt();
+        let is_attempt = self.reading().extends_attempt();
         match input {
             Input::Command(command) => self.submit(command),
             Input::Request(request) => self.submit_request(request),

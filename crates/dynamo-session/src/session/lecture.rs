@@ -58,21 +58,11 @@ impl Session {
         self.deck().is_some_and(|it| it.is_withheld())
     }
 
-    /// Whether the lesson is at an exercise without a result. Later steps may show its solution.
-    pub fn is_before_solution(&self) -> bool {
-        self.document.followed_lesson().is_some_and(|it| self.user.grades.is_exercise_open(it))
-    }
-
     /// Whether the slide is an exercise that can be solved on it, for its point.
     pub fn is_solvable_slide(&self) -> bool {
         let is_open = |study: &Study| study.is_at_exercise() && !study.is_revealed;
         self.lecture().is_some_and(|lecture| lecture.presenter == Presenter::Speaker)
             && self.document.followed_lesson().is_some_and(is_open)
-    }
-
-    /// Whether the slide shows its answer or a part of its solution.
-    pub fn is_revealing(&self) -> bool {
-        self.document.study().is_some_and(|study| study.is_revealed)
     }
 
     pub(super) fn deck(&self) -> Option<Deck<'_>> {
@@ -84,7 +74,7 @@ impl Session {
             grades: &self.user.grades,
             now: self.playhead(),
             is_playing: self.player.is_playing(),
-            solution: if self.is_revealing() { &lecture.solution } else { &[] },
+            solution: if self.reading().is_revealing() { &lecture.solution } else { &[] },
             is_solved: has_acted && self.is_solvable_slide() && self.is_step_over(),
         })
     }

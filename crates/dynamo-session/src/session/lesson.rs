@@ -14,24 +14,25 @@ use crate::course::results::Results;
 use crate::course::study::{Reader, Study};
 use crate::document::Edit;
 use crate::document::activity::Activity;
+use crate::document::reading::Reading;
 use crate::selection::Mode;
 use crate::selection::step_view::StepView;
 use crate::trace::order::{self, Way};
 
 impl Session {
-    /// Whether the event of the lesson's step has happened, or its goal is reached.
-    pub fn is_step_over(&self) -> bool {
-        let is_over = |study: &Study| study.is_over(&self.document.run, self.playhead());
-        self.document.study().is_some_and(is_over)
+    /// Where the reader of the open lesson stands.
+    pub fn reading(&self) -> Reading<'_> {
+        Reading { document: &self.document, grades: &self.user.grades, now: self.playhead() }
     }
 
-    /// Whether the step has a prediction that neither the reader nor the run has answered.
+    /// Short for [`Reading::is_step_over`].
+    pub fn is_step_over(&self) -> bool {
+        self.reading().is_step_over()
+    }
+
+    /// Short for [`Reading::awaits_prediction`].
     pub fn awaits_prediction(&self) -> bool {
-        let Some(study) = self.document.lesson() else { return false };
-        let asks =
-            study.lesson.steps.get(study.step).is_some_and(|step| !step.prediction.is_empty());
-        let is_shown = study.is_revealed || study.plays(study.step) && self.is_step_over();
-        asks && study.prediction.is_none() && !is_shown
+        self.reading().awaits_prediction()
     }
 
     pub(super) fn open_lesson(&mut self, study: Study, step: usize) {
@@ -44,17 +45,15 @@ impl Session {
 
     /// Returns to the start of an exercise if a command now could not count toward it.
     pub(super) fn rewind_exercise(&mut self) -> bool {
-        let (document, now) = (&self.document, self.playhead());
-        let watched = (document.place == Place::Trunk).then(|| document.tree.trunk());
-        let missed = document.exercise().filter(|it| it.is_out_of_time(now, watched));
-        let Some(Exercise { start, .. }) = missed else { return false };
+        let Some(start) = self.reading().missed_start() else { return false };
         self.pause_at(start);
         true
     }
 
     /// Plays on if waiting completes the student's attempt, so that it is never called wrong.
     pub(super) fn play_to_verdict(&mut self) {
-        let Some(exercise) = self.document.exercise().filter(|_| !self.is_revealing()) else {
+        let Some(exercise) = self.document.exercise().filter(|_| !self.reading().is_revealing())
+        else {
             return;
         };
         if self.player.is_playing() || self.document.place == Place::Trunk || self.is_step_over() {
@@ -202,7 +201,7 @@ impl Session {
     /// Plays the run of an answered problem.
     fn play_problem(&mut self) {
         let problem = self.document.study().and_then(Study::problem);
-        if let Some(start) = problem.map(|it| it.start).filter(|_| !self.is_asking()) {
+        if let Some(start) = problem.map(|it| it.start).filter(|_| !self.reading().is_asking()) {
             self.load_problem();
             self.pause_at(Moment::at(start));
             self.play_to(Moment::at(self.document.run.horizon()));
@@ -229,18 +228,9 @@ impl Session {
         self.user.grades.of(study)
     }
 
-    /// Whether a practice problem is open and unanswered. Its run is not loaded until then.
-    pub fn is_asking(&self) -> bool {
-        self.document.study().is_some_and(|it| self.user.grades.is_problem_open(it))
-    }
-
-    /// Whether there is no run to show: at an open problem, a set's results, or review questions.
+    /// Whether the page has only the lesson's text. A slide decides that for itself.
     pub fn is_text_only(&self) -> bool {
-        let has_own_page =
-            |study: &Study| study.practice.is_some() || !study.lesson.questions.is_empty();
-        let is_review =
-            self.document.lesson().is_some_and(|study| study.is_at_review() && has_own_page(study));
-        !self.is_lecture() && (self.is_asking() || is_review)
+        !self.is_lecture() && self.reading().is_text_only()
     }
 
     /// Changes the results of the open lesson, unless it is being presented.
@@ -259,14 +249,14 @@ impl Session {
     }
 
     pub(super) fn restore_results(&mut self, id: Rc<str>, stored: Results) {
-        let was_asking = self.is_asking();
+        let was_asking = self.reading().is_asking();
         self.user.grades.restore(id, stored);
         // The tips that the student has paid for stay open.
         if let Some(study) = self.document.study().filter(|study| study.is_at_exercise()) {
             let hints = self.user.grades.hints(study, study.step).max(study.hints);
             self.document_mut().change_study(&|study| study.hints = hints);
         }
-        if was_asking != self.is_asking() {
+        if was_asking != self.reading().is_asking() {
             self.load_problem();
         }
     }
@@ -286,7 +276,7 @@ impl Session {
         let Some(study) = self.document.study().cloned().filter(|it| it.practice.is_some()) else {
             return;
         };
-        let problem: Option<&Problem> = study.problem().filter(|_| !self.is_asking());
+        let problem: Option<&Problem> = study.problem().filter(|_| !self.reading().is_asking());
         let script = Script::clone(problem.map_or(&study.lesson.script, |it| &it.script));
         let (activity, end) = (self.document.activity.clone(), Moment::end_of(script.horizon()));
         self.without_undo(|session| session.open(Saved::from(script), activity));

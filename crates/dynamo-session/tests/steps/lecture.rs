@@ -134,7 +134,7 @@ fn every_lesson_asks_before_it_answers_in_both_directions_and_changes_no_result(
         for pair in all.windows(2) {
             let (before, now) = (slide(&pair[0]), slide(&pair[1]));
             let at = format!("{name}: {}", words(&now));
-            let is_solving = pair[1].is_revealing() && now.label.starts_with("Exercise");
+            let is_solving = pair[1].reading().is_revealing() && now.label.starts_with("Exercise");
             assert!(now.is_answered || is_solving || !has_answer(&now), "{at}");
             assert!(!is_solving || before.heading == now.heading, "{at}");
             if now.is_answered && (!now.label.is_empty() || study.practice.is_some()) {

@@ -1,0 +1,79 @@
+//! Where the reader of a lesson stands: what is over, what is still asked, and whose run is shown.
+
+use dynamo_sim::{Moment, Place};
+
+use super::Document;
+use crate::course::gradebook::Gradebook;
+use crate::course::study::Study;
+
+/// The reading of the open lesson at one moment. Without a lesson, every answer is no.
+#[derive(Clone, Copy)]
+pub struct Reading<'a> {
+    pub(crate) document: &'a Document,
+    pub(crate) grades: &'a Gradebook,
+    pub(crate) now: Moment,
+}
+
+impl Reading<'_> {
+    /// Whether the event of the step has happened, or its goal is reached.
+    pub fn is_step_over(self) -> bool {
+        self.document.study().is_some_and(|study| study.is_over(&self.document.run, self.now))
+    }
+
+    /// Whether the step has a prediction that neither the reader nor the run has answered.
+    pub fn awaits_prediction(self) -> bool {
+        let Some(study) = self.document.lesson() else { return false };
+        let asks =
+            study.lesson.steps.get(study.step).is_some_and(|step| !step.prediction.is_empty());
+        let is_shown = study.is_revealed || study.plays(study.step) && self.is_step_over();
+        asks && study.prediction.is_none() && !is_shown
+    }
+
+    /// Whether a practice problem is open and unanswered. Its run is not loaded until then.
+    pub fn is_asking(self) -> bool {
+        self.document.study().is_some_and(|study| self.grades.is_problem_open(study))
+    }
+
+    /// Whether there is no run to show: at an open problem, a set's results, or review questions.
+    pub(crate) fn is_text_only(self) -> bool {
+        let has_own_page =
+            |study: &Study| study.practice.is_some() || !study.lesson.questions.is_empty();
+        let is_review =
+            self.document.lesson().is_some_and(|study| study.is_at_review() && has_own_page(study));
+        self.is_asking() || is_review
+    }
+
+    /// Whether a slide shows its answer or a part of its solution.
+    pub fn is_revealing(self) -> bool {
+        self.document.study().is_some_and(|study| study.is_revealed)
+    }
+
+    /// Whether the lesson is at an exercise without a result. Later steps may show its solution.
+    pub fn is_before_solution(self) -> bool {
+        self.document.followed_lesson().is_some_and(|study| self.grades.is_exercise_open(study))
+    }
+
+    /// Whether the shown run is the student's own attempt at the open exercise.
+    pub fn has_attempt(self) -> bool {
+        let place = self.document.place;
+        self.document.followed_lesson().is_some_and(|study| study.attempt == Some(place))
+    }
+
+    /// Whether a command now begins or continues that attempt, and not a solution that was shown.
+    pub(crate) fn extends_attempt(self) -> bool {
+        self.has_attempt()
+            || self.document.exercise().is_some() && self.document.place == Place::Trunk
+    }
+
+    /// Whether that attempt has reached the goal.
+    pub(crate) fn has_solved(self) -> bool {
+        self.has_attempt() && self.is_step_over()
+    }
+
+    /// The start of the open exercise, if a command now could not count toward it.
+    pub(crate) fn missed_start(self) -> Option<Moment> {
+        let exercise = self.document.exercise()?;
+        let watched = (self.document.place == Place::Trunk).then(|| self.document.tree.trunk());
+        exercise.is_out_of_time(self.now, watched).then_some(exercise.start)
+    }
+}
