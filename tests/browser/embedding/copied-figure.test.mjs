@@ -34,6 +34,16 @@ hostJourney("the manual's whole figure works on another site, and styles nothing
   });
 });
 
+hostJourney("the figure fits a laptop's window in a theme with large text and narrow figures", async (visit) => {
+  // The rules of Material for MkDocs.
+  const theme = "<style>html { font-size: 125% } .text figure { width: 480px } .text figcaption { margin: 1em auto; max-width: 24rem }</style>";
+  await hosted(visit, { html: `${theme}<div class="text">${SNIPPET.replaceAll("https://HOST/", visit.url)}</div>` }, async (page) => {
+    await expect(button(page, "Reset")).toHaveCSS("display", "block");
+    const { height } = await page.locator("figure").boundingBox();
+    assert.ok(height <= 560, `${height} px`);
+  });
+});
+
 hostJourney("a choice applies although the script has no such field, unless its name is no setting", async (visit) => {
   const html = SNIPPET.replaceAll("https://HOST/", visit.url).replace(" w=2", "").replace("<small>", "<select name=size><option>1</select><small>");
   await hosted(visit, { html }, async (page) => {
