@@ -8,7 +8,7 @@ import { expect } from "../helpers/expect.mjs";
 import { hosted } from "../helpers/hosted.mjs";
 import { hostJourney } from "../helpers/journey.mjs";
 import { test } from "../suite.mjs";
-import { step } from "../helpers/page.mjs";
+import { onRing, step } from "../helpers/page.mjs";
 import { openTab, serveText } from "../helpers/support.mjs";
 
 const isDrawn = (image) => image.complete && image.naturalWidth > 100 && image.checkVisibility();
@@ -42,6 +42,12 @@ standIn("moodle", "Moodle plays a run, and shows its picture where the editor ha
 standIn("canvas", "Canvas plays a run and gives its frame the height that it asks for", async ({ page }) => {
   await playFrames(page, 1);
   await grow(page, 560);
+});
+
+standIn("jupyter-book-2", "Jupyter Book 2 on a phone shows the whole picture and Open", async ({ page }) => {
+  const frame = await inside(page.locator("iframe"));
+  await expect(frame.getByRole("link", { name: /^Open/ })).toBeInViewport({ ratio: 1 });
+  for (const name of ["n1", "n2", "n3", "n4", "n5"]) await expect(onRing(frame, name)).toBeInViewport({ ratio: 1 });
 });
 
 // Canvas with a lesson at its exercise. `window.asked` counts the embed's requests for its state.
