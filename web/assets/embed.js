@@ -27,7 +27,7 @@ if (globalThis.customElements && !customElements.get("dynamo-playground")) {
 
   const base64url = (bytes) => btoa(String.fromCharCode(...bytes)).replace(/\+/g, "-").replace(/\//g, "_").replace(/=/g, "");
   const encode = (name, value) => {
-    if (name === "heading" || name === "description") return encodeURIComponent(value);
+    if (["heading", "description", "controls"].includes(name)) return encodeURIComponent(value);
     return name === "key" && /[^\w-]/.test(value) ? base64url(new TextEncoder().encode(value)) : value;
   };
   /** @param {string} script @returns {Promise<string>} the value of `run=` */
@@ -250,7 +250,8 @@ if (globalThis.customElements && !customElements.get("dynamo-playground")) {
     attributeChangedCallback(name, before, now) {
       if (name === "loading" && this.#lazy) this.#load();
       if (!this.#frame || before === now || name === "loading") return;
-      this.#changed.add(name);
+      // An embed reads `view=none` only when it loads.
+      this.#changed.add(name === "view" && [before, now].includes("none") ? "run" : name);
       queueMicrotask(() => this.#update());
     }
 

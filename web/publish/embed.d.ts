@@ -1,5 +1,10 @@
 // Types of <dynamo-playground>, the element that embed.js defines, and of an embed's messages.
 
+/** A control that `controls` can list. */
+export type DynamoControl =
+  | "put" | "get" | "delete" | "key" | "client" | "crash" | "partition" | "conflict" | "n" | "r" | "w" | "sloppy"
+  | "add-node" | "add-keys" | "tokens" | "weight" | "merkle" | "traffic";
+
 /** The attributes of the element. Each may change at any time. */
 export interface DynamoPlaygroundAttributes {
   /** Where the playground is published. It is needed only if a bundler has packed the script. */
@@ -30,14 +35,17 @@ export interface DynamoPlaygroundAttributes {
   key?: string;
   /** The same as `key`, which React keeps for itself. */
   "focus-key"?: string;
-  /** The live view beside the ring. */
-  view?: "replicas" | "versions" | "messages" | "merkle" | "gossip" | "load" | "traffic";
+  /** The live view beside the ring. With `none`, the run opens no view by itself either. */
+  view?: "replicas" | "versions" | "messages" | "merkle" | "gossip" | "load" | "traffic" | "none";
   /** What the stage shows: one key, all keys or gossip. */
   mode?: "key" | "keys" | "merkle" | "gossip";
   /** The default follows the system. */
   theme?: "light" | "dark";
-  /** What a reader can do: everything, play and seek, or only look. The default is `all` in free play, else `time`. */
-  controls?: "all" | "time" | "none";
+  /**
+   * What a reader can do: everything, play and seek, only look, or use a list of controls such as `put,get,crash`.
+   * The default is `all` in free play, else `time`.
+   */
+  controls?: "all" | "time" | "none" | DynamoControl | `${DynamoControl},${string}`;
   /** If present, a presenter's clicker steps through the embed; see slides.js. */
   clicker?: boolean | string;
   /** If present, a run plays once when it comes into view, unless the reader prefers reduced motion. */

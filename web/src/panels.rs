@@ -2,6 +2,7 @@
 
 pub mod answer;
 pub(crate) mod bar;
+pub mod chosen;
 pub mod cluster;
 pub mod commands;
 pub mod compare;

@@ -1,6 +1,7 @@
 //! Browser services that know nothing about the application state.
 
 pub mod clipboard;
+pub mod controls;
 pub mod frame;
 pub mod location;
 pub mod manual;

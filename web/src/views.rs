@@ -32,6 +32,7 @@ use crate::kit::tabs::tab_row;
 use crate::kit::tag;
 use crate::parts::enlarge::{Size, size_button};
 use crate::state::store::use_dispatch;
+use crate::state::surface::Surface;
 
 /// The props of [`Views`].
 #[derive(Clone, PartialEq, Properties)]
@@ -42,7 +43,7 @@ pub struct ViewsProps {
     pub view: Tab,
     /// Whether the view has the stage.
     pub is_staged: bool,
-    /// Whether free play's switch of modes is there. Merkle is then a mode, and no tab.
+    /// Whether these are the views of free play, where Merkle is a mode, and no tab.
     #[prop_or_default]
     pub has_modes: bool,
     /// The actions for the selection.
@@ -110,7 +111,8 @@ pub fn Views(props: &ViewsProps) -> Html {
         (Tab::Merkle, _) => merkle::merkle(&shown, key, is_free),
         (Tab::Gossip, _) => gossip::gossip(&shown, &dispatch),
         (Tab::Load, _) => html! { <load::Load {shown} {is_free} /> },
-        (Tab::Traffic, _) if *has_modes => {
+        // This has the form that changes the traffic.
+        (Tab::Traffic, _) if *has_modes && Surface::of(&session).commands => {
             html! { <traffic::Traffic key={opened} {shown} totals={totals.clone()} /> }
         }
         // A step that selects this tab is about the histogram.

@@ -79,6 +79,17 @@ fn a_view_shares_a_wide_stage_and_the_switch_decides_a_narrow_one() {
 }
 
 #[test]
+fn the_row_of_all_keys_has_the_tokens_until_there_is_a_fault_or_traffic() {
+    let has_tokens = |lines: &[&str]| {
+        let session = clicked(lines).reduce(Select::Topic(Topic::AllKeys));
+        embedded("embed&controls=all", &session, COLUMN, Choices::default()).bar.has_tokens
+    };
+    assert!(has_tokens(&["c1 put basket milk"]));
+    assert!(!has_tokens(&["crash n3", "restart n3"]));
+    assert!(!has_tokens(&["workload clients=1 rate=20 keys=5"]));
+}
+
+#[test]
 fn the_page_has_its_views_beside_the_ring_or_below_the_controls() {
     let layout = |session: &Session, room| Layout::of(session, &on_screen(session), room);
     let free = Session::default();

@@ -3,11 +3,12 @@
 use dynamo_session::address;
 use dynamo_session::course::study::Reader;
 use dynamo_session::session::{Action, Session};
+use dynamo_web::platform::controls::Control;
 use dynamo_web::platform::location::Form;
 use dynamo_web::platform::query::Query;
 use dynamo_web::state::surface::Surface;
 
-use crate::integration::driver::asked;
+use crate::integration::driver::{asked, opened};
 
 pub const EXAMPLE: &str = "#open=the-write-that-survives";
 const TOUR: &str = "#chapter=handoff";
@@ -69,6 +70,8 @@ fn row(surface: Surface) -> String {
 fn each_surface_offers_its_row_of_the_table() {
     let free = &Session::default();
     let example = &at(EXAMPLE);
+    let untitled = &opened("put basket milk");
+    let captioned = &opened("dynamo 1\nsetup nodes=5\n# Ada enrols.\nat 1s c1 put ada DS\n");
     let tour = &at(TOUR);
     let lesson = &lesson();
     let exercise = &exercise();
@@ -80,7 +83,15 @@ fn each_surface_offers_its_row_of_the_table() {
         ("", exercise, "commands power time tools navigation stores"),
         ("embed&controls=all", free, "commands power bar modes time tools pencil"),
         ("embed&controls=all&merge", free, "commands power bar modes time tools pencil"),
-        ("embed&controls=all", tour, "commands power bar time tools pencil"),
+        ("embed&controls=all", tour, "commands power bar time tools"),
+        ("embed&controls=all", example, "commands power bar modes time tools"),
+        ("embed&controls=all", untitled, "commands power bar modes time tools pencil"),
+        ("embed&controls=all", captioned, "commands power bar modes time tools"),
+        ("embed&controls=put,get", example, "bar time"),
+        ("embed&controls=crash", free, "power bar time"),
+        ("embed&controls=put&power&merge", example, "power merge bar time"),
+        ("embed&controls=put,crash", lesson, "commands time tools"),
+        ("embed&controls=put,crash", tour, "time"),
         ("embed", free, "commands power bar modes time tools"),
         ("embed&controls=all", lesson, "commands time tools"),
         ("embed&power&merge", lesson, "commands time tools"),
@@ -116,4 +127,41 @@ fn an_unknown_option_is_named_and_ignored() {
     let (query, warnings) = parsed("embed&theme=blue&autoplay&loop");
     assert_eq!(query, parsed("embed").0);
     assert!(matches!(&warnings[..], [a, b] if a.contains("theme=blue") && b.contains("loop")));
+}
+
+/// The controls of a widget, with those that they bring.
+fn chosen(list: &str) -> Option<String> {
+    let surface = surface(&format!("embed&controls={list}"), &at(EXAMPLE));
+    surface.chosen.map(|controls| controls.list())
+}
+
+#[test]
+fn a_list_of_controls_ignores_spaces_and_case() {
+    for list in ["put,add-node", " Add-Node , PUT ", "add node,put,", "put add-node"] {
+        assert_eq!(chosen(list).as_deref(), Some("put,add-node"), "{list}");
+    }
+    assert_eq!(chosen("delete").as_deref(), Some("get,delete"));
+    assert!(surface("embed&controls= ALL", &at(EXAMPLE)).commands);
+}
+
+#[test]
+fn an_unknown_control_is_named_with_the_valid_ones() {
+    let (_, warnings) = parsed("embed&controls=put,explode");
+    let [warning] = &warnings[..] else { panic!("{warnings:?}") };
+    assert!(warning.contains("explode") && warning.contains("sloppy, add-keys"), "{warning}");
+    assert_eq!(chosen("put,explode").as_deref(), Some("put"));
+    for session in [Session::default(), at(EXAMPLE)] {
+        assert_eq!(surface("embed&controls=explode", &session), surface("embed", &session));
+    }
+}
+
+#[test]
+fn the_manual_and_the_types_name_every_control() {
+    let manual = include_str!("../../docs/embedding.md");
+    let types = include_str!("../publish/embed.d.ts");
+    for name in Control::ALL.map(Control::name) {
+        assert_eq!(chosen(name).map(|list| list.contains(name)), Some(true));
+        assert!(manual.contains(&format!("`{name}`")), "{name}");
+        assert!(types.contains(&format!("| \"{name}\"")), "{name}");
+    }
 }

@@ -175,6 +175,8 @@ pub struct Drawing<'a> {
     pub has_power: bool,
     /// Whether those buttons are the only way to act, as in a figure.
     pub has_only_power: bool,
+    /// Whether a held message has a button that releases it.
+    pub can_release: bool,
     /// Whether a held write also offers a get through its receiver.
     pub has_shortcuts: bool,
     /// Whether clients and puts show their contexts.
@@ -219,6 +221,7 @@ impl<'a> Drawing<'a> {
             is_typed: false,
             has_power: false,
             has_only_power: false,
+            can_release: true,
             has_shortcuts: true,
             has_contexts: true,
             has_links: false,
@@ -291,6 +294,7 @@ impl<'a> Drawing<'a> {
             puts,
             has_power,
             has_only_power,
+            can_release: self.can_release,
             has_shortcuts: has_power && self.has_shortcuts,
             has_links: self.has_links,
             offers_one_token: self.offers_one_token,

@@ -56,11 +56,13 @@ journey("Share embeds a run at its beginning with its description, and previews 
   await page.getByRole("alert").getByText("Shorten the title or the description.").waitFor();
 });
 
-journey("the embed of the user's own run plays what they did", { hash: "#free" }, async ({ page }) => {
+journey("the embed of the user's own run starts where they are, or else plays what they did", { hash: "#free" }, async ({ page }) => {
   await ask(page, "Put", { key: "list", value: "nails" });
   await answer(page).getByText(/^Put succeeded/).waitFor();
   await rested(page);
   await button(page, "Share").click();
+  assert.deepEqual(await moment(await preview(page)), await moment(page));
+  await field(page, "Start at").selectOption("Beginning");
   const frame = await preview(page);
   await button(frame, "More").click();
   assert.equal(await answer(frame).getByText(/^Put succeeded/).count(), 0);

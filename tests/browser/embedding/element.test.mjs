@@ -104,6 +104,7 @@ hostJourney("the types cover the documented options and the messages that an emb
     export const command: Dynamo.DynamoHostMessage = ${DOCS.match(/postMessage\((\{.*\})/)[1]};
     const element = document.createElement("dynamo-playground");
     element.salt = 2;
+    element.controls = "put,get,crash";
     element.act("crash n3");
     element.queue(["crash n3"]).then(([result]) => [result.values, element.play(), element.pause(), element.reset()]);
     export const queued: Dynamo.DynamoFigureCommand = ${DOCS.match(/postMessage\((\{ subject: "dynamo.queue".*\})/)[1]};

@@ -1,8 +1,11 @@
 // Books, slides and notebooks are built as their authors do it, and the frames in them play.
 import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect } from "../helpers/expect.mjs";
 import { grow, host, inside, isDrawnUnseen, NODE, playFrames, POLL } from "../helpers/hosts.mjs";
 import { rested, until } from "../helpers/page.mjs";
+import { make, rowButtons, WIDGETS } from "../helpers/widgets.mjs";
 
 const PYTHON = ["python3 -m venv tools", "./tools/bin/pip install --quiet --requirement requirements.txt"];
 
@@ -34,6 +37,25 @@ host("mkdocs", {
   await isDrawnUnseen(page.locator("iframe[src*='#run=']"));
   await playFrames(page, 3);
   await grow(page, 560);
+});
+
+host("mkdocs", {
+  claim: "four widgets that were made in Share work in mkdocs at 390 px",
+  async write(folder, page, url) {
+    let markdown = "# Week 5\n";
+    for (const widget of WIDGETS) markdown += `\n## ${widget.title}\n\n${await make(page, url, widget)}\n`;
+    writeFileSync(join(folder, "docs", "widgets.md"), markdown);
+  },
+  build: [...PYTHON, "./tools/bin/mkdocs build --quiet"],
+  made: "site",
+  page: "widgets/index.html",
+}, async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  for (const widget of WIDGETS) {
+    const frame = await inside(page.getByTitle(widget.title).and(page.locator("iframe")));
+    await expect.poll(() => rowButtons(frame)).toEqual(widget.buttons);
+    await widget.use(frame);
+  }
 });
 
 host("jupyter", {

@@ -53,8 +53,8 @@ export const grow = (page, height) => page.waitForFunction((height) =>
 const BUILT = join(EXAMPLES, "..", "..", "target", "hosts");
 const MINUTES = 60_000;
 
-function copyExample(name, url) {
-  const folder = join(BUILT, name);
+function copyExample(name, url, copy = name) {
+  const folder = join(BUILT, copy);
   cpSync(join(EXAMPLES, name), folder, { recursive: true });
   for (const file of readdirSync(join(EXAMPLES, name), { recursive: true })) {
     const path = join(folder, file);
@@ -79,10 +79,11 @@ async function tell(folder, line) {
 export const NODE = "npm install --ignore-scripts --no-audit --no-fund";
 
 // Builds an example with these commands, and opens `page` of the folder `made` on a site of its own.
-// `noise` is what the host's own page complains of.
-export function host(name, { build, made = ".", page: path, noise = /^$/ }, look) {
-  journey(`frames play in ${name}`, { hash: "", timeout: 15 * MINUTES }, async ({ browser, origin, url }) => {
-    const folder = copyExample(name, url);
+// `noise` is what the host's own page complains of. `write` may add pages, with a tab of the playground.
+export function host(name, { claim = `frames play in ${name}`, write, build, made = ".", page: path, noise = /^$/ }, look) {
+  journey(claim, { hash: "", timeout: 15 * MINUTES }, async ({ browser, origin, url, page }) => {
+    const folder = copyExample(name, url, write && `${name}-written`);
+    await write?.(folder, page, url);
     for (const line of build) await tell(folder, line);
     const site = await serve({ folder: join(folder, made), base: "/" });
     const home = site.origin.replace("127.0.0.1", "localhost");

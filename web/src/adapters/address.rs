@@ -13,8 +13,8 @@ use dynamo_sim::Setup;
 use crate::adapters::{library, package, reload};
 pub use crate::platform::location::Form;
 use crate::platform::location::{base, hash, parameter};
-use crate::platform::query::{Controls, Query};
 use crate::platform::{progress, random};
+use crate::state::surface::Surface;
 
 /// The action for a hash, or for what is packaged with the page. `None` stands for free play.
 pub fn asked(hash: &str) -> Option<Action> {
@@ -50,8 +50,7 @@ pub fn embedded() -> Session {
     // Released hosts rely on the results of their commands with this seed.
     let session = with_options(begun(tour_cluster()), &hash());
     // Whoever acts or steps must see the state from which they start.
-    let is_operated =
-        parameter("clicker").is_some() || Query::current().controls == Some(Controls::All);
+    let is_operated = parameter("clicker").is_some() || Surface::of(&session).action_bar;
     if is_operated { session } else { figure::with_poster(session, &hash()) }
 }
 

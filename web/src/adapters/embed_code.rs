@@ -3,11 +3,14 @@
 use dynamo_lessons::{Block, plain};
 use dynamo_scene::steps::notes::Note;
 use dynamo_session::course::outline;
+use dynamo_session::selection::tab::Tab;
+use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::Session;
 use dynamo_sim::link::MAX_CHARACTERS;
 use dynamo_sim::{Moment, Script, Time};
 use dynamo_words as say;
 
+use crate::platform::controls::{Control, ControlSet};
 use crate::platform::location::base;
 
 /// An iframe without `allow-same-origin` has no cache, so each one would download the module.
@@ -32,12 +35,16 @@ pub struct Options {
     pub title: String,
     /// The text below it.
     pub description: String,
-    /// [`Options::BEGINNING`], or anything else for the current time or step.
+    /// [`Options::BEGINNING`] or [`Options::CURRENT`]. While it is empty, the controls decide.
     pub start: String,
     /// The name of the stage's mode. It is empty if a lesson's steps select it.
     pub mode: String,
-    /// The value of `controls=`.
+    /// The value of `controls=`, or [`Options::CHOSEN`].
     pub controls: String,
+    /// The chosen controls, unless they are the mode's first ones.
+    pub chosen: Option<ControlSet>,
+    /// Whether the view is shown, once the author has said so.
+    pub shows_view: Option<bool>,
 }
 
 impl Options {
@@ -45,6 +52,53 @@ impl Options {
     pub const BEGINNING: &str = "beginning";
     /// The start at the current time or step.
     pub const CURRENT: &str = "current";
+    /// The controls of a widget.
+    pub const CHOSEN: &str = "chosen";
+
+    /// The start. A reader without controls watches how the state came about, and one with controls
+    /// goes on from it.
+    pub fn start(&self) -> &str {
+        match (self.start.as_str(), self.controls.as_str()) {
+            ("", "all" | Options::CHOSEN) => Options::CURRENT,
+            ("", _) => Options::BEGINNING,
+            (start, _) => start,
+        }
+    }
+
+    /// The mode.
+    pub fn topic(&self) -> Topic {
+        Topic::named(&self.mode).unwrap_or_default()
+    }
+
+    /// The controls of a widget.
+    pub fn chosen(&self) -> ControlSet {
+        let first: &[Control] = match self.topic() {
+            Topic::OneKey => &[Control::Put, Control::Get, Control::Crash],
+            Topic::AllKeys => &[Control::Tokens],
+            Topic::Merkle => &[Control::Merkle],
+            Topic::Gossip => &[Control::AddNode],
+        };
+        self.chosen.unwrap_or(ControlSet::of(first))
+    }
+
+    /// The part of the query that selects the controls. Playback is the default.
+    fn query(&self) -> String {
+        match self.controls.as_str() {
+            Options::CHOSEN if !self.chosen().is_empty() => {
+                format!("&controls={}", self.chosen().list())
+            }
+            Options::CHOSEN | "time" => String::new(),
+            other => format!("&controls={other}"),
+        }
+    }
+}
+
+/// The view that the author sees.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Visible {
+    view: Tab,
+    /// False if it is there only as the default of its mode.
+    is_selected: bool,
 }
 
 /// Something to embed.
@@ -54,13 +108,16 @@ pub struct Embedding {
     pub kind: Kind,
     /// The options to begin with.
     pub defaults: Options,
+    /// The view beside the ring. A lesson and the tour select their own.
+    visible: Option<Visible>,
     /// The URL fragment that opens it as it is shown.
     fragment: String,
 }
 
 impl Embedding {
-    /// The open lesson, or else the shown run. Fails if it does not fit in a URL.
-    pub fn of(session: &Session) -> Result<Self, String> {
+    /// The open lesson, or else the shown run with the view beside its ring. Fails if it does not fit
+    /// in a URL.
+    pub fn of(session: &Session, view: Tab) -> Result<Self, String> {
         let fragment = &dynamo_session::address::fragment(session)?;
         let (document, trunk) = (&session.document, session.document.tree.trunk());
         if let Some(study) = document.shared_lesson() {
@@ -78,8 +135,11 @@ impl Embedding {
         let title = session.chapter().map(|it| it.row().heading.into()).or(document.title());
         let mut run =
             Self::new(Kind::Run(beginning), fragment, title.as_deref().unwrap_or(say::page::NAME));
-        (run.defaults.start, run.defaults.mode) =
-            (Options::BEGINNING.into(), session.selection.topic().name().into());
+        run.defaults.start.clear();
+        run.defaults.mode = session.selection.topic().name().into();
+        if session.offers().controls {
+            run.visible = Some(Visible { view, is_selected: session.selection.view.is_some() });
+        }
         if document.is_as_described() {
             run.defaults.description = outline::description(trunk);
         }
@@ -97,7 +157,28 @@ impl Embedding {
     pub fn new(kind: Kind, fragment: &str, title: &str) -> Self {
         let (title, start, controls) = (title.into(), Options::CURRENT.into(), "time".into());
         let defaults = Options { title, start, controls, ..Options::default() };
-        Embedding { kind, defaults, fragment: fragment.into() }
+        Embedding { kind, defaults, visible: None, fragment: fragment.into() }
+    }
+
+    /// Whether it is a run of free play, of whose controls an author can choose some.
+    pub fn can_be_widget(&self) -> bool {
+        self.visible.is_some()
+    }
+
+    /// The view that can be added beside the ring, and whether it is.
+    pub fn view(&self, options: &Options) -> Option<(Tab, bool)> {
+        let mut visible = self.visible?;
+        let topic = options.topic();
+        // The tree is that mode's picture.
+        if topic == Topic::Merkle {
+            return None;
+        }
+        if options.mode != self.defaults.mode {
+            visible = Visible { view: Tab::of(topic.look().mode)[0], is_selected: false };
+        }
+        // On a phone the view takes the place of the ring, which says more than an unwanted Versions.
+        let is_wanted = visible.is_selected || visible.view != Tab::Versions;
+        Some((visible.view, options.shows_view.unwrap_or(is_wanted)))
     }
 
     fn title<'a>(&'a self, options: &'a Options) -> &'a str {
@@ -114,7 +195,7 @@ impl Embedding {
             }
         };
         match self.kind {
-            _ if options.start != Options::BEGINNING => {}
+            _ if options.start() != Options::BEGINNING => {}
             Kind::Run(_) if self.fragment.contains("&chapter=") => {
                 ["run", "t", "key", "pick", "eyes", "by", "view"]
                     .into_iter()
@@ -133,6 +214,14 @@ impl Embedding {
             set("view", "");
             set("mode", &options.mode);
         }
+        match self.view(options) {
+            Some((view, true)) => set("view", &view.name()),
+            // The run may remember the view that its author has selected.
+            Some(_) if self.visible.is_some_and(|visible| visible.is_selected) => {
+                set("view", "none")
+            }
+            _ => {}
+        }
         if self.title(options) != self.defaults.title {
             set("heading", self.title(options));
         }
@@ -144,11 +233,7 @@ impl Embedding {
         if fragment.len() > MAX_CHARACTERS.max(self.fragment.len()) {
             return Err("The embed's URL is too long. Shorten the title or the description.".into());
         }
-        let controls = match options.controls.as_str() {
-            "time" => String::new(),
-            other => format!("&controls={other}"),
-        };
-        Ok(format!("{}?embed{controls}#{fragment}", base()))
+        Ok(format!("{}?embed{}#{fragment}", base(), options.query()))
     }
 
     /// The line of HTML.

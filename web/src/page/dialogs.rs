@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Select, Session};
+use dynamo_session::shown::Shown;
 
 use super::help::Help;
 use super::paper::Preview;
@@ -41,6 +42,7 @@ pub fn show(what: Open, open: &UseStateSetter<Option<Open>>, dispatch: &Dispatch
 /// The open dialog, if any.
 pub fn dialog(
     session: &Rc<Session>,
+    shown: &Shown,
     open: &UseStateHandle<Option<Open>>,
     dispatch: &Dispatch,
 ) -> Html {
@@ -67,7 +69,7 @@ pub fn dialog(
             html! { <SharePractice {practice} {on_close} /> }
         }
         Some(Open::Share) => {
-            html! { <Share session={session.clone()} diagram={figure::picture as fn() -> _} diagrams={crate::views::diagram as Diagrams} {on_edit} {on_close} /> }
+            html! { <Share session={session.clone()} view={shown.tab(session.selection.view)} diagram={figure::picture as fn() -> _} diagrams={crate::views::diagram as Diagrams} {on_edit} {on_close} /> }
         }
         Some(which @ (Open::Text | Open::Lesson | Open::Markdown)) => {
             let document = &session.document;

@@ -16,6 +16,7 @@ mod replies;
 
 use std::rc::Rc;
 
+use dynamo_session::address::options;
 use dynamo_session::host::figure::is_unplayed;
 use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
@@ -76,7 +77,8 @@ pub fn Embed(EmbedProps { session, pictured, shown, open }: &EmbedProps) -> Html
     let is_more_open = actions::use_more(session, shown, space.width);
     let switched = use_stage_switch(session, shown);
     let choices = Choices {
-        has_view: authored.has_view,
+        has_view: authored.view.is_some(),
+        hides_views: authored.view.as_deref().is_some_and(options::is_no_view),
         has_clicker: clicker::is_on(),
         is_more_open: *is_more_open,
         switched: *switched,
@@ -106,7 +108,7 @@ pub fn Embed(EmbedProps { session, pictured, shown, open }: &EmbedProps) -> Html
         time: html! {
             if surface.time_bar && !wanted.is_text_only { <TimeBar session={session.clone()} {surface} chart_end={shown.chart().map(|report| report.end)} /> }
         },
-        overlays: html! { <>{ dialog(session, open, dispatch) }{ centre }</> },
+        overlays: html! { <>{ dialog(session, shown, open, dispatch) }{ centre }</> },
         ..Parts::default()
     };
     shell(&regions, parts, class(surface, layout), node)
@@ -116,6 +118,7 @@ fn class(surface: Surface, layout: &Layout) -> Classes {
     classes!(
         "is-embed",
         (!surface.commands).then_some("is-read-only"),
+        surface.chosen.map(|_| "is-widget"),
         surface.is_figure().then_some("is-figure"),
         layout.is_inviting.then_some("is-inviting")
     )

@@ -77,7 +77,7 @@ pub fn Page(PageProps { session, shown, open }: &PageProps) -> Html {
             <>
                 { drawing.footer() }
                 if is_file_held_over { <p class="drop-here">{ say::file::DROP_HERE }</p> }
-                { dialog(session, open, dispatch) }
+                { dialog(session, shown, open, dispatch) }
             </>
         },
         ..Parts::default()

@@ -16,6 +16,7 @@ use crate::kit::hooks::{find, use_window_event};
 use crate::kit::prelude::*;
 use crate::platform::{presentation, shortcuts};
 use crate::state::store::Dispatch;
+use crate::state::surface::Surface;
 use crate::timeline::transport::{present, toggle};
 
 /// The controls that keep only Space.
@@ -159,6 +160,8 @@ pub fn use_keys(dispatch: &Dispatch, open: UseStateSetter<Option<Open>>, form: F
             {
                 embed::let_go()
             }
+            Some(Asked::Act(Action::Undo | Action::Redo | Action::Branching(_)))
+                if !Surface::of(&dispatch.session()).other_runs => {}
             // A frame has no room for the help.
             Some(Asked::Help) if form == Form::Embed => {}
             Some(Asked::Act(Action::Playback(Playback::Page(way))))

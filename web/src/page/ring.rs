@@ -146,7 +146,7 @@ fn Ring(RingProps { session, shown, surface, power, .. }: &RingProps) -> Html {
     let is_animated = !use_media(REDUCED_MOTION) && session.player.is_playing();
     let send = Callback::from(move |action: Action| dispatch.dispatch(action));
     let on_pick = send.reform(|pick: Pick| Select::Pick(Some(pick)).into());
-    let edit = if surface.commands { send } else { Callback::noop() };
+    let edit = if surface.commands { send.clone() } else { Callback::noop() };
     let mut on_command = edit.reform(Action::on_ring);
     let on_cutting = edit.reform(|is_on| Select::Cutting(is_on).into());
     let cutting = session.selection.cutting;
@@ -157,11 +157,21 @@ fn Ring(RingProps { session, shown, surface, power, .. }: &RingProps) -> Html {
     if let Some(Power { on_switch, waiting }) = power.clone() {
         on_command = on_switch;
         sight.has_only_power = true;
-        sight.has_shortcuts = false;
         sight.marked = waiting;
+    } else if surface.power && !surface.commands {
+        on_command = only_power(send);
     }
     let is_event = session.selection.lit.is_none() && shown.pick.is_none();
     html! {
         <Stage {sight} has_power={surface.power} {is_event} {cutting} is_drawn_on={!surface.is_embed} {on_cutting} {on_pick} {on_command} />
     }
+}
+
+/// Passes on the commands of the power buttons, and no other.
+fn only_power(send: Callback<Action>) -> Callback<Command> {
+    Callback::from(move |command| {
+        if matches!(command, Command::Crash(_) | Command::Restart(_)) {
+            send.emit(Action::on_ring(command));
+        }
+    })
 }

@@ -1,5 +1,7 @@
 //! The result of the latest request, and whether it was right.
 
+use std::cell::RefCell;
+
 use dynamo_check::audit::{Anomaly, Concurrent, Flag, Unseen};
 use dynamo_core::collections::sorted;
 use dynamo_core::{ClientId, NodeId, Refusal, RequestId};
@@ -21,7 +23,7 @@ use crate::panels::dropped::Dropped;
 use crate::panels::risks::stale_read_offer;
 use crate::panels::timeout_hint::TimeoutHint;
 use crate::parts::{chip, node, typed, version, why};
-use crate::state::store::use_dispatch;
+use crate::state::store::{Dispatch, use_dispatch};
 
 /// The most lost writes that are listed.
 const MOST_LOST: usize = 2;
@@ -48,12 +50,15 @@ pub struct AnswerProps {
     pub client: ClientId,
     /// Called with a client and the value that it has read, to change it and put it back.
     pub on_edit: Callback<(ClientId, String)>,
+    /// Whether it has a single line, with "Why?" at its end and no other button.
+    #[prop_or_default]
+    pub is_brief: bool,
 }
 
 /// The result of the latest request, or of the selected client's if it was selected since.
 #[component]
 pub fn Answer(props: &AnswerProps) -> Html {
-    let AnswerProps { shown, client, on_edit } = props;
+    let AnswerProps { shown, client, on_edit, is_brief } = props;
     let dispatch = use_dispatch();
     let requests = shown.view.clients.keys().filter_map(|it| last_request(shown, *it));
     // After a request in the past, later ones of the script may begin before it has its response.
@@ -73,6 +78,9 @@ pub fn Answer(props: &AnswerProps) -> Html {
         latest
     };
     let Some(last) = last else { return html! {} };
+    if *is_brief {
+        return brief_card(shown, last, *client, &dispatch);
+    }
     card(shown, last, *client, &|control| match control {
         Control::Node(id) => node(&dispatch, id),
         Control::Why(event, about) => why(&dispatch, Question::Event(event), about),
@@ -82,6 +90,21 @@ pub fn Answer(props: &AnswerProps) -> Html {
             html! { <button type="button" class="link" aria-label="Edit what was read" {onclick}>{ "Edit" }</button> }
         }
     })
+}
+
+/// The card without its buttons, followed by one "Why?".
+fn brief_card(shown: &Shown, last: &RequestView, client: ClientId, dispatch: &Dispatch) -> Html {
+    // A lost write is asked for last, and outranks the result.
+    let question = RefCell::new(Html::default());
+    let text = card(shown, last, client, &|control| match control {
+        Control::Node(id) => shown.view.name(id).into(),
+        Control::Why(event, about) => {
+            question.replace(why(dispatch, Question::Event(event), about));
+            Html::default()
+        }
+        Control::StaleRead | Control::Edit(..) => Html::default(),
+    });
+    html! { <><div class="result-text" tabindex="0">{ text }</div>{ question.take() }</> }
 }
 
 /// A button on the card.

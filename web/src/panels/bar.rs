@@ -4,12 +4,15 @@ use dynamo_session::selection::topic::Topic;
 
 use crate::kit::hooks::use_media;
 use crate::kit::prelude::*;
+use crate::platform::controls::Control;
 
 /// The row of actions. It has the first experiment of its mode.
 #[derive(Clone, Copy, PartialEq)]
 pub struct Bar {
     pub topic: Topic,
     pub width: Width,
+    /// Whether it has the tokens of All keys in place of the faults.
+    pub has_tokens: bool,
 }
 
 /// What the row of One key has room for. Each includes those above it.
@@ -30,6 +33,19 @@ pub(crate) enum Piece {
     Put,
     Get,
     Delete,
+}
+
+impl Piece {
+    /// The control that brings it into a widget.
+    pub(crate) fn control(self) -> Control {
+        match self {
+            Piece::Client => Control::Client,
+            Piece::Key => Control::Key,
+            Piece::Value | Piece::Put => Control::Put,
+            Piece::Get => Control::Get,
+            Piece::Delete => Control::Delete,
+        }
+    }
 }
 
 /// A button of the group "Break it".
@@ -75,6 +91,7 @@ impl Bar {
     /// Whether it has this fault.
     pub fn has_fault(self, fault: Fault) -> bool {
         match (self.topic, fault) {
+            _ if self.has_tokens => false,
             (Topic::Merkle, _) => false,
             (topic, Fault::Conflict) => topic == Topic::OneKey && self.width >= Width::Conflict,
             (Topic::AllKeys | Topic::Gossip, Fault::Partition) => self.width >= Width::Fields,

@@ -1,6 +1,6 @@
 //! The groups of free play that follow the request: the quorum, and what to break.
 
-mod breaking;
+pub(super) mod breaking;
 pub(super) mod offer;
 pub(super) mod settings;
 
@@ -72,7 +72,7 @@ impl Groups {
     pub(crate) fn of(props: &ClusterProps) -> Option<Groups> {
         let key = props.shown.focus.clone().or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok())?;
         let turn = &ClusterProps { shown: props.shown.in_turn(), ..*props };
-        let settings = turn.has_quorum().then(|| Settings::of(turn, &key));
+        let settings = turn.has_quorum().then(|| Settings::of(&turn.shown, &key, turn.can_reset));
         Some(Groups { settings, offer: None, breaking: Breaking::of(turn, &key), part: props.part })
     }
 }

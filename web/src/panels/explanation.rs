@@ -28,6 +28,7 @@ use crate::kit::text::text;
 use crate::parts::why;
 use crate::state::shown::PanelProps;
 use crate::state::store::{Dispatch, use_dispatch};
+use crate::state::surface::Surface;
 use crate::words;
 
 /// The id of the heading.
@@ -127,7 +128,9 @@ fn use_followed(shown: &Shown, dispatch: &Dispatch) -> Option<Rc<Walkthrough>> {
 fn use_replay(shown: &Shown, dispatch: &Dispatch, question: Option<Question>) -> Html {
     let found = use_state_eq(|| None::<Replay>);
     // A comparison would be replaced, and a lesson has its own course.
-    let may_replay = shown.comparison.is_none() && dispatch.session().offers().shortcuts;
+    let session = dispatch.session();
+    let is_offered = session.offers().shortcuts && Surface::of(&session).other_runs;
+    let may_replay = shown.comparison.is_none() && is_offered;
     let is_draft =
         shown.why.as_ref().is_some_and(|why| matches!(why.asked.subject, Subject::Draft(_)));
     let (setter, store) = (found.setter(), dispatch.clone());

@@ -1,8 +1,8 @@
 //! The modes of free play: their switch, and the few controls that each has of its own.
 
-mod members;
-mod merkle;
-mod ring;
+pub(super) mod members;
+pub(super) mod merkle;
+pub(super) mod ring;
 
 use dynamo_core::Key;
 use dynamo_session::selection::topic::Topic;
@@ -59,6 +59,9 @@ pub struct ModeProps {
     /// Where they are.
     #[prop_or_default]
     pub place: Place,
+    /// Whether that place has the tokens of All keys.
+    #[prop_or(true)]
+    pub has_tokens: bool,
 }
 
 /// Where the controls of a mode are.
@@ -93,7 +96,7 @@ impl Place {
 
 /// The question that a mode answers, and its controls. Those of One key are the request form.
 #[component]
-pub fn ModeControls(ModeProps { shown, topic, place }: &ModeProps) -> Html {
+pub fn ModeControls(ModeProps { shown, topic, place, has_tokens }: &ModeProps) -> Html {
     let (dispatch, place) = (use_dispatch(), *place);
     let Some(key) = shown.focus.clone().or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok()) else {
         return Html::default();
@@ -106,7 +109,11 @@ pub fn ModeControls(ModeProps { shown, topic, place }: &ModeProps) -> Html {
             let groups = html! {
                 <>
                     { members::nodes_and_keys(shown, &key, &dispatch, place) }
-                    if !has_traffic && place.has(false) { <ring::RingSettings shown={shown.clone()} focus={key} /> }
+                    if place == Place::Bar {
+                        if *has_tokens { <div class="chosen">{ ring::token_choice(shown, &key, &dispatch) }</div> }
+                    } else if !has_traffic {
+                        <ring::RingSettings shown={shown.clone()} focus={key} has_tokens={*has_tokens} />
+                    }
                 </>
             };
             ("mode", "Where does each key live?", groups)

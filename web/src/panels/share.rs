@@ -1,6 +1,7 @@
 //! The dialog for sharing a run: a link, a line of HTML for another page, a file.
 
 mod builder;
+mod choices;
 mod copy;
 mod local;
 
@@ -12,6 +13,7 @@ use dynamo_session::course::study::Reader;
 use dynamo_session::course::task::Practice;
 use dynamo_session::document::activity::Activity;
 use dynamo_session::document::route::Route;
+use dynamo_session::selection::tab::Tab;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Session};
 use dynamo_words as say;
@@ -35,6 +37,8 @@ use copy::line;
 pub struct ShareProps {
     /// The session that was shown when the dialog opened.
     pub session: Rc<Session>,
+    /// The view that was beside the ring.
+    pub view: Tab,
     /// Draws the message diagram, if it is open.
     pub diagram: fn() -> Option<Figure>,
     /// Draws the open view for a poster.
@@ -91,7 +95,7 @@ pub fn Share(props: &ShareProps) -> Html {
         let is_run = matches!(session.document.activity, Activity::Sandbox(_));
         let refusal = || unsolved.clone().filter(|_| !is_run);
         let link = refusal().map_or_else(|| address::of(&session, Form::Page), Err);
-        let embedding = refusal().map_or_else(|| Embedding::of(&session), Err);
+        let embedding = refusal().map_or_else(|| Embedding::of(&session, props.view), Err);
         (session, unsolved, link, embedding)
     });
     let (session, unsolved, link, embedding) = &*made;

@@ -21,6 +21,7 @@ use crate::kit::tag;
 use crate::kit::text::length;
 use crate::platform::theme;
 use crate::state::store::{Dispatch, use_dispatch};
+use crate::state::surface::Surface;
 
 /// The percentiles of the tail, the highest first.
 const TAILS: [(u64, &str); 3] = [(999, "p99.9"), (990, "p99"), (900, "p90")];
@@ -74,7 +75,7 @@ pub fn Totals(TotalsProps { report, has_latency }: &TotalsProps) -> Html {
             { totals(report, *has_latency || report.runs.len() > 1) }
             if report.is_added {
                 { tag::hint(ADDED) }
-            } else {
+            } else if Surface::of(&session).other_runs {
                 <label class="labelled">
                     { say::SAME_RUN_WITH }
                     <select ref={select} class="input" {onchange}>

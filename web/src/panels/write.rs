@@ -15,7 +15,7 @@ use dynamo_session::shown::Shown;
 use dynamo_words as say;
 use options::{Options, node_labels};
 use request::{Request, has_long_fields};
-use result::{hidden_put, losses, result};
+use result::{hidden_put, losses, result, result_line};
 use state::{RequestState, use_request};
 
 use crate::kit::fields::on_submit;
@@ -23,6 +23,7 @@ use crate::kit::pane::pane;
 use crate::kit::prelude::*;
 use crate::panels::bar::{Bar, Piece};
 use crate::panels::{merge, replay};
+use crate::platform::controls::{Control, ControlSet};
 use crate::state::store::{Dispatch, use_dispatch};
 
 /// The props of [`Write`].
@@ -39,6 +40,9 @@ pub struct WriteProps {
     /// In an embed the form is one row, and the rest is under More.
     #[prop_or_default]
     pub row: Option<Row>,
+    /// In a widget the row has only these controls, with a line for the result in place of More.
+    #[prop_or_default]
+    pub chosen: Option<ControlSet>,
     /// Whether it has only Put and Get until the user asks for its fields.
     #[prop_or_default]
     pub can_fold: bool,
@@ -86,9 +90,10 @@ pub fn Write(props: &WriteProps) -> Html {
         is_folded.then_some("is-folded")
     );
     let drawing = Drawing { props, turn, state, merge, is_folded, dispatch };
-    let body = match &props.row {
-        Some(row) => row.place.emit((drawing.action_row(row), drawing.more_panel(row))),
-        None => drawing.column(is_unfolded),
+    let body = match (&props.row, props.chosen) {
+        (Some(row), Some(chosen)) => row.place.emit((drawing.widget(chosen), Html::default())),
+        (Some(row), None) => row.place.emit((drawing.action_row(row), drawing.more_panel(row))),
+        (None, _) => drawing.column(is_unfolded),
     };
     html! { <section {class} aria-label={say::play::WRITE_AND_READ}>{ body }</section> }
 }
@@ -176,11 +181,32 @@ impl Drawing<'_> {
         }
     }
 
+    fn widget(&self, chosen: ControlSet) -> Html {
+        let pieces = Piece::ALL.iter().copied().filter(|piece| chosen.has(piece.control()));
+        let merge = if chosen.can_read() { self.merge.clone() } else { None };
+        html! {
+            <div class="widget-controls">
+                if chosen.has_request() { { result_line(&self.props.shown, self.state, merge) } }
+                <div class="action-row">
+                    { self.form(pieces.collect(), Html::default()) }
+                    { self.props.faults.clone().unwrap_or_default() }
+                </div>
+            </div>
+        }
+    }
+
     /// Some fields and buttons, followed by the options or by nothing.
     fn form(&self, pieces: Vec<Piece>, options: Html) -> Html {
         let ask = self.state.ask.clone();
+        // Enter in Key submits the form, even if it has no button.
+        let can_put = self.props.chosen.is_none_or(|chosen| chosen.has(Control::Put));
+        let onsubmit = on_submit(move || {
+            if can_put {
+                ask.emit(Verb::Put);
+            }
+        });
         html! {
-            <form class="form" onsubmit={on_submit(move || ask.emit(Verb::Put))}>
+            <form class="form" {onsubmit}>
                 <Request {pieces} state={self.state.clone()} is_main={self.is_put_main()} />
                 { options }
             </form>

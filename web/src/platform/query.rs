@@ -2,30 +2,9 @@
 
 use dynamo_words as say;
 
+use crate::platform::controls::Controls;
 use crate::platform::location::{Form, parameters};
 use crate::platform::theme::Theme;
-
-/// What a reader can do in an embed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Controls {
-    /// Write, read, and act on nodes.
-    All,
-    /// Play, pause, go to a moment.
-    Time,
-    /// Look.
-    None,
-}
-
-impl Controls {
-    fn named(name: &str) -> Option<Self> {
-        match name {
-            "all" => Some(Controls::All),
-            "time" => Some(Controls::Time),
-            "none" => Some(Controls::None),
-            _ => None,
-        }
-    }
-}
 
 /// The options that decide what the page offers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -79,8 +58,10 @@ impl Query {
                 // The second is set by `retryAfterRedeploy` in `web/publish/head.mjs`.
                 "embed" | "retry" | "clicker" | "autoplay" | "merge" | "power" | "quorums" => {}
                 "theme" if Theme::named(value).is_some() => {}
-                "controls" if let Some(controls) = Controls::named(value) => {
-                    query.controls = Some(controls);
+                "controls" if !value.is_empty() => {
+                    let (controls, unknown) = Controls::parse(value);
+                    query.controls = controls.or(query.controls);
+                    warnings.extend(unknown);
                 }
                 _ if value.is_empty() => warnings.push(say::frame::no_option(name)),
                 _ => warnings.push(say::frame::no_option(format!("{name}={value}"))),

@@ -3,12 +3,13 @@
 use std::cell::{RefCell, RefMut};
 use std::rc::Rc;
 
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Select, Session};
 use dynamo_session::storage::workspace::Workspace;
 use wasm_bindgen::prelude::*;
 use yew::functional::UseForceUpdateHandle;
 
 use crate::kit::prelude::*;
+use crate::state::surface::Surface;
 
 /// Changes the session and renders the page again. The new session can be read at once: scripts
 /// that call `window.dynamo` rely on that.
@@ -34,6 +35,13 @@ impl Dispatch {
     fn apply(&self, action: Action) {
         // Not in place: after a panic in a reducer, the last state must still be readable.
         let session = self.session();
+        let action = match action {
+            // A widget has no switch that would lead back from One key, so it only marks the key.
+            Action::Select(Select::Focus(key)) if Surface::of(&session).chosen.is_some() => {
+                Select::Type(key).into()
+            }
+            other => other,
+        };
         let is_done = self.workspace().intercept(&session, &action);
         self.replace(if is_done { Session::clone(&session) } else { session.reduce(action) });
     }

@@ -5,18 +5,21 @@
 //! |---|---|---|---|---|---|
 //! | page | yes | yes | yes | outside lessons and the tour | yes |
 //! | page, presenting | on the ring | yes | no | no | yes |
-//! | embed, `controls=all` | yes | yes | yes | outside lessons | no |
+//! | embed, `controls=all` | yes | yes | yes | in a run without its author's text | no |
+//! | embed with a list of `controls` | those, `power`, `merge` | yes | no | no | no |
 //! | embed of `#free` without that option | yes | yes | yes | no | no |
 //! | embed of a lesson, any `controls` | the exercise's | unless `none` | yes | no | no |
 //! | embed, `time` or `none` | `power`, `merge` | with `time` | no | no | no |
 //! | print | no | no | no | no | no |
 
+use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Session;
 
 use crate::kit::prelude::*;
+use crate::platform::controls::{Control, ControlSet, Controls};
 use crate::platform::location::Form;
 use crate::platform::presentation;
-use crate::platform::query::{Controls, Query};
+use crate::platform::query::Query;
 
 /// What the user may do here. It depends on the open activity, so derive it in each render.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -31,6 +34,12 @@ pub struct Surface {
     pub power: bool,
     /// An embed's row with the controls of free play.
     pub action_bar: bool,
+    /// The only controls in that row, if its author has chosen some. Such an embed is a *widget*.
+    pub chosen: Option<ControlSet>,
+    /// Ways to another run than the one on screen: replays, Undo and the keys for branches.
+    pub other_runs: bool,
+    /// The views as free play has them, with Merkle as a mode.
+    pub free_views: bool,
     /// The switch between the modes of free play.
     pub modes: bool,
     /// Merge in a corner of the picture, for an embed without commands.
@@ -65,7 +74,9 @@ impl Surface {
             Form::Paper => return Surface::default(),
         };
         // The switch belongs to free play. The tour and lessons change the mode by themselves.
-        surface.modes &= session.offers().controls;
+        let is_free_play = session.offers().controls;
+        surface.modes &= is_free_play;
+        surface.free_views &= is_free_play;
         // A lesson offers faults only in its exercises, and has its own editor.
         if let Some(study) = session.document.followed_lesson() {
             surface.power = study.is_at_exercise();
@@ -80,6 +91,8 @@ impl Surface {
         Surface {
             commands: true,
             power: true,
+            other_runs: true,
+            free_views: true,
             modes: true,
             time_bar: true,
             speed: !is_tour,
@@ -96,35 +109,73 @@ impl Surface {
         let default = if session.is_own() { Controls::All } else { Controls::Time };
         let controls = query.controls.unwrap_or(default);
         let has_all = controls == Controls::All;
+        let is_guided = session.document.study().is_some() || session.chapter().is_some();
         // The goals of a lesson are reached by what a reader does, with the exercise's controls.
         let has_lesson = session.document.study().is_some();
         let commands = has_all || has_lesson;
         let action_bar = has_all && !has_lesson;
-        Surface {
+        let embed = Surface {
             is_embed: true,
             commands,
             power: commands || query.has_power,
             action_bar,
+            other_runs: true,
+            free_views: action_bar,
             modes: action_bar,
             merge: query.has_merge && !commands,
             // The drawing could answer a question of a lesson or the tour.
-            quorums: query.has_quorums && !has_lesson && session.chapter().is_none(),
+            quorums: query.has_quorums && !is_guided,
             time_bar: controls != Controls::None,
             speed: true,
             tools: commands,
-            pencil: query.controls == Some(Controls::All),
+            pencil: query.controls == Some(Controls::All) && !has_authors_text(session),
             ..Surface::default()
+        };
+        match controls {
+            // A lesson and the tour bring their own controls.
+            Controls::Chosen(chosen) if !is_guided => embed.with_only(chosen.completed()),
+            _ => embed,
+        }
+    }
+
+    fn with_only(self, chosen: ControlSet) -> Surface {
+        Surface {
+            action_bar: true,
+            chosen: Some(chosen),
+            power: self.power || chosen.has(Control::Crash),
+            // Otherwise the row has Merge.
+            merge: self.merge && !chosen.can_read(),
+            other_runs: false,
+            free_views: true,
+            ..self
         }
     }
 
     fn presenting(self) -> Surface {
-        Surface { is_presenting: true, modes: false, tools: false, pencil: false, ..self }
+        Surface {
+            is_presenting: true,
+            free_views: false,
+            modes: false,
+            tools: false,
+            pencil: false,
+            ..self
+        }
     }
 
     /// Whether it is an embed with nothing but its picture.
     pub fn is_figure(self) -> bool {
         self.is_embed && !self.commands && !self.time_bar
     }
+}
+
+/// Whether somebody has written a title or a caption for the readers, who must not edit those.
+fn has_authors_text(session: &Session) -> bool {
+    // A reader who has begun to edit the steps is writing that text.
+    let is_editing =
+        session.selection.tool == Some(Tool::Steps) || session.adding_after().is_some();
+    let document = &session.document;
+    let has_text = || document.tree.trunk().title().is_some() || document.has_own_text();
+    !session.is_own() && !is_editing && has_text()
 }
 
 /// Like [`Surface::of`], but renders the component again when presenting begins or ends.

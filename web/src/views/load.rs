@@ -17,6 +17,7 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::parts::node;
 use crate::state::store::{Dispatch, use_dispatch};
+use crate::state::surface::Surface;
 
 /// The most transfers that are listed.
 const MOST_FLOWS: usize = 12;
@@ -65,7 +66,9 @@ pub fn Load(LoadProps { shown, is_free }: &LoadProps) -> Html {
         ),
         _ => Html::default(),
     };
-    let can_rehash = *is_free && dispatch.session().document.can_rehash(&view.ring);
+    let session = dispatch.session();
+    let can_act = *is_free && Surface::of(&session).commands;
+    let can_rehash = can_act && session.document.can_rehash(&view.ring);
     let earlier = use_memo((shown.run.clone(), view.ring.clone(), *is_free), |_| {
         (!is_free).then(|| rings::earlier(&shown.run, view))
     });
@@ -77,7 +80,7 @@ pub fn Load(LoadProps { shown, is_free }: &LoadProps) -> Html {
             { counts(view, &placement, &dispatch) }
             { automatic_scale(&shown.run.get().script().setup).map(tag::hint) }
             { moves }
-            if *is_free { { tag::hint("Select a key to follow its versions, or a node to see its keys.") } }
+            if can_act { { tag::hint("Select a key to follow its versions, or a node to see its keys.") } }
         </>
     }
 }

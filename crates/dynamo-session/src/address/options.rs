@@ -19,6 +19,11 @@ pub fn view(name: &str) -> Action {
     Tab::named(name).map_or_else(unknown, |view| Select::View(view).into())
 }
 
+/// Whether this is `view=none`, with which an embed shows only its ring.
+pub fn is_no_view(name: &str) -> bool {
+    name.eq_ignore_ascii_case("none")
+}
+
 /// The action that selects a mode by its name. Merkle is stored as a view.
 pub fn mode(name: &str) -> Action {
     match Topic::named(name) {
@@ -53,7 +58,7 @@ pub fn with_options(session: Session, hash: &str) -> Session {
         part(hash, "compare").map(|name| comparison(&session, name)),
         part(hash, "t").filter(|time| time.eq_ignore_ascii_case("end")).and_then(|_| end(&session)),
         part(hash, "mode").map(mode),
-        part(hash, "view").map(view),
+        part(hash, "view").filter(|name| !is_no_view(name)).map(view),
     ];
     options.into_iter().flatten().fold(session, |it, action| it.reduce(action))
 }

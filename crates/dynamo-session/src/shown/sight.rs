@@ -48,6 +48,8 @@ pub struct Sight {
     pub has_shortcuts: bool,
     /// Whether the power buttons are the only way to act.
     pub has_only_power: bool,
+    /// Whether a held message has a button that releases it.
+    pub can_release: bool,
     /// The nodes whose power buttons are marked.
     pub marked: Vec<NodeId>,
     /// The nodes that have no tile, because they have left.
@@ -141,6 +143,7 @@ impl Sight {
             quorums: None,
             has_shortcuts: true,
             has_only_power: false,
+            can_release: true,
             marked: Vec::new(),
             hidden: Vec::new(),
             magnifier: None,
@@ -214,6 +217,7 @@ impl Sight {
             && self.quorums == other.quorums
             && self.has_shortcuts == other.has_shortcuts
             && self.has_only_power == other.has_only_power
+            && self.can_release == other.can_release
             && self.marked == other.marked
             && self.hidden == other.hidden
             && self.magnifier == other.magnifier
@@ -273,6 +277,7 @@ impl Sight {
             is_typed: self.is_typed,
             has_power: frame.has_power,
             has_only_power: self.has_only_power,
+            can_release: self.can_release,
             has_shortcuts: self.has_shortcuts,
             has_contexts: Chapter::of(self.run.get().script()).is_none_or(Chapter::has_contexts),
         };

@@ -16,6 +16,7 @@ use crate::kit::tag;
 use crate::page::regions;
 use crate::page::shell::region;
 use crate::panels::bar::Width;
+use crate::panels::chosen::ChosenControls;
 use crate::panels::cluster::{ClusterControls, Part};
 use crate::panels::exercise;
 use crate::panels::modes::{ModeControls, Modes, Place};
@@ -61,6 +62,10 @@ fn region_of_row(layout: &Layout) -> Option<&'static str> {
 /// The controls of free play, or those of an exercise.
 pub fn actions(situation: Situation<'_>, layout: &Layout, row: Row, dispatch: &Dispatch) -> Html {
     let Situation { session, shown, surface, .. } = situation;
+    if let Some(controls) = surface.chosen {
+        let faults = html! { <ChosenControls shown={shown.in_turn()} {controls} /> };
+        return html! { <Write shown={shown.clone()} {row} chosen={controls} {faults} /> };
+    }
     if surface.action_bar {
         return free_play(situation, row, dispatch);
     }
@@ -78,7 +83,7 @@ fn free_play(situation: Situation<'_>, row: Row, dispatch: &Dispatch) -> Html {
     let cluster = |part| html! { <ClusterControls shown={shown.clone()} can_reset=false {bar} {part} {topic} /> };
     let faults = html! {
         <>
-            <ModeControls shown={shown.in_turn()} topic={bar.topic} place={Place::Bar} />
+            <ModeControls shown={shown.in_turn()} topic={bar.topic} place={Place::Bar} has_tokens={bar.has_tokens} />
             { cluster(Part::Faults) }
         </>
     };
@@ -86,7 +91,7 @@ fn free_play(situation: Situation<'_>, row: Row, dispatch: &Dispatch) -> Html {
     html! {
         <Write shown={shown.clone()} {row} {faults}>
             <Modes {topic} />
-            <ModeControls shown={shown.in_turn()} {topic} {place} />
+            <ModeControls shown={shown.in_turn()} {topic} {place} has_tokens={!bar.has_tokens} />
             { cluster(Part::Rest) }
             <div class="actions">
                 { quiet_button(Tool::All.name(), dispatch.callback(Select::Tool(Some(Tool::All)))) }
@@ -101,7 +106,7 @@ pub fn quiet_button(text: &str, onclick: Callback<MouseEvent>) -> Html {
 }
 
 /// Returns to what the address opens.
-fn reset(dispatch: &Dispatch) -> Callback<MouseEvent> {
+pub fn reset(dispatch: &Dispatch) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |_| {
         let opening = address::asked(&hash()).unwrap_or(Action::Navigate(Navigate::Reset));

@@ -39,7 +39,7 @@ pub fn use_autoplay(remote: &Rc<Remote>) -> Html {
 
 /// Merge for `?merge`, and Pause unless the time bar has it.
 pub fn corner(remote: &Rc<Remote>, shown: &Shown, dispatch: &Dispatch, surface: Surface) -> Html {
-    if surface.action_bar {
+    if surface.time_bar && !surface.merge {
         return Html::default();
     }
     let is_moving = remote.is_moving();

@@ -15,7 +15,7 @@ use crate::state::surface::Surface;
 pub struct Authored {
     pub heading: Option<String>,
     pub description: Option<String>,
-    pub has_view: bool,
+    pub view: Option<String>,
 }
 
 /// A lesson rewrites the URL at each step, so it is read once. It does not apply to the next lesson.
@@ -25,7 +25,7 @@ pub fn use_authored(session: &Session) -> Rc<Authored> {
     use_memo(lesson.ok_or(session.document.opened), |_| Authored {
         heading: text_option("heading"),
         description: text_option("description"),
-        has_view: text_option("view").is_some(),
+        view: text_option("view"),
     })
 }
 
@@ -40,7 +40,7 @@ pub fn title(session: &Session, surface: Surface, authored: &Authored) -> Option
         chapter.row().heading
     } else if let Some(title) = session.document.tree.trunk().title() {
         title
-    } else if surface.action_bar && session.is_own() {
+    } else if surface.commands && session.is_own() {
         say::lesson::FREE
     } else {
         ""

@@ -1,5 +1,6 @@
 //! Decides what an embed shows, and where. It needs no browser.
 
+use dynamo_scene::steps::Kind;
 use dynamo_session::host::figure::is_unplayed;
 use dynamo_session::selection::panel::Panel;
 use dynamo_session::selection::tab::Tab;
@@ -33,6 +34,8 @@ pub struct Space {
 pub struct Choices {
     /// Whether the address selects a view.
     pub has_view: bool,
+    /// Whether it has `view=none`, which keeps the run's own views closed.
+    pub hides_views: bool,
     /// Whether the embed waits for a presenter's clicker.
     pub has_clicker: bool,
     pub is_more_open: bool,
@@ -106,7 +109,11 @@ impl Situation<'_> {
         if self.session.is_text_only() || self.is_merging() {
             return None;
         }
-        self.session.selection.view.or(self.has_totals_in_view().then_some(Tab::Traffic))
+        let selected = self.session.selection.view;
+        if self.choices.hides_views && selected != Some(Tab::Merkle) {
+            return None;
+        }
+        selected.or(self.has_totals_in_view().then_some(Tab::Traffic))
     }
 
     fn fit(self, view: Option<Tab>) -> Fit {
@@ -115,14 +122,16 @@ impl Situation<'_> {
         let size = if surface.is_presenting { (f64::MAX, 0.0) } else { space.stage };
         // Such a view is the point of the embed, so it stays while something plays.
         let is_subject = surface.is_figure() || choices.has_view && !surface.commands;
-        let is_mode = surface.modes && view == Some(Tab::Merkle);
+        let is_mode = surface.free_views && view == Some(Tab::Merkle);
         Fit::of(session, shown, view, size, choices.switched, is_subject || is_mode)
     }
 
     fn bar(self) -> Bar {
         // The tour changes the mode by itself, and keeps the buttons of One key.
         let topic = if self.surface.modes { self.session.selection.topic() } else { Topic::OneKey };
-        Bar { topic, width: self.space.width }
+        // In All keys a fault is another experiment than the tokens, and the row has room for one.
+        let has_tokens = topic == Topic::AllKeys && !has_fault_or_traffic(&self.shown.in_turn());
+        Bar { topic, width: self.space.width, has_tokens }
     }
 
     fn wanted(self) -> Wanted {
@@ -131,7 +140,7 @@ impl Situation<'_> {
         let has_tour = session.chapter().is_some() && surface.time_bar;
         let has_text = session.document.study().is_some() || has_tour;
         // An inspector has commands, but an explanation has none.
-        let has_panel = surface.commands || shown.why.is_some();
+        let has_panel = surface.commands || shown.why.is_some() && selection.panel() == Panel::Why;
         Wanted {
             desk: has_text.then(|| Desk::of(session)),
             is_text_only: session.is_text_only(),
@@ -183,4 +192,11 @@ impl Situation<'_> {
         let is_directed = self.surface.is_presenting || self.choices.has_clicker;
         is_unplayed(self.session) && self.surface.time_bar && !is_directed
     }
+}
+
+/// Whether the run has a fault anywhere, or traffic at this moment.
+fn has_fault_or_traffic(shown: &Shown) -> bool {
+    let index = shown.run.index();
+    index.loads.at(shown.view.moment).is_some()
+        || index.steps.all().iter().any(|step| step.kind == Kind::Fault)
 }

@@ -6,7 +6,7 @@ use dynamo_session::selection::panel::Panel;
 use dynamo_session::session::{Action, Playback, Session};
 use dynamo_words as say;
 
-use super::actions::quiet_button;
+use super::actions::{quiet_button, reset};
 use super::figure;
 use super::fit::Fit;
 use super::head::{self, Authored};
@@ -51,7 +51,8 @@ impl Drawing<'_> {
                     if surface.commands && session.can_undo() {
                         { quiet_button(say::top::UNDO, self.dispatch.callback(Action::Undo)) }
                     }
-                    if !head::has_points_at_stake(session, self.credit) {
+                    if surface.chosen.is_some() { { quiet_button(say::controls::RESET, reset(self.dispatch)) } }
+                if !head::has_points_at_stake(session, self.credit) {
                         <OpenLink is_graded={self.credit != Credit::Private} />
                     }
                 </>
@@ -130,7 +131,7 @@ impl Drawing<'_> {
         let bar = if has_bar { selection_bar(shown, true) } else { Html::default() };
         let totals = if self.layout.has_totals_in_view { self.totals() } else { None };
         html! {
-            <Views shown={shown.clone()} {view} is_staged={fit.is_staged()} has_modes={surface.modes} {bar}
+            <Views shown={shown.clone()} {view} is_staged={fit.is_staged()} has_modes={surface.free_views} {bar}
                 can_close={session.selection.has_whole_view()} {totals} />
         }
     }

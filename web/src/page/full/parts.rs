@@ -122,7 +122,7 @@ impl Drawing<'_> {
         let Layout { wanted, regions, .. } = self.layout;
         let view = wanted.view?;
         let shown = self.readable.clone()?;
-        let has_modes = self.surface.modes;
+        let has_modes = self.surface.free_views;
         // In a compact window, the desk has the totals, unless the view covers it.
         let has_totals = self.layout.is_wide() || wanted.fills_window;
         let report = if has_totals { shown.report.clone() } else { None };

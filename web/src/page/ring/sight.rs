@@ -22,10 +22,15 @@ pub fn sight(session: &Session, shown: &Shown, surface: Surface, is_animated: bo
         is_brief: has_remedies && shown.open_chart().is_some() && !surface.is_embed,
         is_animated,
         is_fast: is_animated && session.is_fast(),
-        has_shortcuts: offers.shortcuts,
+        has_shortcuts: offers.shortcuts && surface.commands,
+        can_release: surface.commands,
         pick: lit(session, shown),
         marked: session.marked_nodes(),
-        hidden: if surface.commands { shown.hidden_nodes() } else { Vec::new() },
+        hidden: if surface.commands || surface.action_bar {
+            shown.hidden_nodes()
+        } else {
+            Vec::new()
+        },
         quorums: shown.quorums(),
         focus: explained_key.or_else(|| shown.focus.clone()),
         ..Sight::new(&shown.run, shown.view.clone(), shown.events, &session.selection)

@@ -8,6 +8,7 @@ use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::tab::Tab;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Action, Navigate, Select};
+use dynamo_session::shown::Shown;
 use dynamo_session::status::{Status, has_departed};
 use dynamo_sim::Command;
 use dynamo_sim::script::Workload;
@@ -28,16 +29,14 @@ use crate::state::store::Dispatch;
 pub struct Breaking {
     offers: Vec<Offer>,
     status: Option<Rc<Status>>,
-    /// The running workload, and the one that the switch would start.
-    traffic: Option<Workload>,
-    next_traffic: Workload,
+    traffic: Traffic,
     can_reset: bool,
 }
 
 impl Breaking {
     pub fn of(props: &ClusterProps, key: &Key) -> Breaking {
         let ClusterProps { shown, can_reset, part, topic, bar } = props;
-        let (view, loads) = (&shown.view, &shown.run.index().loads);
+        let view = &shown.view;
         let preset = |name: &str, preset| Offer::preset(name, shown, key, preset);
         let has = |fault| match bar {
             Some(bar) => bar.has_fault(fault) == (*part == Part::Faults),
@@ -47,18 +46,10 @@ impl Breaking {
         };
         let mut all = Vec::new();
         if has(Fault::Crash) {
-            all.push(preset(say::controls::CRASH, Preset::CrashReplica).shortened("Crash"));
+            all.push(crash(shown, key));
         }
         if has(Fault::Restart) {
-            let press = match view
-                .nodes
-                .iter()
-                .find(|(id, node)| !node.is_up() && !has_departed(view, **id))
-            {
-                Some((id, _)) => Press::Do(Command::Restart(*id)),
-                None => Press::Blocked("No node is down.".into()),
-            };
-            all.push(Offer::new("Restart a node", press).shortened(say::faults::RESTART));
+            all.push(restart(shown));
         }
         if *can_reset && props.is_grouped() {
             let none =
@@ -67,10 +58,7 @@ impl Breaking {
             all.push(Offer::new("Slow a replica", slow).shortened("Slow"));
         }
         if has(Fault::Partition) {
-            all.push(match view.links.cuts.is_empty() {
-                true => preset(say::controls::PARTITION, Preset::Partition),
-                false => Offer::new(say::controls::HEAL, Press::Do(Command::Heal)),
-            });
+            all.push(partition(shown, key));
         }
         if has(Fault::Conflict) && *topic == Topic::OneKey {
             all.push(preset(say::controls::CONFLICT, Preset::Conflict).shortened("Conflict"));
@@ -81,8 +69,7 @@ impl Breaking {
         Breaking {
             offers: all,
             status: shown.status.clone(),
-            traffic: loads.at(view.moment),
-            next_traffic: loads.next_traffic(view.moment),
+            traffic: Traffic::of(shown),
             can_reset: *can_reset,
         }
     }
@@ -98,9 +85,8 @@ impl Breaking {
         let reset = html! {
             if self.can_reset { { link("New cluster".into(), "Start again without your data and steps", Action::Navigate(Navigate::Reset)) } }
         };
-        let other = if self.traffic.is_some() { Workload::off() } else { self.next_traffic };
-        let toggle = dispatch.callback::<MouseEvent>(Action::in_turn(Command::Workload(other)));
-        let rate = self.traffic.map(|it| say::traffic::rate(it.rate, say::number::keys(it.keys)));
+        let rate =
+            self.traffic.running.map(|it| say::traffic::rate(it.rate, say::number::keys(it.keys)));
         let rate = rate.map(|text| match self.can_reset {
             true => {
                 let dispatch = dispatch.clone();
@@ -117,14 +103,61 @@ impl Breaking {
             <>
                 <div class="cluster-actions">
                     { self.buttons(dispatch) }
-                    <button type="button" class="button" role="switch" aria-checked={self.traffic.is_some().to_string()}
-                        title={say::traffic::ABOUT} onclick={toggle}>{ say::traffic::NAME }</button>
+                    { self.traffic.switch(dispatch) }
                 </div>
                 if let Some(rate) = rate { <div class="traffic-rate">{ rate }</div> }
                 <ClusterStatus status={self.status.clone()} place={if self.can_reset { Place::Column } else { Place::Embed }} />
             </>
         };
         group("Break it", reset, body)
+    }
+}
+
+pub fn crash(shown: &Shown, key: &Key) -> Offer {
+    Offer::preset(say::controls::CRASH, shown, key, Preset::CrashReplica).shortened("Crash")
+}
+
+pub fn restart(shown: &Shown) -> Offer {
+    let view = &shown.view;
+    let down = view.nodes.iter().find(|(id, node)| !node.is_up() && !has_departed(view, **id));
+    let press = match down {
+        Some((id, _)) => Press::Do(Command::Restart(*id)),
+        None => Press::Blocked("No node is down.".into()),
+    };
+    Offer::new("Restart a node", press).shortened(say::faults::RESTART)
+}
+
+/// Partition, or Heal while there is one.
+pub fn partition(shown: &Shown, key: &Key) -> Offer {
+    if shown.view.links.cuts.is_empty() {
+        Offer::preset(say::controls::PARTITION, shown, key, Preset::Partition)
+    } else {
+        Offer::new(say::controls::HEAL, Press::Do(Command::Heal))
+    }
+}
+
+/// The switch for traffic.
+#[derive(PartialEq)]
+pub struct Traffic {
+    running: Option<Workload>,
+    /// The workload that it would start.
+    next: Workload,
+}
+
+impl Traffic {
+    pub fn of(shown: &Shown) -> Traffic {
+        let loads = &shown.run.index().loads;
+        let now = shown.view.moment;
+        Traffic { running: loads.at(now), next: loads.next_traffic(now) }
+    }
+
+    pub fn switch(&self, dispatch: &Dispatch) -> Html {
+        let is_on = self.running.is_some();
+        let other = if is_on { Workload::off() } else { self.next };
+        let onclick = dispatch.callback::<MouseEvent>(Action::in_turn(Command::Workload(other)));
+        html! {
+            <button type="button" class="button" role="switch" aria-checked={is_on.to_string()} title={say::traffic::ABOUT} {onclick}>{ say::traffic::NAME }</button>
+        }
     }
 }
 

@@ -11,7 +11,7 @@ use dynamo_sim::Command;
 use dynamo_sim::script::Setting;
 use dynamo_words as say;
 
-use super::{ClusterProps, group};
+use super::group;
 use crate::kit::fields::{NumberChoice, switch};
 use crate::kit::prelude::*;
 use crate::kit::tag;
@@ -33,8 +33,8 @@ pub struct Settings {
 }
 
 impl Settings {
-    pub fn of(props: &ClusterProps, key: &Key) -> Settings {
-        let (shown, view) = (&props.shown, &props.shown.view);
+    pub fn of(shown: &Shown, key: &Key, can_reset: bool) -> Settings {
+        let view = &shown.view;
         let (settings, quorum) = (&view.settings, view.quorum());
         let [_, most] = offers::quorum_limits(view);
         let is_covered = || Answers::of(&shown.run.get().script().setup, view).is_some();
@@ -47,7 +47,7 @@ impl Settings {
             most,
             is_sloppy,
             lacks_handoff: is_sloppy && !settings.config.hinted_handoff,
-            is_lww: props.can_reset.then_some(settings.config.versions == Versioning::Newest),
+            is_lww: can_reset.then_some(settings.config.versions == Versioning::Newest),
         }
     }
 
@@ -55,12 +55,8 @@ impl Settings {
     pub fn html(&self, dispatch: &Dispatch, offer: Html) -> Html {
         let send = {
             let dispatch = dispatch.clone();
-            Callback::from(move |action| dispatch.dispatch(action))
+            Callback::from(move |action: Action| dispatch.dispatch(action))
         };
-        let ((_, r, w), most) = (self.quorum.into(), self.most);
-        let set = send.reform(|setting| Action::in_turn(Command::Set(setting)));
-        let mode =
-            |is_on| Setting::Mode(if is_on { Strictness::Sloppy } else { Strictness::Strict });
         let lww = send.reform(|is_on| Replaying::LastWriteWins(is_on).into());
         let risks = dispatch.callback::<MouseEvent>(Select::Tool(Some(Tool::Risks)));
         let risks = if self.is_weak && dispatch.session().offers().shortcuts {
@@ -72,11 +68,11 @@ impl Settings {
             <>
                 <div class="quorum-numbers">
                     { self.replicas.html(dispatch) }
-                    <NumberChoice label="R" about={say::controls::R} now={r} {most} on_choose={set.reform(Setting::R)} />
-                    <NumberChoice label="W" about={say::controls::W} now={w} {most} on_choose={set.reform(Setting::W)} />
+                    { self.r(dispatch) }
+                    { self.w(dispatch) }
                 </div>
                 <div class="switches">
-                    { switch(say::controls::SLOPPY, self.is_sloppy, set.reform(mode)) }
+                    { self.sloppy(dispatch) }
                     if let Some(is_on) = self.is_lww { { switch("Last write wins", is_on, lww) } }
                 </div>
                 if self.lacks_handoff { { tag::hint("A sloppy quorum needs hinted handoff, which is off.") } }
@@ -85,6 +81,26 @@ impl Settings {
         };
         group(say::controls::QUORUM, risks, body)
     }
+
+    pub fn r(&self, dispatch: &Dispatch) -> Html {
+        html! { <NumberChoice label="R" about={say::controls::R} now={self.quorum.r()} most={self.most} on_choose={setter(dispatch, Setting::R)} /> }
+    }
+
+    pub fn w(&self, dispatch: &Dispatch) -> Html {
+        html! { <NumberChoice label="W" about={say::controls::W} now={self.quorum.w()} most={self.most} on_choose={setter(dispatch, Setting::W)} /> }
+    }
+
+    pub fn sloppy(&self, dispatch: &Dispatch) -> Html {
+        let mode =
+            |is_on| Setting::Mode(if is_on { Strictness::Sloppy } else { Strictness::Strict });
+        switch(say::controls::SLOPPY, self.is_sloppy, setter(dispatch, mode))
+    }
+}
+
+/// A callback that gives a setting its new value.
+fn setter<T: 'static>(dispatch: &Dispatch, setting: fn(T) -> Setting) -> Callback<T> {
+    let dispatch = dispatch.clone();
+    Callback::from(move |value| dispatch.dispatch(Action::in_turn(Command::Set(setting(value)))))
 }
 
 /// The list for N.

@@ -21,9 +21,13 @@ pub fn nodes_and_keys(shown: &Shown, key: &Key, dispatch: &Dispatch, place: Plac
     let has_keys = shown.view.minted.len() > shown.view.nodes.len();
     let mut all = buttons(shown, key, dispatch, place, has_keys);
     if place.has(true) {
-        all.insert(0, Offer::new("Add keys", Press::AddKeys).main_if(!has_keys).html(dispatch));
+        all.insert(0, add_keys().main_if(!has_keys).html(dispatch));
     }
     place.group("Keys and nodes", all)
+}
+
+pub fn add_keys() -> Offer {
+    Offer::new("Add keys", Press::AddKeys)
 }
 
 /// The member that is selected, or else the newest.

@@ -23,19 +23,54 @@ const MOST_WEIGHT: u8 = 4;
 pub struct RingProps {
     pub shown: Shown,
     pub focus: Key,
+    /// False if an embed has them in its row.
+    pub has_tokens: bool,
 }
 
 #[component]
-pub fn RingSettings(RingProps { shown, focus }: &RingProps) -> Html {
-    let (dispatch, view) = (use_dispatch(), &shown.view);
+pub fn RingSettings(RingProps { shown, focus, has_tokens }: &RingProps) -> Html {
+    let dispatch = &use_dispatch();
+    let needs_tokens = use_memo(shown.view.ring.clone(), |ring| {
+        ring.members().iter().any(|member| poor_gain(ring, member).is_some())
+    });
+    if chosen(shown).and_then(|node| shown.view.ring.member(node)).is_none() {
+        return Html::default();
+    }
+    // The remedy follows the result on screen.
+    let remedy = (*needs_tokens && shown.rest.is_none()).then(|| {
+        let onclick = dispatch.callback::<MouseEvent>(Action::in_turn(Preset::Tokens(MANY_TOKENS)));
+        tag::button("link is-remedy", format!("Use {MANY_TOKENS} tokens"), onclick)
+    });
+    let numbers = html! {
+        <div class="quorum-numbers">
+            <Weight shown={shown.clone()} focus={focus.clone()} />
+            { Replicas::of(shown, focus).html(dispatch) }
+        </div>
+    };
+    html! {
+        <>
+            if *has_tokens { { token_group(shown, focus, dispatch) } }
+            { group("Capacity, copies", remedy.unwrap_or_default(), numbers) }
+        </>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct WeightProps {
+    pub shown: Shown,
+    pub focus: Key,
+}
+
+/// The list for the weight of the selected member, or else of the newest.
+#[component]
+pub fn Weight(WeightProps { shown, focus }: &WeightProps) -> Html {
+    let dispatch = use_dispatch();
+    let view = &shown.view;
     // A node leaves the ring to change its weight. Meanwhile the list stays its own.
     let changing = use_state_eq(|| None::<(NodeId, u8)>);
     if changing.is_some() && !dispatch.session().player.is_playing() && !is_changing(view) {
         changing.set(None);
     }
-    let needs_tokens = use_memo(view.ring.clone(), |ring| {
-        ring.members().iter().any(|member| poor_gain(ring, member).is_some())
-    });
     let Some(member) = chosen(shown).and_then(|node| view.ring.member(node)) else {
         return Html::default();
     };
@@ -45,32 +80,36 @@ pub fn RingSettings(RingProps { shown, focus }: &RingProps) -> Html {
         Some(_) => None,
         None => obstacle(&shown.run, view, focus, Preset::Weight(node, 0)),
     };
-    let reweigh = {
-        let dispatch = dispatch.clone();
-        move |weight| {
-            changing.set(Some((node, weight)));
-            dispatch.dispatch(Action::in_turn(Preset::Weight(node, weight)));
+    let reweigh = move |weight| {
+        changing.set(Some((node, weight)));
+        dispatch.dispatch(Action::in_turn(Preset::Weight(node, weight)));
+    };
+    html! {
+        <NumberChoice label={about.clone()} {about} now={weight} most={MOST_WEIGHT} is_costly=true obstacle={fixed} on_choose={reweigh} />
+    }
+}
+
+/// The tokens with their label, for an embed's row.
+pub fn token_choice(shown: &Shown, key: &Key, dispatch: &Dispatch) -> Html {
+    // The group of buttons has this name already.
+    html! { <><b aria-hidden="true">{ "Tokens" }<span>{ " per node" }</span></b>{ token_buttons(shown, key, dispatch) }</> }
+}
+
+fn token_group(shown: &Shown, key: &Key, dispatch: &Dispatch) -> Html {
+    let hint = match requested_strategy(&shown.view) {
+        Strategy::RandomRanges { tokens } if TOKENS.contains(&tokens) => {
+            "A token is a position on the ring.".into()
         }
+        Strategy::RandomRanges { tokens } => format!("Each node has {tokens} now."),
+        Strategy::RandomOwners { .. } => "The ring uses strategy 2 now.".into(),
+        Strategy::EqualShares { .. } => "The ring uses strategy 3 now.".into(),
     };
-    // The remedy follows the result on screen.
-    let remedy = (*needs_tokens && shown.rest.is_none()).then(|| {
-        let onclick = dispatch.callback::<MouseEvent>(Action::in_turn(Preset::Tokens(MANY_TOKENS)));
-        tag::button("link is-remedy", format!("Use {MANY_TOKENS} tokens"), onclick)
-    });
-    let numbers = html! {
-        <div class="quorum-numbers">
-            <NumberChoice label={about.clone()} {about} now={weight} most={MOST_WEIGHT} is_costly=true obstacle={fixed} on_choose={reweigh} />
-            { Replicas::of(shown, focus).html(&dispatch) }
-        </div>
-    };
-    Html::from_iter([
-        tokens(shown, focus, &dispatch),
-        group("Capacity, copies", remedy.unwrap_or_default(), numbers),
-    ])
+    let body = html! { <>{ token_buttons(shown, key, dispatch) }{ tag::hint(hint) }</> };
+    group("Virtual nodes: tokens each", Html::default(), body)
 }
 
 /// These are buttons, because among radio buttons each arrow key would start a membership change.
-fn tokens(shown: &Shown, key: &Key, dispatch: &Dispatch) -> Html {
+fn token_buttons(shown: &Shown, key: &Key, dispatch: &Dispatch) -> Html {
     let (view, strategy) = (&shown.view, requested_strategy(&shown.view));
     // Any change meets the same obstacle, and a small ring is the quickest to try.
     let in_use = [strategy, view.ring.strategy()];
@@ -87,19 +126,5 @@ fn tokens(shown: &Shown, key: &Key, dispatch: &Dispatch) -> Html {
             </button>
         }
     };
-    let hint = match strategy {
-        Strategy::RandomRanges { tokens } if TOKENS.contains(&tokens) => {
-            "A token is a position on the ring.".into()
-        }
-        Strategy::RandomRanges { tokens } => format!("Each node has {tokens} now."),
-        Strategy::RandomOwners { .. } => "The ring uses strategy 2 now.".into(),
-        Strategy::EqualShares { .. } => "The ring uses strategy 3 now.".into(),
-    };
-    let body = html! {
-        <>
-            <div class="mode-row tokens" role="group" aria-label="Tokens per node">{ for TOKENS.map(segment) }</div>
-            { tag::hint(hint) }
-        </>
-    };
-    group("Virtual nodes: tokens each", Html::default(), body)
+    html! { <div class="mode-row tokens" role="group" aria-label="Tokens per node">{ for TOKENS.map(segment) }</div> }
 }

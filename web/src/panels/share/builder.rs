@@ -4,9 +4,10 @@ use dynamo_session::selection::topic::Topic;
 use dynamo_words as say;
 use gloo_timers::callback::Timeout;
 
+use super::choices::choices;
 use super::copy::{Copied, line};
 use crate::adapters::embed_code::{Embedding, Kind, Options};
-use crate::kit::fields::{Choice, Field, on_type};
+use crate::kit::fields::{Choice, Field, typed};
 use crate::kit::hooks::find;
 use crate::kit::prelude::*;
 use crate::kit::tag;
@@ -29,10 +30,54 @@ pub struct BuilderProps {
 /// The code, its options and the preview.
 #[component]
 pub fn Builder(BuilderProps { embedding, copied, is_run }: &BuilderProps) -> Html {
-    let (dispatch, has_typed) = (use_dispatch(), use_mut_ref(|| false));
     let options =
         use_state_eq(|| embedding.as_ref().map(|it| it.defaults.clone()).unwrap_or_default());
-    let url = embedding.as_ref().ok().and_then(|it| it.url(&options).ok());
+    let on_change = {
+        let options = options.setter();
+        let copied = copied.setter();
+        Callback::from(move |next| {
+            options.set(next);
+            copied.set(None);
+        })
+    };
+    let on_text = use_texts(*is_run, &on_change);
+    let preview = use_preview(embedding.as_ref().ok().and_then(|it| it.url(&options).ok()));
+    let code = embedding.as_ref().map_err(String::clone).and_then(|it| it.code(&options));
+    html! {
+        <section class="share-embed">
+            { tag::heading(say::share::EMBED) }
+            { line(CODE, say::share::LINE_OF_HTML, &code, copied) }
+            if let Ok(embedding) = embedding {
+                <div class="embed-options">
+                    { texts(&options, &on_text) }
+                    // A practice set has no stage.
+                    if embedding.kind != Kind::Practice { { lists(embedding, &options, &on_change) } }
+                </div>
+                { choices(embedding, &options, &on_change) }
+            }
+            { preview }
+        </section>
+    }
+}
+
+/// The callback for a new title or description, which a run also keeps for itself.
+#[hook]
+fn use_texts(is_run: bool, on_change: &Callback<Options>) -> Callback<Options> {
+    let dispatch = use_dispatch();
+    let has_typed = use_mut_ref(|| false);
+    on_change.reform(move |next: Options| {
+        if is_run {
+            // The page's name stands in for a missing title.
+            let title = if next.title == say::page::NAME { "" } else { &next.title };
+            let session = dispatch.session();
+            dispatch.replace(session.with_title(title, &next.description, has_typed.replace(true)));
+        }
+        next
+    })
+}
+
+#[hook]
+fn use_preview(url: Option<String>) -> Html {
     let previewed = use_state_eq(|| url.clone());
     let preview = previewed.setter();
     use_effect_with(url, move |url| {
@@ -40,86 +85,80 @@ pub fn Builder(BuilderProps { embedding, copied, is_run }: &BuilderProps) -> Htm
         let timer = Timeout::new(PAUSE, move || preview.set(url));
         move || drop(timer)
     });
-    let change = |field: fn(&mut Options) -> &mut String| {
-        let (options, copied) = (options.clone(), copied.clone());
-        Callback::from(move |text| {
-            let mut next = Options::clone(&options);
-            *field(&mut next) = text;
-            options.set(next);
-            copied.set(None);
-        })
-    };
-    let choice = |id: &'static str, label, of: &[_], now: &String, field| {
-        Field { id, label, ..Field::default() }.around(
-            html! { <Choice {id} of={of.to_vec()} now={now.clone()} on_choose={change(field)} /> },
-        )
-    };
-    let typed = |field: fn(&mut Options) -> &mut String| {
-        let (change, options, is_run) = (change(field), options.clone(), *is_run);
-        let (dispatch, has_typed) = (dispatch.clone(), has_typed.clone());
-        on_type(move |text| {
-            change.emit(text.clone());
-            if is_run {
-                let (session, mut new) = (dispatch.session(), Options::clone(&options));
-                *field(&mut new) = text;
-                // The page's name stands in for a missing title.
-                let title = if new.title == say::page::NAME { "" } else { &new.title };
-                dispatch.replace(session.with_title(
-                    title,
-                    &new.description,
-                    has_typed.replace(true),
-                ));
-            }
-        })
-    };
-    let mut fields = Vec::new();
-    if let Ok(Embedding { kind, .. }) = embedding {
-        let wide = |id, label| Field { id, label, class: "is-wide", ..Field::default() };
-        fields.push(wide("embed-title", "Title").around(html! {
-            <input id="embed-title" class="input" value={options.title.clone()} oninput={typed(|it| &mut it.title)} />
-        }));
-        fields.push(wide("embed-description", "Description").around(html! {
-            <textarea id="embed-description" class="input" rows="3" value={options.description.clone()} oninput={typed(|it| &mut it.description)} />
-        }));
-        let (first, current, controls): (_, _, &[_]) = match kind {
-            // A lesson has the controls that its exercises need.
-            Kind::Lesson => ("First step", "This step", &[("time", "Playback"), ("none", "None")]),
-            _ => (
-                "Beginning",
-                "This time",
-                &[("time", "Playback"), ("all", "All"), ("none", "None")],
-            ),
-        };
-        if *kind != Kind::Practice {
-            let starts = [(Options::BEGINNING, first), (Options::CURRENT, current)];
-            let mut modes = Topic::ALL.map(|it| (it.name(), it.label())).to_vec();
-            if *kind == Kind::Lesson {
-                modes.insert(0, ("", "Automatic"));
-            }
-            fields.extend([
-                choice("embed-start", "Start at", &starts, &options.start, |it| &mut it.start),
-                choice("embed-mode", "Mode", &modes, &options.mode, |it| &mut it.mode),
-                choice("embed-controls", "Controls", controls, &options.controls, |it| {
-                    &mut it.controls
-                }),
-            ]);
-        }
-    }
-    let code = embedding.as_ref().map_err(String::clone).and_then(|it| it.code(&options));
     // The policy of the single file allows no iframe.
     let is_hosted = find("meta[name=program][data-wasm$=wasm]").is_some();
     html! {
-        <section class="share-embed">
-            { tag::heading(say::share::EMBED) }
-            { line(CODE, say::share::LINE_OF_HTML, &code, copied) }
-            <div class="embed-options">{ for fields }</div>
-            if let Some(url) = (*previewed).clone().filter(|_| is_hosted) {
+        if is_hosted {
+            if let Some(url) = &*previewed {
                 <div class="embed-preview">
                     <small>{ "Preview" }</small>
                     // The key replaces the iframe, because a new `src` would add to the history.
                     <iframe key={url.clone()} src={url.clone()} title="Preview of the embed" />
                 </div>
             }
-        </section>
+        }
     }
+}
+
+/// A callback that changes the options with the text of a field.
+fn editing(
+    options: &Options,
+    on_change: &Callback<Options>,
+    edit: fn(&mut Options, String),
+) -> Callback<String> {
+    let options = options.clone();
+    on_change.reform(move |text| {
+        let mut next = options.clone();
+        edit(&mut next, text);
+        next
+    })
+}
+
+fn texts(options: &Options, on_change: &Callback<Options>) -> Html {
+    let wide = |id, label| Field { id, label, class: "is-wide", ..Field::default() };
+    let oninput =
+        |edit| editing(options, on_change, edit).reform(|event: InputEvent| typed(&event));
+    let title = html! {
+        <input id="embed-title" class="input" value={options.title.clone()} oninput={oninput(|next, text| next.title = text)} />
+    };
+    let description = html! {
+        <textarea id="embed-description" class="input" rows="3" value={options.description.clone()} oninput={oninput(|next, text| next.description = text)} />
+    };
+    Html::from_iter([
+        wide("embed-title", "Title").around(title),
+        wide("embed-description", "Description").around(description),
+    ])
+}
+
+/// The lists for the start, the mode and the controls.
+fn lists(embedding: &Embedding, options: &Options, on_change: &Callback<Options>) -> Html {
+    let mut starts = vec![(Options::BEGINNING, "Beginning"), (Options::CURRENT, "This time")];
+    let mut modes = Topic::ALL.map(|topic| (topic.name(), topic.label())).to_vec();
+    let mut controls = vec![("time", "Playback")];
+    if embedding.can_be_widget() {
+        controls.push((Options::CHOSEN, "Chosen ones"));
+    }
+    // A lesson selects its modes, and has the controls that its exercises need.
+    if embedding.kind == Kind::Lesson {
+        starts = vec![(Options::BEGINNING, "First step"), (Options::CURRENT, "This step")];
+        modes.insert(0, ("", "Automatic"));
+    } else {
+        controls.push(("all", "All"));
+    }
+    controls.push(("none", "None"));
+    let list = |id: &'static str, label, of: Vec<_>, now: &str, edit| {
+        let on_choose = editing(options, on_change, edit);
+        let choice = html! { <Choice {id} {of} now={now.to_string()} {on_choose} /> };
+        Field { id, label, ..Field::default() }.around(choice)
+    };
+    Html::from_iter([
+        list("embed-start", "Start at", starts, options.start(), |next, start| next.start = start),
+        list("embed-mode", "Mode", modes, &options.mode, |next, mode| {
+            // Another mode has other controls, and another view.
+            *next = Options { mode, chosen: None, shows_view: None, ..next.clone() };
+        }),
+        list("embed-controls", "Controls", controls, &options.controls, |next, controls| {
+            next.controls = controls;
+        }),
+    ])
 }

@@ -31,6 +31,19 @@ pub fn result(shown: &Shown, state: &RequestState, can_fold: bool, before: Html)
     }
 }
 
+/// The result in a widget: an error of the form or else the answer, with Merge beside it.
+pub fn result_line(shown: &Shown, state: &RequestState, merge: Option<Html>) -> Html {
+    let error = state.errors.key.as_ref().or(state.errors.value.as_ref());
+    let result = if let Some(error) = error {
+        html! { <p class="error" role="alert">{ error }</p> }
+    } else if state.needs_read {
+        html! { <p role="alert">{ format!("{} has not read this key, so it has nothing to delete. Press Get first.", *state.client) }</p> }
+    } else {
+        html! { <Answer shown={shown.clone()} client={*state.client} on_edit={state.on_edit.clone()} is_brief=true /> }
+    };
+    html! { <div class="result-line">{ result }{ merge }</div> }
+}
+
 /// What the user's last put has dropped from its siblings.
 pub fn losses(shown: &Shown) -> Option<Html> {
     let last = latest_request(&shown.view, shown.focus.as_ref()?)?;

@@ -42,7 +42,7 @@ pub fn behind_held(view: &View, flight: &Flight) -> Option<NodeId> {
 /// card has them.
 pub(in crate::stage) fn paint(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item>) {
     let (is_alone, first) = (hold::held(scene.view).nth(1).is_none(), items.len());
-    let can_release = scene.has_power && !scene.has_only_power;
+    let can_release = scene.has_power && scene.can_release;
     for (id, flight) in hold::held(scene.view).filter(|_| !scene.compares_quorums()) {
         let has_buttons = is_alone || scene.is_picked(&Pick::Message(id));
         let Some(way) = scene.plan.way(flight.name.from, flight.name.to) else { continue };

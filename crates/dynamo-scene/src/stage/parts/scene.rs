@@ -56,6 +56,8 @@ pub(in crate::stage) struct Scene<'a> {
     pub has_power: bool,
     /// Whether those buttons are the only way to act, as in a figure.
     pub has_only_power: bool,
+    /// Whether a held message has a button that releases it.
+    pub can_release: bool,
     /// Whether a held write offers a get through its receiver.
     pub has_shortcuts: bool,
     /// Whether clients and puts show their contexts.
@@ -112,6 +114,7 @@ impl<'a> Scene<'a> {
             puts: &[],
             has_power: false,
             has_only_power: false,
+            can_release: true,
             has_shortcuts: false,
             has_contexts: false,
             has_links: false,

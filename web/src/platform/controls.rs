@@ -1,0 +1,183 @@
+//! The values of an embed's option `controls`.
+
+use itertools::Itertools;
+
+/// What a reader can do in an embed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Controls {
+    /// Everything that free play has.
+    All,
+    /// Play, pause, go to a moment.
+    Time,
+    /// Look.
+    None,
+    /// Use the time bar and these controls of free play.
+    Chosen(ControlSet),
+}
+
+impl Controls {
+    /// The value that a text stands for, if any, and a warning for each word that is no control.
+    pub fn parse(text: &str) -> (Option<Controls>, Vec<String>) {
+        let keyword = match text.trim().to_ascii_lowercase().as_str() {
+            "all" => Controls::All,
+            "time" => Controls::Time,
+            "none" => Controls::None,
+            _ => return Controls::parse_list(text),
+        };
+        (Some(keyword), Vec::new())
+    }
+
+    fn parse_list(text: &str) -> (Option<Controls>, Vec<String>) {
+        let mut chosen = ControlSet::default();
+        let mut warnings = Vec::new();
+        for item in text.split(',') {
+            // A space is a part of a name such as "add node", or else it separates two names.
+            let is_name = Control::named(item).is_some();
+            let names = if is_name { vec![item] } else { item.split_whitespace().collect() };
+            for name in names {
+                match Control::named(name) {
+                    Some(control) => chosen = chosen.with(control, true),
+                    None => warnings.push(unknown(name)),
+                }
+            }
+        }
+        ((!chosen.is_empty()).then_some(Controls::Chosen(chosen)), warnings)
+    }
+}
+
+fn unknown(name: &str) -> String {
+    let valid = Control::ALL.map(Control::name).join(", ");
+    format!("controls={name} was ignored. Use all, time or none, or a list of these: {valid}.")
+}
+
+/// A control of free play that an embed can have by itself.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(missing_docs, reason = "`texts` has what each is called")]
+pub enum Control {
+    Put,
+    Get,
+    Delete,
+    Key,
+    Client,
+    Crash,
+    Partition,
+    Conflict,
+    N,
+    R,
+    W,
+    Sloppy,
+    AddNode,
+    AddKeys,
+    Tokens,
+    Weight,
+    Merkle,
+    Traffic,
+}
+
+impl Control {
+    /// All controls, in the order of an embed's row.
+    pub const ALL: [Control; 18] = {
+        use Control::*;
+        [
+            Put, Get, Delete, Key, Client, Crash, Partition, Conflict, N, R, W, Sloppy, AddKeys,
+            AddNode, Tokens, Weight, Merkle, Traffic,
+        ]
+    };
+
+    /// Its name in an address.
+    pub fn name(self) -> &'static str {
+        self.texts().0
+    }
+
+    /// Its name in Share.
+    pub fn label(self) -> &'static str {
+        self.texts().1
+    }
+
+    fn texts(self) -> (&'static str, &'static str) {
+        match self {
+            Control::Put => ("put", "Put"),
+            Control::Get => ("get", "Get"),
+            Control::Delete => ("delete", "Delete"),
+            Control::Key => ("key", "Key"),
+            Control::Client => ("client", "Client"),
+            Control::Crash => ("crash", "Crash"),
+            Control::Partition => ("partition", "Partition"),
+            Control::Conflict => ("conflict", "Conflict"),
+            Control::N => ("n", "N"),
+            Control::R => ("r", "R"),
+            Control::W => ("w", "W"),
+            Control::Sloppy => ("sloppy", "Sloppy quorum"),
+            Control::AddNode => ("add-node", "Add node"),
+            Control::AddKeys => ("add-keys", "Add keys"),
+            Control::Tokens => ("tokens", "Tokens"),
+            Control::Weight => ("weight", "Weight"),
+            Control::Merkle => ("merkle", "Merkle experiment"),
+            Control::Traffic => ("traffic", "Traffic"),
+        }
+    }
+
+    fn named(text: &str) -> Option<Control> {
+        let name = text.split_whitespace().join("-");
+        Control::ALL.into_iter().find(|control| control.name().eq_ignore_ascii_case(&name))
+    }
+
+    fn bit(self) -> u32 {
+        1 << self as u32
+    }
+}
+
+/// Some controls.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct ControlSet(u32);
+
+impl ControlSet {
+    /// The set of these.
+    pub fn of(controls: &[Control]) -> ControlSet {
+        controls.iter().fold(ControlSet::default(), |set, control| set.with(*control, true))
+    }
+
+    /// The same with a control, or else without it.
+    pub fn with(self, control: Control, is_included: bool) -> ControlSet {
+        ControlSet(if is_included { self.0 | control.bit() } else { self.0 & !control.bit() })
+    }
+
+    /// The same with the controls that these need.
+    pub fn completed(self) -> ControlSet {
+        // A client can delete only what it has read.
+        let has_get = self.has(Control::Get) || self.has(Control::Delete);
+        // The experiment has its own button for keys, which puts them into one tree.
+        let has_add_keys = self.has(Control::AddKeys) && !self.has(Control::Merkle);
+        self.with(Control::Get, has_get).with(Control::AddKeys, has_add_keys)
+    }
+
+    /// Whether it includes a control.
+    pub fn has(self, control: Control) -> bool {
+        self.0 & control.bit() != 0
+    }
+
+    /// Whether it includes none.
+    pub fn is_empty(self) -> bool {
+        self.0 == 0
+    }
+
+    /// Whether one of them sends a request, whose result has to be shown.
+    pub fn has_request(self) -> bool {
+        self.has(Control::Put) || self.can_read()
+    }
+
+    /// Whether one of them can return siblings, which have to be merged.
+    pub fn can_read(self) -> bool {
+        self.has(Control::Get) || self.has(Control::Conflict)
+    }
+
+    /// Its controls, in the order of an embed's row.
+    pub fn iter(self) -> impl Iterator<Item = Control> {
+        Control::ALL.into_iter().filter(move |control| self.has(*control))
+    }
+
+    /// Its text in an address.
+    pub fn list(self) -> String {
+        self.iter().map(Control::name).join(",")
+    }
+}
