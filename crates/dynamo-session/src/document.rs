@@ -12,6 +12,7 @@ mod order;
 pub mod player;
 pub mod reading;
 pub mod rearrange;
+pub(super) mod reminders;
 pub mod replay;
 pub mod revision;
 pub mod route;

@@ -42,6 +42,7 @@ use crate::commands::forms::PutOptions;
 use crate::course::gradebook::Gradebook;
 use crate::document::history::Trail;
 use crate::document::player::{Habits, Player, Speed};
+use crate::document::reminders::Reminders;
 use crate::document::replay::OpenReplay;
 use crate::document::{Document, Edit, Handle};
 use crate::selection::{Mode, Selection};
@@ -69,6 +70,8 @@ pub use why::Explain;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Session {
     user: User,
+    /// They survive every action too, and the workspace stores them.
+    pub(crate) reminders: Reminders,
     trail: Trail,
     presentation: presentation::Presentation,
     /// The document that is under "Add steps".
@@ -88,7 +91,6 @@ pub struct Session {
 #[derive(Clone, Debug, Default, PartialEq)]
 struct User {
     grades: Gradebook,
-    answered: Rc<Vec<answers::Answered>>,
     habits: Habits,
     put_options: PutOptions,
     /// Whether they have been told how to interrupt an action.

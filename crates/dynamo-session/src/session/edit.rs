@@ -92,7 +92,7 @@ impl Session {
         if script != *self.document.run.get().script() {
             let unchecked = self.unchecked_answers();
             self.annotate(script, continues);
-            self.follow_rewording(&unchecked, continues);
+            self.reminders.follow_rewording(&self.document, &unchecked, continues);
             self.player.set_playing(false);
             self.follow_look(look);
         }

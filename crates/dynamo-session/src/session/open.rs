@@ -16,6 +16,7 @@ use crate::document::activity::Activity;
 use crate::document::file::{default_mode, fresh};
 use crate::document::history::Trail;
 use crate::document::player::Player;
+use crate::document::reminders::Reminders;
 use crate::document::revision::Revised;
 use crate::document::{Document, Edit, Handle};
 use crate::selection::{Mode, Selection};
@@ -64,6 +65,7 @@ impl Session {
         let document = Document::open(tree, shown, Activity::Own, 0);
         Session {
             user: User::default(),
+            reminders: Reminders::default(),
             trail: Trail::default(),
             presentation: Presentation::Off,
             adding_to: None,

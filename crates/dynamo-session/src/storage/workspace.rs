@@ -72,7 +72,7 @@ pub struct Workspace {
     warning: Option<(Handle, Option<Notice>)>,
     draft: Option<Draft>,
     exercise: Option<attempts::OpenExercise>,
-    reminders: reminders::Reminders,
+    reminders: reminders::StoredReminders,
 }
 
 impl Workspace {

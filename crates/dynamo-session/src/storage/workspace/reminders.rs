@@ -15,7 +15,7 @@ const LINKS: &str = "links.";
 
 /// What is known of the open document.
 #[derive(Default)]
-pub(super) struct Reminders {
+pub(super) struct StoredReminders {
     document: Option<Handle>,
     id: Option<String>,
     answers: String,
@@ -42,7 +42,7 @@ impl Workspace {
         let document = Some(session.handle());
         if self.reminders.document != document {
             let first_link = if session.document.is_edited { None } else { link(&session) };
-            self.reminders = Reminders { document, first_link, ..Reminders::default() };
+            self.reminders = StoredReminders { document, first_link, ..StoredReminders::default() };
         }
         let Some(id) = self.id(session.handle()).map(String::from) else { return session };
         if self.reminders.id.as_ref() != Some(&id) {
@@ -56,13 +56,13 @@ impl Workspace {
             if self.read(Scope::Browser, &name).is_none()
                 && let Some(old) = self.read(Scope::Browser, &format!("{OLD_ANSWERS}{id}"))
             {
-                session.import_answers(&old);
-                self.keep_answers(&id, &session.answers_text());
+                session.reminders.import(&session.document, &old);
+                self.keep_answers(&id, &session.reminders.text(&session.document));
             }
             self.reminders.answers = self.read(Scope::Browser, &name).unwrap_or_default();
-            session.restore_answers(&self.reminders.answers);
+            session.reminders.restore(&session.document, &self.reminders.answers);
         }
-        let answers = session.answers_text();
+        let answers = session.reminders.text(&session.document);
         if answers != self.reminders.answers.trim_end() {
             self.keep_answers(&id, &answers);
         }
