@@ -52,12 +52,11 @@ pub use action::Action;
 use action::Interrupts;
 pub use branches::Branching;
 pub use input::Input;
-pub use interruption::{Interruption, Origin};
 pub use merge::Merge;
 pub use offers::Offers;
 pub use open::Navigate;
 pub use playback::{Clock, Playback};
-pub use presentation::Presenting;
+pub use presentation::{Interruption, Origin, Presentation, Presenting};
 pub use replay::{Replaying, VALUES_STAY};
 pub use select::Select;
 pub use tour::Touring;
@@ -73,7 +72,8 @@ pub struct Session {
     /// They survive every action too, and the workspace stores them.
     pub(crate) reminders: Reminders,
     trail: Trail,
-    presentation: presentation::Presentation,
+    /// What is being presented.
+    pub presentation: Presentation,
     /// The document that is under "Add steps".
     adding_to: Option<Handle>,
     /// What is open.

@@ -16,7 +16,8 @@ use crate::state::store::use_dispatch;
 /// The slide of a lesson that is being presented.
 pub fn presented(session: &Session) -> Option<Html> {
     let (slide, study) = (session.slide()?, session.document.study()?);
-    let (title, is_wide) = (study.lesson.title.clone(), session.is_text_slide());
+    let (title, is_wide) =
+        (study.lesson.title.clone(), session.deck().is_some_and(|deck| deck.is_text_only()));
     let is_solved = slide.is_answered && session.is_solvable_slide();
     // In the other modes, and after a click on the ring, the stage says something else.
     let has_caption = !slide.caption.is_empty()
@@ -25,7 +26,7 @@ pub fn presented(session: &Session) -> Option<Html> {
     Some(html! {
         <Projected {slide} {title} position={position(session)} {is_wide} {has_caption} place={(study.step, study.question)}>
             { study.problem().map(statement) }
-            if session.is_withheld() { { tag::hint("This task is graded. Exit to do it.") } }
+            if session.deck().is_some_and(|deck| deck.is_withheld()) { { tag::hint("This task is graded. Exit to do it.") } }
             if is_solved { <p class="solution">{ dynamo_words::lesson::REACHED }</p> }
         </Projected>
     })
@@ -33,7 +34,7 @@ pub fn presented(session: &Session) -> Option<Html> {
 
 /// The number of the slide, and its branch.
 pub fn position(session: &Session) -> String {
-    let branch = session.presented_branch().map(|name| format!("Branch “{name}”"));
+    let branch = session.presentation.branch().map(|name| format!("Branch “{name}”"));
     Vec::from_iter(branch.into_iter().chain(session.slide_number())).join(" · ")
 }
 

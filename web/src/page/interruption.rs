@@ -10,7 +10,9 @@ use crate::state::store::Dispatch;
 
 /// What is open, the way back to the slide, and the way out.
 pub fn bar(session: &Session, dispatch: &Dispatch) -> Html {
-    let Some(Interruption { slide, origin }) = session.interruption() else { return html! {} };
+    let Some(Interruption { slide, origin }) = session.presentation.interruption() else {
+        return html! {};
+    };
     let end = match origin {
         Origin::YourWork => "Back to your work",
         Origin::Lesson => "Back to the lesson",

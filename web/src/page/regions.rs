@@ -51,7 +51,11 @@ impl Desk {
             return if session.chapter().is_some() { Desk::Tour } else { Desk::Controls };
         };
         if session.is_lecture() {
-            return if session.is_text_slide() { Desk::TextSlide } else { Desk::Slide };
+            return if session.deck().is_some_and(|deck| deck.is_text_only()) {
+                Desk::TextSlide
+            } else {
+                Desk::Slide
+            };
         }
         if session.awaits_prediction() && !session.player.is_playing() {
             return Desk::Question;

@@ -18,7 +18,7 @@ impl Session {
     pub fn can_undo(&self) -> bool {
         // One press too many would show the hall where the author last was, such as a solution.
         let leads_to_source =
-            self.is_slide_copy() && self.trail.history.previous() == self.lecture_source();
+            self.is_slide_copy() && self.trail.history.previous() == self.presentation.source();
         self.trail.history.has(Way::Back) && !leads_to_source
     }
 

@@ -3,57 +3,18 @@
 //! The copy is a plain run, so it has no text, no later step and no task. The presented document
 //! waits on the shelf like any other, so returning cannot bring back an older state of it.
 
-use std::rc::Rc;
-
 use dynamo_sim::{Bookmark, Saved};
 
 use super::Session;
-use super::presentation::{Lecture, LeftSlide, Presentation};
+use super::presentation::{Lecture, LeftSlide};
 use crate::course::lecture::{self, Presenter};
-use crate::document::Handle;
 use crate::document::activity::Activity;
 use crate::document::file::extensible;
-use crate::selection::tool::Tool;
-
-/// A presentation that waits.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Interruption {
-    /// The slide that was left, from 1.
-    pub slide: usize,
-    /// Where ending it leads.
-    pub origin: Origin,
-}
-
-/// Where a presentation was started.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Origin {
-    /// In the list of the user's documents.
-    YourWork,
-    /// In a lesson that was being read.
-    Lesson,
-    /// In a run or its list of steps.
-    Editor,
-}
 
 impl Session {
-    fn left_slide(&self) -> Option<&Rc<LeftSlide>> {
-        if let Presentation::Interrupted(left) = &self.presentation { Some(left) } else { None }
-    }
-
-    /// The presentation that can be resumed.
-    pub fn interruption(&self) -> Option<Interruption> {
-        let left = self.left_slide()?;
-        let origin = match (left.lecture.origin, &left.lecture.before.document.activity) {
-            (Some(Tool::Work), _) => Origin::YourWork,
-            (_, Activity::Lesson(_)) => Origin::Lesson,
-            _ => Origin::Editor,
-        };
-        Some(Interruption { slide: left.index + 1, origin })
-    }
-
-    /// Whether the copy of its slide is open, or a new cluster in place of that.
+    /// Whether the copy of a slide is open, or a new cluster in place of that.
     pub fn is_slide_copy(&self) -> bool {
-        self.left_slide().is_some_and(|left| self.document.identity.slide == Some(left.copy))
+        self.presentation.is_slide_copy(&self.document)
     }
 
     /// The state that a reload returns to: the document, and not its copy for presenting.
@@ -65,14 +26,9 @@ impl Session {
         }
     }
 
-    /// The document that was open when that presentation was started.
-    pub(super) fn lecture_source(&self) -> Option<Handle> {
-        Some(self.left_slide()?.lecture.before.handle())
-    }
-
     /// On the full page, continues at the moment on screen with a copy. Elsewhere, ends the lecture.
     pub(super) fn leave_slide(&mut self) {
-        let Some(lecture) = self.lecture().cloned() else { return };
+        let Some(lecture) = self.presentation.lecture().cloned() else { return };
         let is_practice = self.document.study().is_some_and(|study| study.practice.is_some());
         if lecture.presenter != Presenter::Teacher || is_practice {
             return self.end_lecture();
@@ -89,25 +45,25 @@ impl Session {
         self.notice = None;
         let left = LeftSlide { lecture, slide, history, index, copy: self.handle() };
         self.document_mut().identity_mut().slide = Some(left.copy);
-        self.presentation = Presentation::Interrupted(Rc::new(left));
+        self.presentation.interrupt(left);
     }
 
     /// Returns to the slide as it was left.
     pub(super) fn resume_lecture(&mut self) {
-        let Some(left) = self.left_slide().cloned() else { return };
+        let Some(left) = self.presentation.left_slide().cloned() else { return };
         self.end_interruption();
         self.selection_mut().tool = None;
         let mut lecture = Lecture::clone(&left.lecture);
         (lecture.before, lecture.trail) = (self.snapshot(), self.trail.clone());
         self.restore(&left.slide);
         (self.trail.history, self.notice) = (left.history.clone(), None);
-        self.presentation = Presentation::Showing(Rc::new(lecture));
+        self.presentation.show(lecture);
     }
 
     /// Returns to where the presentation was started.
     pub(super) fn end_interruption(&mut self) {
-        let Some(left) = self.left_slide().cloned() else { return };
-        self.presentation = Presentation::Off;
+        let Some(left) = self.presentation.left_slide().cloned() else { return };
+        self.presentation.end();
         self.revisit(left.lecture.before.handle());
         self.selection_mut().tool = left.lecture.origin;
     }

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use dynamo_lessons::Act;
 use dynamo_sim::{Moment, Place};
 
-use super::presentation::{Lecture, Presentation};
+use super::presentation::Lecture;
 use super::{Action, Playback, Select, Session};
 use crate::course::lecture::{self, Click, Deck, Position, Presenter};
 use crate::course::outline::{Outline, Role};
@@ -22,12 +22,7 @@ use crate::trace::order::Way;
 impl Session {
     /// Whether a lesson or an authored run is being presented.
     pub fn is_lecture(&self) -> bool {
-        self.lecture().is_some()
-    }
-
-    /// Whether its slide has no run to show.
-    pub fn is_text_slide(&self) -> bool {
-        self.deck().is_some_and(|it| it.is_text_only())
+        self.presentation.lecture().is_some()
     }
 
     /// What is presented.
@@ -48,25 +43,16 @@ impl Session {
         Some(format!("{} of {count}{}", index + 1, if is_over { " · End" } else { "" }))
     }
 
-    /// The name of the branch that is presented in place of the original.
-    pub fn presented_branch(&self) -> Option<&str> {
-        self.lecture()?.branch.as_deref()
-    }
-
-    /// Whether the slide is a graded task that the presenter has yet to do.
-    pub fn is_withheld(&self) -> bool {
-        self.deck().is_some_and(|it| it.is_withheld())
-    }
-
     /// Whether the slide is an exercise that can be solved on it, for its point.
     pub fn is_solvable_slide(&self) -> bool {
         let is_open = |study: &Study| study.is_at_exercise() && !study.is_revealed;
-        self.lecture().is_some_and(|lecture| lecture.presenter == Presenter::Speaker)
+        self.presentation.lecture().is_some_and(|lecture| lecture.presenter == Presenter::Speaker)
             && self.document.followed_lesson().is_some_and(is_open)
     }
 
-    pub(super) fn deck(&self) -> Option<Deck<'_>> {
-        let lecture = self.lecture()?;
+    /// The slides of the lesson that is being presented.
+    pub fn deck(&self) -> Option<Deck<'_>> {
+        let lecture = self.presentation.lecture()?;
         let has_acted = self.document.place != Place::Trunk;
         Some(Deck {
             presenter: lecture.presenter,
@@ -84,11 +70,8 @@ impl Session {
     pub fn presenting(&self, show: Action) -> Session {
         let mut next = self.reduce(show).reduce(Playback::Rewind);
         next.begin_lecture(Presenter::Teacher);
-        if let Presentation::Showing(lecture) = &mut next.presentation {
-            let lecture = Rc::make_mut(lecture);
-            lecture.before = self.reduce(Select::Tool(None)).snapshot();
-            (lecture.trail, lecture.origin) = (self.trail.clone(), Some(Tool::Work));
-        }
+        let before = self.reduce(Select::Tool(None)).snapshot();
+        next.presentation.return_to_work(before, self.trail.clone());
         next.finish(self)
     }
 
@@ -122,7 +105,7 @@ impl Session {
         let document = self.document.clone();
         let lecture =
             Lecture { presenter, before, trail, origin, branch, solution: Vec::new(), document };
-        self.presentation = Presentation::Showing(Rc::new(lecture));
+        self.presentation.show(lecture);
         if let Some(study) = self.document.followed_lesson() {
             self.open_slide(
                 lecture::position(study, start.step.unwrap_or(study.step)),
@@ -155,11 +138,11 @@ impl Session {
 
     /// Returns to the reader's own state, or else to the start of the step that was presented last.
     pub(super) fn end_lecture(&mut self) {
-        let Some(lecture) = self.lecture().cloned() else { return };
+        let Some(lecture) = self.presentation.lecture().cloned() else { return };
         let step = self.document.study().map_or(0, |it| it.step);
         self.restore(&lecture.before);
         (self.trail, self.notice) = (lecture.trail.clone(), None);
-        self.presentation = Presentation::Off;
+        self.presentation.end();
         let own = self.document.followed_lesson().filter(|_| lecture.origin != Some(Tool::Work));
         if let Some(step) = own.and_then(|it| lecture::continuation(it, step)) {
             self.turn_to(step);
@@ -205,10 +188,10 @@ impl Session {
     }
 
     fn show_slide(&mut self, (step, question): Position) {
-        let Some(lecture) = self.lecture().cloned() else { return };
+        let Some(lecture) = self.presentation.lecture().cloned() else { return };
         let Some(study) = lecture.document.study() else { return };
         self.document = lecture.document.clone();
-        self.set_solution(Vec::new());
+        self.presentation.set_solution(Vec::new());
         let Some(step) = self.deck().map(|it| it.permitted(step)) else { return };
         self.selection_mut().forget_events();
         if study.practice.is_none() {
@@ -240,17 +223,11 @@ impl Session {
                 let end = self.player.stop().map_or(self.playhead(), |stop| stop.end);
                 let stops = lecture::solution_stops(&self.document.run, goal, end);
                 self.play_solution_to(stops.first().copied());
-                self.set_solution(stops);
+                self.presentation.set_solution(stops);
             }
             _ => {}
         }
         (self.trail.history, self.notice) = Default::default();
-    }
-
-    fn set_solution(&mut self, stops: Vec<Moment>) {
-        if let Presentation::Showing(lecture) = &mut self.presentation {
-            Rc::make_mut(lecture).solution = stops;
-        }
     }
 
     fn play_solution_to(&mut self, stop: Option<Moment>) {

@@ -67,7 +67,7 @@ impl Session {
             user: User::default(),
             reminders: Reminders::default(),
             trail: Trail::default(),
-            presentation: Presentation::Off,
+            presentation: Presentation::default(),
             adding_to: None,
             player: Player::at(document.run.start().into()),
             document: Rc::new(document),

@@ -1,4 +1,4 @@
-//! The states of presenting. `lecture.rs` and `interruption.rs` have the transitions.
+//! The states of presenting. `lecture.rs` and `interruption.rs` open the documents that go with them.
 
 use std::rc::Rc;
 
@@ -6,6 +6,7 @@ use dynamo_sim::Moment;
 
 use super::Session;
 use crate::course::lecture::Presenter;
+use crate::document::activity::Activity;
 use crate::document::history::{History, Snapshot, Trail};
 use crate::document::{Document, Handle};
 use crate::selection::tool::Tool;
@@ -25,24 +26,112 @@ pub enum Presenting {
     Abandon,
 }
 
-#[derive(Clone, Debug, PartialEq)]
-pub(super) enum Presentation {
+/// Whether something is presented, and what to return to.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Presentation(State);
+
+#[derive(Clone, Debug, Default, PartialEq)]
+enum State {
+    #[default]
     Off,
     Showing(Rc<Lecture>),
     Interrupted(Rc<LeftSlide>),
 }
 
+/// A presentation that waits.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Interruption {
+    /// The slide that was left, from 1.
+    pub slide: usize,
+    /// Where ending it leads.
+    pub origin: Origin,
+}
+
+/// Where a presentation was started.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Origin {
+    /// In the list of the user's documents.
+    YourWork,
+    /// In a lesson that was being read.
+    Lesson,
+    /// In a run or its list of steps.
+    Editor,
+}
+
 impl Presentation {
+    /// The name of the branch that is presented in place of the original.
+    pub fn branch(&self) -> Option<&str> {
+        self.lecture()?.branch.as_deref()
+    }
+
+    /// The presentation that can be resumed.
+    pub fn interruption(&self) -> Option<Interruption> {
+        let left = self.left_slide()?;
+        let origin = match (left.lecture.origin, &left.lecture.before.document.activity) {
+            (Some(Tool::Work), _) => Origin::YourWork,
+            (_, Activity::Lesson(_)) => Origin::Lesson,
+            _ => Origin::Editor,
+        };
+        Some(Interruption { slide: left.index + 1, origin })
+    }
+
+    /// The document that was open when that presentation was started.
+    pub(super) fn source(&self) -> Option<Handle> {
+        Some(self.left_slide()?.lecture.before.handle())
+    }
+
+    /// Whether a document is the copy of the slide that was left, or a new cluster in place of that.
+    pub(super) fn is_slide_copy(&self, document: &Document) -> bool {
+        self.left_slide().is_some_and(|left| document.identity.slide == Some(left.copy))
+    }
+
+    pub(super) fn lecture(&self) -> Option<&Rc<Lecture>> {
+        if let State::Showing(lecture) = &self.0 { Some(lecture) } else { None }
+    }
+
+    pub(super) fn left_slide(&self) -> Option<&Rc<LeftSlide>> {
+        if let State::Interrupted(left) = &self.0 { Some(left) } else { None }
+    }
+
+    pub(super) fn show(&mut self, lecture: Lecture) {
+        self.0 = State::Showing(Rc::new(lecture));
+    }
+
+    pub(super) fn interrupt(&mut self, left: LeftSlide) {
+        self.0 = State::Interrupted(Rc::new(left));
+    }
+
+    pub(super) fn end(&mut self) {
+        self.0 = State::Off;
+    }
+
+    /// Notes where each step of the revealed solution ends.
+    pub(super) fn set_solution(&mut self, stops: Vec<Moment>) {
+        if let State::Showing(lecture) = &mut self.0 {
+            Rc::make_mut(lecture).solution = stops;
+        }
+    }
+
+    /// Lets the lecture end in Your work, and not in the document that was opened only to present it.
+    pub(super) fn return_to_work(&mut self, before: Snapshot, trail: Trail) {
+        if let State::Showing(lecture) = &mut self.0 {
+            let lecture = Rc::make_mut(lecture);
+            lecture.before = before;
+            lecture.trail = trail;
+            lecture.origin = Some(Tool::Work);
+        }
+    }
+
     /// Another document ends a lecture. One that is interrupted waits through examples and free
     /// play, but not while a lesson is read or edited.
-    pub fn follow(&mut self, old: Handle, new: &Document) {
-        let ends = match self {
-            Presentation::Off => false,
-            Presentation::Showing(_) => new.identity.handle != old,
-            Presentation::Interrupted(_) => new.is_lesson() || new.has_own_text(),
+    pub(super) fn follow(&mut self, old: Handle, new: &Document) {
+        let ends = match self.0 {
+            State::Off => false,
+            State::Showing(_) => new.identity.handle != old,
+            State::Interrupted(_) => new.is_lesson() || new.has_own_text(),
         };
         if ends {
-            *self = Presentation::Off;
+            self.end();
         }
     }
 }
@@ -83,9 +172,5 @@ impl Session {
             Presenting::Resume => self.resume_lecture(),
             Presenting::Abandon => self.end_interruption(),
         }
-    }
-
-    pub(super) fn lecture(&self) -> Option<&Rc<Lecture>> {
-        if let Presentation::Showing(lecture) = &self.presentation { Some(lecture) } else { None }
     }
 }

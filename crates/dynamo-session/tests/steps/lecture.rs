@@ -175,9 +175,17 @@ fn a_student_is_shown_no_answer_of_an_open_task() {
         let open: Vec<_> = forward.iter().chain(&all).filter(|it| is_graded(&slide(it))).collect();
         assert!(open.len() > usize::from(exercise.is_some()), "{}", study.id);
         for it in open {
-            assert!(it.is_withheld() && !has_answer(&slide(it)), "{}", words(&slide(it)));
+            assert!(
+                it.deck().is_some_and(|deck| deck.is_withheld()) && !has_answer(&slide(it)),
+                "{}",
+                words(&slide(it))
+            );
         }
-        for it in forward.iter().chain(&all).filter(|it| !it.is_text_slide()) {
+        for it in forward
+            .iter()
+            .chain(&all)
+            .filter(|it| !it.deck().is_some_and(|deck| deck.is_text_only()))
+        {
             assert!(
                 Some(step(it)) <= exercise && it.document.place == Place::Trunk,
                 "{}",

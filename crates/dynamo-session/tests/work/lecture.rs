@@ -93,7 +93,7 @@ fn the_editor_presents_from_the_selected_step_without_its_answer_and_is_returned
             (tab.session.text(), tab.session.selection.tool),
             (editor.text(), Some(Tool::Steps))
         );
-        assert!(tab.editing().is_some() && tab.session.interruption().is_none());
+        assert!(tab.editing().is_some() && tab.session.presentation.interruption().is_none());
     }
 }
 
@@ -277,7 +277,7 @@ fn slides_are_numbered_up_to_their_end_and_name_a_branch() {
     let id = tab.list()[0].id.clone();
     assert_eq!(tab.list()[0].entry.shown_branch(), None);
     let mut hall = tab.another();
-    assert_eq!(hall.present(&id).session.presented_branch(), None);
+    assert_eq!(hall.present(&id).session.presentation.branch(), None);
     let mut numbers = Vec::new();
     while hall.session.has_step(Way::Forward) {
         numbers.extend(hall.act(NEXT).session.slide_number());
@@ -287,5 +287,5 @@ fn slides_are_numbered_up_to_their_end_and_name_a_branch() {
 
     tab.act(Playback::GoTo(0)).command("crash n5");
     assert_eq!(tab.list()[0].entry.shown_branch().as_deref(), Some("crash n5"));
-    assert_eq!(tab.another().present(&id).session.presented_branch(), Some("crash n5"));
+    assert_eq!(tab.another().present(&id).session.presentation.branch(), Some("crash n5"));
 }
