@@ -103,7 +103,7 @@ struct User {
 /// What is under way in the open run. Nothing restores it.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Pending {
-    loading: Option<Rc<loading::Loading>>,
+    loading: loading::Loading,
     rest: Option<Rc<Rest>>,
     has_advice: bool,
     /// Whether the user's own command is playing. The steps that it passes leave the mode alone.

@@ -134,7 +134,10 @@ impl Session {
             Action::AvoidRace => self.avoid_race()?,
             Action::Say(text) => self.say(text, false),
             Action::Fail(text) => self.say(text, true),
-            Action::Quiet(number) => self.dismiss(number),
+            Action::Quiet(number) => {
+                self.notice.take_if(|notice| notice.number == number);
+                self.pending.loading.dismiss(number);
+            }
             Action::Restore(id, stored) => self.restore_results(id, *stored),
             Action::ForgetResults => self.forget_results(),
         }

@@ -90,7 +90,8 @@ impl Session {
 
     fn enter_input(&mut self, input: Input) -> Result<(), String> {
         if !input.has_own_time() && self.awaited().is_some() {
-            self.wait_for_loading(Action::InTurn(input));
+            self.notice = None;
+            self.pending.loading.postpone(Action::InTurn(input));
             return Ok(());
         }
         self.interrupt_playback();

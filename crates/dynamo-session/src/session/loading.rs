@@ -12,9 +12,13 @@ use crate::trace::shared::SharedRun;
 /// The work between two chances to handle input.
 const SLICE: u64 = 20_000 * EVENT_WORK;
 
-/// A run that is being simulated, and what is left to do afterwards.
+/// The run that is being simulated, if there is one. A copy is cheap.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Loading(Option<Rc<Job>>);
+
+/// That run, and what is left to do afterwards.
 #[derive(Clone, Debug)]
-pub(super) struct Loading {
+struct Job {
     run: SharedRun,
     /// The number of the notice that shows the progress.
     notice: u32,
@@ -27,60 +31,96 @@ pub(super) struct Loading {
 }
 
 // Actions cannot be compared, and every change makes a new value.
-impl PartialEq for Loading {
+impl PartialEq for Job {
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self, other)
+    }
+}
+
+impl Loading {
+    /// The moment that a playhead at `now` goes to as soon as the run has been simulated that far.
+    pub fn awaited(&self, run: &SharedRun, now: Moment) -> Option<Moment> {
+        self.bookmark(now).filter(|bookmark| run.is_unloaded(*bookmark))
+    }
+
+    /// Lets a command wait for that moment.
+    pub fn postpone(&mut self, action: Action) {
+        if let Some(job) = &mut self.0 {
+            Rc::make_mut(job).waiting.push(action);
+        }
+    }
+
+    /// Stops if the notice with this number is that of the progress. Playback still simulates on.
+    pub fn dismiss(&mut self, notice: u32) {
+        self.0.take_if(|job| job.notice == notice);
+    }
+
+    fn bookmark(&self, now: Moment) -> Option<Moment> {
+        self.0.as_ref().filter(|job| job.from == now)?.bookmark
+    }
+
+    /// Once the bookmark has been simulated, returns it with the commands that have waited for it.
+    fn take_due(&mut self, run: &SharedRun, now: Moment) -> Option<(Moment, Vec<Action>)> {
+        let bookmark = self.bookmark(now).filter(|bookmark| !run.is_unloaded(*bookmark))?;
+        let job = Rc::make_mut(self.0.as_mut()?);
+        job.bookmark = None;
+        Some((bookmark, std::mem::take(&mut job.waiting)))
+    }
+
+    /// The recording to compare the finished run with.
+    fn recorded(&self) -> Option<Recorded> {
+        self.0.as_ref()?.recorded.clone()
+    }
+
+    /// The notice that shows the progress.
+    fn notice(&self, run: &SharedRun, now: Moment) -> Option<Notice> {
+        let job = self.0.as_ref()?;
+        let mut text = String::from("Simulating a large run…");
+        if !job.waiting.is_empty() && self.awaited(run, now).is_some() {
+            text += " Your action follows.";
+        }
+        let percent = Some(run.percent());
+        Some(Notice { number: job.notice, is_error: false, is_brief: false, text, percent })
     }
 }
 
 impl Session {
     /// Whether [`super::Clock::LoadOn`] has work to do.
     pub fn is_loading(&self) -> bool {
-        self.pending.loading.is_some()
+        self.pending.loading.0.is_some()
     }
 
     pub(super) fn begin_loading(&mut self, bookmark: Option<Moment>, recorded: Option<Recorded>) {
         self.user.notices += 1;
-        let (run, notice, from) = (self.document.run.clone(), self.user.notices, self.playhead());
-        let waiting = Vec::new();
-        self.pending.loading =
-            Some(Rc::new(Loading { run, notice, from, bookmark, recorded, waiting }));
+        self.pending.loading = Loading(Some(Rc::new(Job {
+            run: self.document.run.clone(),
+            notice: self.user.notices,
+            from: self.playhead(),
+            bookmark,
+            recorded,
+            waiting: Vec::new(),
+        })));
     }
 
     /// The moment that the playhead goes to as soon as it has been simulated.
     pub(super) fn awaited(&self) -> Option<Moment> {
-        let loading = self.pending.loading.as_ref().filter(|it| it.from == self.playhead())?;
-        loading.bookmark.filter(|it| self.is_unloaded(*it))
-    }
-
-    /// Lets a command wait for that moment.
-    pub(super) fn wait_for_loading(&mut self, action: Action) {
-        self.notice = None;
-        if let Some(loading) = &mut self.pending.loading {
-            Rc::make_mut(loading).waiting.push(action);
-        }
-    }
-
-    /// Whether a moment is in the part of a large run that has yet to be simulated.
-    pub(super) fn is_unloaded(&self, moment: Moment) -> bool {
-        self.document.run.is_partial() && moment.time > self.document.run.known_until()
+        self.pending.loading.awaited(&self.document.run, self.playhead())
     }
 
     /// Pauses at a moment, at once or when it has been simulated.
     pub(super) fn aim_at(&mut self, moment: Moment) {
-        if !self.is_unloaded(moment) {
+        if !self.document.run.is_unloaded(moment) {
             return self.pause_at(moment);
         }
         self.player.set_playing(false);
-        let recorded = self.pending.loading.as_ref().and_then(|it| it.recorded.clone());
-        self.begin_loading(Some(moment), recorded);
+        self.begin_loading(Some(moment), self.pending.loading.recorded());
     }
 
     /// After an action, loads the run that is shown now. Other notices go before its progress.
     pub(super) fn follow_loading(&mut self, before: &Session) {
         let run = self.document.run.clone();
-        self.pending.loading.take_if(|it| !it.run.is_same_run(&run));
-        if self.is_unloaded(self.playhead()) {
+        self.pending.loading.0.take_if(|job| !job.run.is_same_run(&run));
+        if run.is_unloaded(self.playhead()) {
             // Undo, Back and a change of branch return to a moment that has to be simulated again.
             let moment = self.playhead();
             self.pause_at(Moment::default());
@@ -89,46 +129,28 @@ impl Session {
         if !self.is_loading() && !run.is_same_run(&before.document.run) && run.is_partial() {
             self.begin_loading(None, None);
         }
-        self.notice.take_if(|it| it.percent.is_some());
-        if let (Some(loading), None) = (&self.pending.loading, &self.notice) {
-            let (mut text, percent) =
-                (String::from("Simulating a large run…"), Some(run.percent()));
-            if !loading.waiting.is_empty() && self.awaited().is_some() {
-                text += " Your action follows.";
-            }
-            self.notice = Some(Notice {
-                number: loading.notice,
-                is_error: false,
-                is_brief: false,
-                text,
-                percent,
-            });
+        if self.notice.as_ref().is_none_or(|notice| notice.percent.is_some()) {
+            self.notice = self.pending.loading.notice(&run, self.playhead());
         }
     }
 
     pub(super) fn load_on(&mut self) {
-        let Some(loading) = self.pending.loading.clone() else { return };
+        if !self.is_loading() {
+            return;
+        }
         let run = &self.document.run;
         self.extend(run.clone().towards(run.horizon(), SLICE));
-        let is_due = |it: &Moment| self.playhead() == loading.from && !self.is_unloaded(*it);
-        let due = loading.bookmark.filter(is_due);
-        if let Some(moment) = due {
-            self.pause_at(moment);
-            self.pending.loading =
-                Some(Rc::new(Loading { bookmark: None, ..Loading::clone(&loading) }));
+        let due = self.pending.loading.take_due(&self.document.run, self.player.playhead());
+        if let Some((bookmark, _)) = due {
+            self.pause_at(bookmark);
         }
         if !self.document.run.is_partial() {
-            self.pending.loading = None;
-            self.report_problems(loading.recorded.as_ref());
+            let recorded = std::mem::take(&mut self.pending.loading).recorded();
+            self.report_problems(recorded.as_ref());
         }
-        for action in loading.waiting.iter().filter(|_| due.is_some()) {
-            *self = self.reduce(action.clone());
+        // The commands come last, because they replace the run that has been loaded.
+        for action in due.into_iter().flat_map(|(_, waiting)| waiting) {
+            *self = self.reduce(action);
         }
-    }
-
-    /// Dismisses a notice. That of the progress also stops loading; playback still simulates on.
-    pub(super) fn dismiss(&mut self, number: u32) {
-        self.notice.take_if(|it| it.number == number);
-        self.pending.loading.take_if(|it| it.notice == number);
     }
 }

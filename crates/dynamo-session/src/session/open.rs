@@ -200,7 +200,9 @@ impl Session {
             Player::default(),
         );
         self.note_own();
-        self.pause_at(moment.filter(|moment| !self.is_unloaded(*moment)).unwrap_or_default());
+        self.pause_at(
+            moment.filter(|moment| !self.document.run.is_unloaded(*moment)).unwrap_or_default(),
+        );
         if let Some(staging) = self.document.activity.staging() {
             self.stage(staging, moment.is_some());
         }

@@ -145,6 +145,11 @@ impl SharedRun {
         self.known_until() < self.horizon().min(self.limit())
     }
 
+    /// Whether a moment is in the part of such a run that has yet to be simulated.
+    pub(crate) fn is_unloaded(&self, moment: Moment) -> bool {
+        self.is_partial() && moment.time > self.known_until()
+    }
+
     /// How near it is to its horizon or to a limit, whichever is nearer.
     pub fn percent(&self) -> u64 {
         let time = 100 * self.known_until().as_micros() / self.horizon().as_micros().max(1);
