@@ -18,7 +18,7 @@ mod tombstones;
 
 pub use change::{Stall, unfinished};
 pub use copies::{Copies, Lack, Stored, is_write_pending};
-pub(crate) use copies::{has_siblings, hints, stored};
+pub(crate) use copies::{has_siblings, hints, stored, stores_superseded};
 pub use faults::{NodeFault, Obstacle, has_outage, link_resets};
 pub use members::{Standing, departed, has_departed};
 pub use tombstones::Tombstones;

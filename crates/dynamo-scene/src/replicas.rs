@@ -12,7 +12,7 @@ use dynamo_sim::View;
 use dynamo_sim::view::{NodeView, RequestView};
 use dynamo_words as say;
 
-use crate::condition::{Copies, has_departed, has_siblings};
+use crate::condition::{Copies, has_departed, has_siblings, stores_superseded};
 pub(crate) use crate::condition::{hints, stored};
 use crate::letters::{Letters, hue, letter};
 pub use crate::request::latest_request;
@@ -196,9 +196,7 @@ pub(crate) fn status(node: &NodeView, key: &Key, latest: &Versions) -> Status {
     match stored(node, key).next() {
         None => Status::Empty,
         Some((Some(_), _)) => Status::Hint,
-        Some((_, own)) if own.siblings().any(|(_, it)| latest.dot_of(it.request).is_none()) => {
-            Status::Stale
-        }
+        Some((_, own)) if stores_superseded(own, latest) => Status::Stale,
         Some(_) if has_siblings(latest) => Status::Sibling,
         Some(_) => Status::Current,
     }

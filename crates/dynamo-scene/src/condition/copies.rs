@@ -204,6 +204,12 @@ pub fn is_write_pending(view: &View) -> bool {
         || view.flights.values().any(|it| it.message.as_write().is_some() && will_arrive(view, it))
 }
 
+/// Whether a replica stores a version that the latest ones have superseded. One that has only some
+/// of the siblings does not, although it has a [`Lack`].
+pub(crate) fn stores_superseded(replica: &Versions, latest: &Versions) -> bool {
+    replica.siblings().any(|(_, sibling)| latest.dot_of(sibling.request).is_none())
+}
+
 /// Whether some versions are concurrent. A put that two coordinators stored is one version.
 pub(crate) fn has_siblings(versions: &Versions) -> bool {
     let mut puts = versions.siblings().map(|(_, sibling)| sibling.request);

@@ -9,7 +9,7 @@ use dynamo_sim::{Trace, TraceEvent, View};
 
 use super::acknowledged::{Acknowledged, Puts, Refuge};
 use super::chronicle::Chronicle;
-use crate::condition::{Copies, departed, has_siblings};
+use crate::condition::{Copies, departed, has_siblings, stores_superseded};
 
 /// After more records than this, reading all disks is quicker than finding what has changed.
 const MOST_FOLLOWED: usize = 3_000;
@@ -295,7 +295,7 @@ fn state(copies: &Copies<'_>, node: NodeId, is_awaited: bool, is_behind: bool) -
         let has_collected = !is_behind && copies.latest.is_deleted();
         return if is_awaited || has_collected { State::Awaited } else { State::Missing };
     };
-    let is_old = own.siblings().any(|(_, sibling)| latest.dot_of(sibling.request).is_none());
+    let is_old = stores_superseded(own, latest);
     // While no replica has all siblings, the conflict would otherwise have no mark.
     let mut replicas = copies.stored.iter().filter(|copy| copy.store == Store::Main);
     if is_old && is_awaited {

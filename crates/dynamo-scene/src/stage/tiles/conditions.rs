@@ -9,7 +9,7 @@ use dynamo_sim::view::NodeView;
 
 use super::content::{Note, Style};
 use super::tile::Tile;
-use crate::condition::{Copies, NodeFault};
+use crate::condition::{Copies, NodeFault, stores_superseded};
 use crate::layout::detail::Detail;
 use crate::shape::Item;
 use crate::stage::parts::room::{Room, beside};
@@ -21,7 +21,7 @@ use crate::stage::parts::text::{SMALLEST, centred, text_width};
 pub(super) fn missing_sibling(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Option<Note> {
     let (view, key) = (scene.view, scene.focus?);
     let own = state.replica(key).filter(|own| !own.includes(&scene.latest))?;
-    let is_current = own.siblings().all(|(_, it)| scene.latest.dot_of(it.request).is_some());
+    let is_current = !stores_superseded(own, &scene.latest);
     let copies = Copies::of(view, key);
     let lack = copies.lack(node).filter(|lack| !lack.is_on_its_way)?;
     // The mark would otherwise flicker while a request plays.
