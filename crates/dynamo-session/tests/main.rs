@@ -21,6 +21,7 @@ mod merge;
 mod modes;
 mod motion;
 mod narration;
+mod offers;
 mod outdated;
 mod own_values;
 mod pair;
