@@ -43,6 +43,27 @@ const IFRAMES = {
   },
 };
 
+// What tells the modes apart, in an embed that has no switch for them too.
+const MODE_MARKS = {
+  key: { ".stage .key-name": true, ".headline": false, ".trees": false },
+  keys: { ".headline": true, ".trees": false },
+  merkle: { ".trees": true },
+  gossip: { ".stage .key-name": false, ".trees": false },
+};
+
+// The lines `all-key` to `none-gossip` have one run with each value of `controls` and `mode`.
+for (const controls of ["all", "time", "none"]) {
+  for (const [mode, marks] of Object.entries(MODE_MARKS)) {
+    IFRAMES[`${controls}-${mode}`] = async (frame) => {
+      await frame.locator(".stage").first().waitFor();
+      assert.equal(await text(frame), sample("83d39627/runs/adopted-replay.txt"));
+      assert.equal((await moment(frame)).micros, 150_058);
+      const parts = { ...marks, ".timebar": controls !== "none", ".actions": controls === "all", ".modes": controls === "all" };
+      for (const [part, isShown] of Object.entries(parts)) await expect(frame.locator(part).first(), part).toBeAttached({ attached: isShown });
+    };
+  }
+}
+
 hostJourney("the iframe lines of Share show their run, time, view and controls", (visit) => eachSample("browser/iframes.txt", async (path) => {
   for (const [name, line] of namedLines(path)) {
     await checking(name, () => hosted(visit, { html: line.replace("https://HOST/", visit.url) }, async (_, frame) => {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { expect } from "../helpers/expect.mjs";
 import { hostJourney } from "../helpers/journey.mjs";
-import { button, tool } from "../helpers/page.mjs";
+import { button, text, tool } from "../helpers/page.mjs";
 import { CAPTIONED, hasFile, json, samples } from "../helpers/released.mjs";
 import { opened, openTab } from "../helpers/support.mjs";
 import { openLatest } from "../helpers/work.mjs";
@@ -31,6 +31,13 @@ const PROGRESS = {
     await expect(page.locator(".tour-chapters [aria-current]")).toHaveAttribute("data-link", "#chapter=conflicts");
     await tool(page, "Lessons");
     for (const index of [0, 1]) await expect(page.locator(".topic-link").filter({ hasText: `Chapter ${index + 1}` })).toContainText("done");
+  },
+  "83d39627": async ({ page, visit }) => {
+    await page.waitForURL(/#lesson=the-hint-that-comes-home&step=5/);
+    await page.getByText("You earned 1 of 1 point.").waitFor();
+    // A lesson that a teacher has clicked, and whose exercise the student has solved with its tip.
+    await visit(json("83d39627/browser/clicked-attempt.json").hash);
+    await page.getByText("You earned 0.75 of 1 point. Your score is 75%.").waitFor();
   },
 };
 
@@ -71,5 +78,18 @@ for (const { path, release } of samples("browser/attempt.json")) {
     await visit(json(path).hash);
     await button(page, "Put").click();
     await page.getByText("Goal reached.").waitFor();
+  });
+}
+
+for (const { path, release } of samples("browser/clicked-attempt.json")) {
+  // The student has opened the tip, and has read through a replica that is not stale.
+  withStorage(`an unfinished exercise of a lesson that was clicked in ${release} continues`, json(path).local, async ({ page, visit }) => {
+    await visit(json(path).hash);
+    await page.getByText("Which replica does not have B yet?").waitFor();
+    assert.match(await text(page), /c1\.3 get basket via n1/);
+    await page.getByLabel("Client", { exact: true }).selectOption("c1");
+    await page.getByLabel("Send to", { exact: true }).selectOption("n3");
+    await button(page, "Get").click();
+    await page.getByText("You earned 0.75 of 1 point.").waitFor();
   });
 }

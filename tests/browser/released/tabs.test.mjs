@@ -52,6 +52,10 @@ const TABS = {
   "73df82c/browser/reminders.json": (page) => hasReminders(page, json("73df82c/browser/reminders.json").unchecked.length),
   "73df82c/browser/withdrawn-reminders.json": (page) => hasReminders(page, 0),
   "73df82c/browser/comparison.json": (page) => expect(page.locator(".totals select")).toHaveValue(/R = 1.*W = 3/),
+  "83d39627/browser/adopted-replay.json": async (page) => {
+    await hasFile(page, sample("83d39627/saved/adopted-replay.txt"));
+    await expect(page.getByRole("switch", { name: "Sloppy quorum" })).not.toBeChecked();
+  },
 };
 
 async function hasReminders(page, count) {
