@@ -17,6 +17,7 @@ use crate::integration::driver::checks::picture::{SIZES, check_at, check_node_re
 use crate::integration::driver::shapes::{self, Picture, has};
 use crate::integration::driver::{Case, Dice, after, command, view, with_setup};
 
+mod arrows;
 mod conflicts;
 mod counting;
 mod geometry;

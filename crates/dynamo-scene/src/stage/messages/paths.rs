@@ -23,6 +23,9 @@ use crate::stage::ring::partition::barrier;
 const MOST_NAMED: usize = 4;
 /// A line this far from the centre of a cross passes beside its arms.
 const CROSS_CLEARANCE: f64 = 10.0;
+/// The distance that the head of a detour keeps from other lines, and the most that it gives up.
+const HEAD_CLEARANCE: f64 = 13.0;
+const MOST_SHORTENED: u8 = 30;
 
 /// The hops that get a line. An acknowledgement or a question would only double the line of the
 /// version that it belongs to.
@@ -52,6 +55,47 @@ fn is_repaired(trail: &Trail, reply: &Hop) -> bool {
     matches!(*reply.message, Message::ReadReply(_)) && trail.hops.iter().any(is_repair)
 }
 
+/// A hop on the way to the coordinator in a round trip: a put has entered at a node, which has forwarded it and
+/// then got it back from the coordinator. Three lines of one colour meet at that node.
+#[derive(Clone, Copy, PartialEq)]
+enum Leg {
+    Entry,
+    Forward,
+}
+
+impl Leg {
+    fn of(trail: &Trail, hop: &Hop) -> Option<Leg> {
+        let is_put = |hop: &Hop| matches!(*hop.message, Message::Put(_) | Message::PutAgain(_));
+        let delivered = || trail.hops.iter().filter(|hop| hop.loss.is_none());
+        let link = |hop: &Hop| (hop.name.from, hop.name.to);
+        let is_back = |hop: &Hop, forward: &Hop| {
+            hop.message.as_write().is_some() && link(hop) == (forward.name.to, forward.name.from)
+        };
+        let forward = delivered()
+            .find(|forward| is_put(forward) && delivered().any(|hop| is_back(hop, forward)))?;
+        if hop.id == forward.id {
+            return Some(Leg::Forward);
+        }
+        (is_put(hop) && hop.name.to == forward.name.from).then_some(Leg::Entry)
+    }
+
+    fn name(self) -> &'static str {
+        match self {
+            Leg::Entry => "request",
+            Leg::Forward => "forwarded",
+        }
+    }
+}
+
+/// The part of a detour's way at which its head is clear of the other lines, which it would
+/// otherwise merge with.
+fn clear_end(scene: &Scene<'_>, hops: &[&Hop], own: &Hop, way: &Way) -> f64 {
+    let others: Vec<&Hop> = hops.iter().copied().filter(|hop| hop.id != own.id).collect();
+    let mut ends = (0..=MOST_SHORTENED).step_by(6).map(|gap| way.before(1.0, gap.into()));
+    ends.find(|end| !is_passed(scene, &others, way.at(*end), HEAD_CLEARANCE))
+        .unwrap_or(way.before(1.0, MOST_SHORTENED.into()))
+}
+
 /// The part of its way at which a message was lost.
 pub(in crate::stage) fn lost_at(
     scene: &Scene<'_>,
@@ -66,11 +110,11 @@ pub(in crate::stage) fn lost_at(
     }
 }
 
-/// Whether the line of a delivered message would run through a cross at this point.
-fn is_passed(scene: &Scene<'_>, hops: &[&Hop], at: Point) -> bool {
+/// Whether the line of a delivered message comes this near to a point.
+fn is_passed(scene: &Scene<'_>, hops: &[&Hop], at: Point, clearance: f64) -> bool {
     let delivered = hops.iter().filter(|hop| hop.loss.is_none());
     let mut ways = delivered.filter_map(|hop| scene.plan.way(hop.name.from, hop.name.to));
-    ways.any(|way| way.points(100).any(|point| point.distance(at) < CROSS_CLEARANCE))
+    ways.any(|way| way.points(100).any(|point| point.distance(at) < clearance))
 }
 
 /// Draws the lines.
@@ -92,7 +136,7 @@ pub(in crate::stage) fn paint(scene: &Scene<'_>, trail: &Trail, items: &mut Vec<
         if let Some((why, end)) = hop.loss.zip(end) {
             items.push(Item::new(id, "way lost", Shape::Path { d: way.line(end) }));
             // The cross would seem to stop the other message, and the partition explains this one.
-            if why == Loss::Cut && is_passed(scene, &hops, way.at(end)) {
+            if why == Loss::Cut && is_passed(scene, &hops, way.at(end), CROSS_CLEARANCE) {
                 continue;
             }
             let title = say::ladder::lost(title, phrases::loss(why));
@@ -107,26 +151,28 @@ pub(in crate::stage) fn paint(scene: &Scene<'_>, trail: &Trail, items: &mut Vec<
         // A reply that came after the quorum did not affect the result.
         let has_counted = trail.responses.iter().any(|(node, _)| from == (*node).into());
         let has_mattered = has_counted || is_repaired(trail, hop);
-        let late = if matches!(*hop.message, Message::ReadReply(_)) && !has_mattered {
-            " late"
-        } else {
-            ""
+        let leg = Leg::of(trail, hop);
+        let look = match leg {
+            Some(_) => " detour",
+            _ if matches!(*hop.message, Message::ReadReply(_)) && !has_mattered => " late",
+            _ => "",
         };
+        let tip = if leg == Some(Leg::Entry) { clear_end(scene, &hops, hop, &way) } else { 1.0 };
         // The line ends inside its head, which would otherwise be blunt.
         let size = if scene.plan.detail.has_values() { 12.0 } else { 9.0 };
-        let line = way.line(way.before(1.0, 0.8 * size));
-        let (class, d) = (format!("way done {hue}{late}{}", scene.mark(&pick)), line.clone());
+        let line = way.line(way.before(tip, 0.8 * size));
+        let (class, d) = (format!("way done {hue}{look}{}", scene.mark(&pick)), line.clone());
         items.push(Item::new(id.clone(), class, Shape::Path { d }));
         if let [first, _, ..] = &carried[..] {
-            let (class, d) = (format!("way done second {}{late}", first.hue), line);
+            let (class, d) = (format!("way done second {}{look}", first.hue), line);
             items.push(Item::new(format!("{id}.second"), class, Shape::Path { d }));
         }
-        let d = way.arrow(1.0, size) + "Z";
-        items.push(Item::new(id + ".head", format!("way head {hue}{late}"), Shape::Path { d }));
+        let d = way.arrow(tip, size) + "Z";
+        items.push(Item::new(id + ".head", format!("way head {hue}{look}"), Shape::Path { d }));
     }
 }
 
-/// Names the lines that are repairs, if they are few.
+/// Names the lines that are repairs or a round trip, if they are few.
 pub(in crate::stage) fn paint_names(
     scene: &Scene<'_>,
     trail: &Trail,
@@ -140,6 +186,7 @@ pub(in crate::stage) fn paint_names(
         let refusal =
             matches!(*hop.message, Message::NotMine(_)).then_some("refused: not a replica");
         let text = refusal.or(scene.mechanism(&hop.name, &hop.message)).or(reply);
+        let text = text.or_else(|| Leg::of(trail, hop).map(Leg::name));
         text.filter(|_| hop.loss.is_none())
     };
     let hops = drawn(scene, trail).into_iter();
