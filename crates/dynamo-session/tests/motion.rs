@@ -1,5 +1,6 @@
 //! A viewer can watch a timeout, a hint, a handoff and a conflict happen.
 
+mod authored;
 mod captions;
 mod gossip;
 mod modes;

@@ -1,5 +1,6 @@
 //! The player: the current simulation time, and how it advances.
 
+mod authored;
 mod captions;
 mod gaps;
 mod lag;

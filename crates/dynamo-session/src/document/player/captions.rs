@@ -1,10 +1,12 @@
 //! The caption during playback. The schedule chooses it. Without one, time does not wait: a caption
-//! stays until it has been read, and those that came meanwhile are skipped.
+//! stays until it has been read, and those that came meanwhile are skipped. Only at automatic speed
+//! does it wait for an author's.
 
-use dynamo_sim::{EventId, Moment};
+use dynamo_sim::{EventId, Moment, Time};
 
-use super::Player;
+use super::authored::{Authored, time_to_read};
 use super::schedule::reading_time;
+use super::{Player, Speed};
 use crate::trace::shared::SharedRun;
 
 /// The caption that is being read.
@@ -15,6 +17,8 @@ pub(super) struct Reading {
     left: f64,
     /// The fixed caption with which a schedule has just ended.
     pub last_text: Option<String>,
+    /// Without a schedule: the author's caption that is being read, then those that wait for it.
+    authored: Vec<Authored>,
 }
 
 impl Reading {
@@ -27,10 +31,38 @@ impl Reading {
         *self = Reading { record, ..Reading::default() };
     }
 
+    /// The moment up to which an author's captions have been shown. Playback starts behind the
+    /// commands of the first instant, whose captions a poster has hidden.
+    pub fn shown_until(&self, now: Moment) -> Option<Moment> {
+        let is_beginning =
+            now.time == Time::ZERO && self.record.is_none() && self.authored.is_empty();
+        (!is_beginning).then_some(now)
+    }
+
+    /// Whether time stands still for an author's caption, before the next one or before a schedule.
+    pub fn holds_time(&self, is_loaded: bool) -> bool {
+        self.authored.len() > usize::from(is_loaded)
+    }
+
     /// The caption that needs no more time. One that was shown during a pause has been read.
     pub fn read(&self, run: &SharedRun, now: Moment) -> Option<EventId> {
         let paused = || run.index().steps.paused(now).or_else(|| run.playing_caption(now));
         self.record.or_else(paused).filter(|_| self.left <= 0.0)
+    }
+
+    /// Queues an author's captions, and turns to the next once one has been read. Returns whether
+    /// one is being read.
+    fn follow_author(&mut self, due: Vec<Authored>) -> bool {
+        let is_unread = !self.authored.is_empty() && self.left > 0.0;
+        if !is_unread && !self.authored.is_empty() {
+            self.authored.remove(0);
+        }
+        self.authored.extend(due);
+        if !is_unread && let Some(next) = self.authored.first() {
+            self.record = Some(next.record);
+            self.left = time_to_read(&next.text);
+        }
+        !self.authored.is_empty()
     }
 }
 
@@ -42,8 +74,12 @@ impl Player {
 
     /// The caption that is being read, unless it is that of a record or of the state on screen.
     pub fn fixed_caption(&self) -> Option<&str> {
-        self.lagging_caption()
-            .or_else(|| self.progress.as_ref().filter(|_| self.is_playing())?.fixed_caption())
+        let playing = || match &self.progress {
+            _ if !self.is_playing() => None,
+            Some(progress) => progress.fixed_caption(),
+            None => self.reading.authored.first().map(|caption| caption.text.as_str()),
+        };
+        self.lagging_caption().or_else(playing)
     }
 
     /// Shows the newest caption at once.
@@ -53,9 +89,20 @@ impl Player {
     }
 
     /// After a frame without a schedule, which began at a moment and took some real time.
-    pub(super) fn read_on(&mut self, run: &SharedRun, before: Moment, millis: f64) {
+    pub(super) fn read_on(&mut self, run: &SharedRun, before: Moment, millis: f64, speed: Speed) {
+        let after = self.reading.shown_until(before);
         self.reading.record = self.reading.record.or_else(|| run.playing_caption(before));
         self.reading.left -= millis;
+        // At a speed of the user's choice, waiting captions would describe a distant past.
+        let due = match speed {
+            Speed::Automatic => {
+                Authored::due(run, after, self.playhead(), self.stop().map(|stop| stop.end))
+            }
+            Speed::Fixed(..) => Vec::new(),
+        };
+        if self.reading.follow_author(due) {
+            return;
+        }
         let newest = run.playing_caption(self.playhead());
         if self.reading.left <= 0.0 && newest != self.reading.record {
             self.begin_reading(run, newest);
@@ -72,6 +119,6 @@ impl Player {
     fn begin_reading(&mut self, run: &SharedRun, record: Option<EventId>) {
         let view = run.get().view_at(self.playhead());
         let left = run.caption(&view, record).map_or(0.0, |caption| reading_time(&caption.text));
-        self.reading = Reading { record, left, last_text: None };
+        self.reading = Reading { record, left, ..Reading::default() };
     }
 }

@@ -83,7 +83,11 @@ impl Player {
         let run = document.run_of(watched.side);
         self.drop_outdated_schedule(run, watched);
         let is_due = self.is_playing() && !self.is_lagging() && habits.speed == Speed::Automatic;
-        if is_due && self.progress.is_none() && !watched.shows_every_step() {
+        if is_due
+            && self.progress.is_none()
+            && !self.waits_for_reader(&document.run)
+            && !watched.shows_every_step()
+        {
             self.progress = self.plan(&runs(document, run), habits, watched);
         }
     }
@@ -101,6 +105,10 @@ impl Player {
         let soon = now.time + Duration::millis(500);
         let run = document.run_of(watched.side).clone().known_to(soon);
         run.work_ahead(soon);
+        if self.waits_for_reader(&run) {
+            self.read_on(&run, now, millis, habits.speed);
+            return run;
+        }
         let runs = runs(document, &run);
         if habits.speed == Speed::Automatic
             && let Some(moment) = self.follow_schedule(&runs, habits, watched, Some(millis))
@@ -109,8 +117,14 @@ impl Player {
             return run;
         }
         let run = self.play_at_rate(document, &runs, habits.speed, millis);
-        self.read_on(&run, now, millis);
+        self.read_on(&run, now, millis, habits.speed);
         run
+    }
+
+    /// Whether this frame only gives time to read an author's caption that began under a workload.
+    fn waits_for_reader(&self, run: &SharedRun) -> bool {
+        let is_loaded = || self.is_live(run) || run.index().loads.at(self.playhead()).is_some();
+        self.reading.holds_time(is_loaded())
     }
 
     /// At automatic speed a frame shows one event, unless many fall into it.
@@ -178,12 +192,16 @@ impl Player {
     ) -> SharedRun {
         let now = self.playhead();
         let run = document.run_of(watched.side).clone().known_to(now.time + Duration::millis(500));
+        if self.waits_for_reader(&run) {
+            self.read_on(&run, now, STILL_FRAME.into(), habits.speed);
+            return run;
+        }
         if let Some(moment) = self.follow_schedule(&runs(document, &run), habits, watched, None) {
             self.advance(moment, moment.time >= run.limit());
             return run;
         }
         let run = self.unscheduled_still(document, run, habits.speed);
-        self.read_on(&run, now, STILL_FRAME.into());
+        self.read_on(&run, now, STILL_FRAME.into(), habits.speed);
         run
     }
 

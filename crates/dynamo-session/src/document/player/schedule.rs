@@ -18,6 +18,7 @@ use dynamo_scene::steps::{Kind, Plot};
 use dynamo_sim::{EventId, Moment, TraceEvent};
 
 use super::Watched;
+use super::authored::Authored;
 use crate::trace::shared::SharedRun;
 use beats::Rank;
 pub(super) use beats::{Beat, GLANCE, reading_time};
@@ -64,6 +65,8 @@ pub(super) struct Showing<'a> {
     pub watched: &'a Watched,
     pub start: Moment,
     pub end: Moment,
+    /// The captions of an author that are due in between.
+    pub authored: &'a [Authored],
     /// Whether playback rests at the end, where the last caption can be read at leisure.
     pub rests: bool,
     /// The caption that has been read at the start.

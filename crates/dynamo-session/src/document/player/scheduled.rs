@@ -6,6 +6,7 @@ use std::rc::Rc;
 use dynamo_core::Duration;
 use dynamo_sim::{EventId, Moment};
 
+use super::authored::Authored;
 use super::schedule::{Click, Schedule, Showing};
 use super::speed::{Rate, STILL_FRAME};
 use super::{Habits, Player, Watched};
@@ -115,6 +116,7 @@ impl Player {
             watched,
             start,
             end,
+            authored: &Authored::due(run, self.reading.shown_until(start), end, stop),
             rests: Some(end) == stop && !self.has_stages(),
             read: self.reading.read(run, start),
             last_text: self.reading.last_text.as_deref(),

@@ -11,6 +11,7 @@ use super::entries::{self, Entry, Subject, ends_step};
 use super::features::{Feature, Motion};
 use super::motions::{Motions, Span};
 use super::{Showing, Topic};
+use crate::document::player::authored::time_to_read;
 use crate::selection::Mode;
 
 /// The time to read a word, and to recognize a known caption; in milliseconds.
@@ -66,6 +67,8 @@ pub(super) fn of(showing: &Showing<'_>, motions: &Motions) -> Vec<Beat> {
     let mut beats: Vec<Beat> = Vec::new();
     // Until then, the featured message of the last caption is in flight.
     let mut busy = None;
+    let is_authored =
+        |beat: &Beat| showing.authored.iter().any(|caption| caption.text == beat.text);
     for (index, entry) in entries.iter().enumerate() {
         let end = entries.get(index + 1).map_or(showing.end, |next| next.moment);
         cursor.seek(&run.get(), entry.moment);
@@ -95,7 +98,12 @@ pub(super) fn of(showing: &Showing<'_>, motions: &Motions) -> Vec<Beat> {
             && passage.is_some_and(|passage| matches!(passage.plot, Plot::Fallback { .. }));
         let follows_takeover = showing.is_request
             && beats.iter().any(|earlier| earlier.topics.first() == Some(&Topic::Takeover));
+        // Overlapping steps take turns, but their author's captions must not.
+        let is_said = !matches!(entry.subject, Subject::Authored(_))
+            && is_authored(&beat)
+            && beats.iter().any(|earlier| earlier.text == beat.text);
         match beats.last_mut() {
+            Some(last) if is_said && is_authored(last) => last.absorb(beat),
             Some(last) if is_known_fallback && follows_takeover => last.absorb(beat),
             // Nothing is drawn before the first highlight, so a caption there would only flash.
             Some(last) if last.is_silent() && matches!(entry.subject, Subject::Highlight(_)) => {
@@ -184,7 +192,8 @@ impl Beat {
         let text = caption.map(|caption| caption.text).unwrap_or_default();
         let reading = match topic {
             _ if record == showing.read => 0.0,
-            Some(topic) if !is_narrated && showing.seen.contains(&topic) => GLANCE,
+            _ if is_narrated => time_to_read(&text),
+            Some(topic) if showing.seen.contains(&topic) => GLANCE,
             _ => reading_time(&text),
         };
         let begun =
@@ -207,6 +216,10 @@ impl Beat {
             spans,
         };
         match subject {
+            Subject::Authored(text) => {
+                let reading = time_to_read(text);
+                Beat { reading, text: text.into(), is_fixed: true, rank: Rank::Required, ..cue }
+            }
             _ if is_narrated => Beat { is_fixed: showing.watched.mode != Mode::Key, ..cue },
             Subject::Cue if showing.watched.mode == Mode::Key => cue,
             // The caption on screen stays until something is drawn.

@@ -28,6 +28,8 @@ pub enum Subject<'a> {
     /// The state in which a step of a script has left All keys or Gossip.
     Result,
     Highlight(&'a Highlight),
+    /// A step, in its author's words.
+    Authored(&'a str),
 }
 
 impl Entry<'_> {
@@ -37,7 +39,20 @@ impl Entry<'_> {
 }
 
 /// All entries in order. The first is at the start.
-pub fn of<'a>(showing: &Showing<'_>, highlights: &'a [Highlight]) -> Vec<Entry<'a>> {
+pub fn of<'a>(showing: &Showing<'a>, highlights: &'a [Highlight]) -> Vec<Entry<'a>> {
+    let mut entries = automatic(showing, highlights);
+    // The last comes first, so that those of one moment end up in their order, before its cues.
+    for caption in showing.authored.iter().rev() {
+        let moment = caption.moment.max(showing.start);
+        let subject = Subject::Authored(&caption.text);
+        let index = entries.partition_point(|entry| entry.moment < moment);
+        entries.insert(index, Entry { moment, record: Some(caption.record), subject });
+    }
+    entries
+}
+
+/// The entries that the run itself gives.
+fn automatic<'a>(showing: &Showing<'_>, highlights: &'a [Highlight]) -> Vec<Entry<'a>> {
     let (run, mut entries) = (&showing.runs[0], cues(showing));
     if showing.watched.shows_every_step() {
         return entries;
