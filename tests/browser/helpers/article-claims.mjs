@@ -23,11 +23,11 @@ export const CLAIMS = {
   ring: [
     {
       "Each node has 1 token on the ring.": [/ tokens=1 /, /^(?!.*positions=even)/s],
-      "Keys lie around a ring that five nodes divide among them.": [/(^n\d: up; \d+ keys\n){5}/m],
+      "Keys lie around a ring that five nodes divide among them.": [/(^n\d: up; \d+ keys of a small sample; owns \d+% of the ring\n){5}/m],
     },
     { "With one token each, the new node takes keys from n4, and nothing else moves.": [/n6 got \d+ keys from n4\. Nothing else moved/] },
     // With 128 tokens.
-    { "Choose 128, and the keys spread more evenly.": [/ tokens=128 /, /(^n\d: up; (1[5-9]|2\d|3[0-2]) keys\n){5}/m] },
+    { "Choose 128, and the keys spread more evenly.": [/ tokens=128 /, /(^n\d: up; (1[5-9]|2\d|3[0-2]) keys of a small sample; owns (1[7-9]|2[0-3])% of the ring\n){5}/m] },
     { "A newcomer then takes a little from everyone.": [/n6 got \d+ keys from 5 nodes/] },
   ],
   quorum: [

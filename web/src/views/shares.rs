@@ -1,9 +1,9 @@
 //! Compares the nodes' shares of the ring with those of other rings (4.2).
 
-use dynamo_core::{Member, Ring, Shared, Strategy};
+use dynamo_core::{Member, Ring, Shared};
 use dynamo_scene::node_class;
 use dynamo_scene::overview::share;
-use dynamo_scene::overview::shares::{MANY_TOKENS, heaviest, spread, with_one_hashed_token};
+use dynamo_scene::overview::shares::{alternatives, heaviest, name, spread};
 use dynamo_session::session::{Action, Input};
 use dynamo_words::number;
 
@@ -64,26 +64,6 @@ pub fn Shares(SharesProps { ring, earlier, can_rehash }: &SharesProps) -> Html {
             <p><b>{ "Shares of the ring" }</b></p>
             <ul class="plain">{ for rows.iter().map(row) }</ul>
         </div>
-    }
-}
-
-/// The same members with one hashed token, and with virtual nodes.
-fn alternatives(ring: &Ring) -> Vec<Ring> {
-    let with_tokens = |tokens| ring.with_strategy(Strategy::RandomRanges { tokens }).ok();
-    [with_one_hashed_token(ring), with_tokens(8), with_tokens(MANY_TOKENS)]
-        .into_iter()
-        .flatten()
-        .collect()
-}
-
-fn name(ring: &Ring) -> String {
-    match ring.strategy() {
-        Strategy::RandomRanges { tokens: 1 } if ring.layout().even => "1, spaced by hand".into(),
-        Strategy::RandomRanges { .. } if !ring.layout().tokens.is_empty() => "Listed tokens".into(),
-        Strategy::RandomRanges { tokens: 1 } => "1 hashed token".into(),
-        Strategy::RandomRanges { tokens } => format!("{tokens} tokens"),
-        Strategy::RandomOwners { .. } => "Strategy 2".into(),
-        Strategy::EqualShares { .. } => "Strategy 3".into(),
     }
 }
 

@@ -2,6 +2,7 @@
 
 use alloc::format;
 use alloc::string::String;
+use alloc::vec::Vec;
 
 use dynamo_core::{Change, Member, Ring, Strategy};
 use dynamo_sim::{Setup, View};
@@ -18,6 +19,42 @@ pub fn spread(ring: &Ring) -> String {
         [least, most] if least == most => format!("{most}%"),
         [least, most] => format!("{least}–{most}%"),
     }
+}
+
+/// The most tokens that the setup lists for one node.
+fn most_listed(ring: &Ring) -> usize {
+    let of_each_node = ring.layout().tokens.chunk_by(|one, next| one.0 == next.0);
+    of_each_node.map(<[_]>::len).max().unwrap_or(0)
+}
+
+/// Whether hashing has placed tokens. Chance then decides the shares, so they are the point of the
+/// ring, and the stored keys are only a small sample of them.
+pub fn has_hashed_tokens(ring: &Ring) -> bool {
+    let Strategy::RandomRanges { tokens } = ring.strategy() else { return false };
+    usize::from(tokens) > most_listed(ring).max(ring.layout().even.into())
+}
+
+/// What sets a ring apart from others with the same members, such as "8 tokens".
+pub fn name(ring: &Ring) -> String {
+    match ring.strategy() {
+        Strategy::RandomRanges { tokens: 1 } if ring.layout().even => "1, spaced by hand".into(),
+        Strategy::RandomRanges { tokens } if usize::from(tokens) == most_listed(ring) => {
+            "Listed tokens".into()
+        }
+        Strategy::RandomRanges { tokens: 1 } if has_hashed_tokens(ring) => "1 hashed token".into(),
+        Strategy::RandomRanges { tokens } => counted(tokens.into(), "token"),
+        Strategy::RandomOwners { .. } => "Strategy 2".into(),
+        Strategy::EqualShares { .. } => "Strategy 3".into(),
+    }
+}
+
+/// The same members with one hashed token, and with virtual nodes.
+pub fn alternatives(ring: &Ring) -> Vec<Ring> {
+    let with_tokens = |tokens| ring.with_strategy(Strategy::RandomRanges { tokens }).ok();
+    [with_one_hashed_token(ring), with_tokens(8), with_tokens(MANY_TOKENS)]
+        .into_iter()
+        .flatten()
+        .collect()
 }
 
 /// Names the scale if it only follows from the listed tokens, because their shares depend on it.
@@ -121,6 +158,15 @@ fn tokens_caption(old: &Ring, new: &Ring) -> String {
                 "These tokens are spaced by hand. Hashed ones, as in Dynamo, would own {}.",
                 spread(hashed)
             )
+        }
+        // The reader has just seen other virtual nodes, whose shares may have been more even.
+        (Strategy::RandomRanges { tokens }, _)
+            if let Strategy::RandomRanges { tokens: earlier @ 2.. } = old.strategy() =>
+        {
+            let is_unlucky = tokens > earlier && width(new) > width(old);
+            let note = if is_unlucky { " By chance, that is less even." } else { "" };
+            let each = counted(tokens.into(), "token");
+            format!("With {each} each, nodes own {now}; with {earlier}, {}.{note}", spread(old))
         }
         (Strategy::RandomRanges { tokens: 2.. }, Some(hashed)) => {
             let verdict = match width(new) < width(hashed) {

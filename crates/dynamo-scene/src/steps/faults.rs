@@ -16,6 +16,7 @@ use super::narrator::{Narrator, named, nodes};
 use super::subject::{Kind, Subject, Tampering};
 use super::timeline::{At, Step, Timeline};
 use crate::condition::NodeFault;
+use crate::overview::shares::{has_hashed_tokens, spread};
 use crate::overview::{Belief, Damage, Placement, Reason};
 use crate::phrases::overview::counted;
 use crate::phrases::{key_words, listed, loss, refused_named};
@@ -284,13 +285,17 @@ pub(super) fn damage(view: &View, placement: &Placement) -> Option<String> {
     parts.extend((conflicts > 0).then(|| counted(conflicts, "key") + " with siblings"));
     let loads = view.ring.members().iter().map(|it| inventory.load(it.node).keys);
     let (least, most) = (loads.clone().min()?, loads.max()?);
+    let shares = has_hashed_tokens(&view.ring)
+        .then(|| format!("Nodes own {} of the ring.", spread(&view.ring)));
     Some(match inventory.spokes.len() {
+        0 if let Some(shares) = &shares => format!("{fault}No key is stored yet. {shares}"),
         0 => fault + "No key is stored yet.",
         _ if !parts.is_empty() => format!("{fault}{}.", listed(&parts)),
         _ if !fault.is_empty() => fault + "Every key still has a current copy in reach.",
         _ if inventory.spokes.iter().any(|spoke| spoke.is_partly_erased) => {
             "Replicas differ only where some have collected a tombstone.".into()
         }
+        _ if let Some(shares) = &shares => format!("Every replica is current. {shares}"),
         _ if least == most => {
             format!("Every replica is current. Each node stores {}.", number::keys(most))
         }

@@ -1,7 +1,9 @@
 //! All keys: tokens and weights.
 
 use dynamo_core::{NodeId, Strategy};
-use dynamo_scene::overview::shares::{poor_gain, spread, with_one_hashed_token};
+use dynamo_scene::overview::shares::{
+    alternatives, name, poor_gain, spread, with_one_hashed_token,
+};
 use dynamo_scene::overview::{share, share_range};
 
 use super::*;
@@ -17,10 +19,11 @@ pub fn first_clicks(session: &Session) -> Session {
     }
     let [least, most] = share_range(&cluster.ring);
     assert_eq!(on_stage(&after, "moved")[0], format!("{least}–{most}%"));
-    assert!(
-        text.starts_with(&format!("Virtual nodes even out the shares: {least}–{most}%")),
-        "{text}"
-    );
+    let start = match view(&before).ring.strategy() {
+        Strategy::RandomRanges { tokens: 1 } => "Virtual nodes even out the shares:",
+        _ => "With 128 tokens each, nodes own",
+    };
+    assert!(text.starts_with(&format!("{start} {least}–{most}%")), "{text}");
     let promised =
         view(&before).ring.with_strategy(Strategy::RandomRanges { tokens: 128 }).unwrap();
     for node in cluster.nodes.keys() {
@@ -78,4 +81,42 @@ fn one_hashed_token_can_be_tried_after_many() {
     assert_eq!((share_range(&view(&tried).ring), view(&tried).minted.len()), ([3, 30], 48));
     assert_eq!(tried.selection.topic(), Topic::AllKeys);
     assert_eq!(script(&tried.reduce(Action::Undo)), script(&many));
+}
+
+#[test]
+fn hashed_tokens_have_shares_before_and_after_and_no_count_contradicts_them() {
+    let has_shares = |session: &Session| {
+        let ring = view(session).ring;
+        ring.members().iter().all(|member| {
+            let tile = on_stage(session, &format!("node.{}", member.node));
+            tile.contains(&format!("{}%", share(&ring, member.node)))
+        })
+    };
+    let even = press(&played(&[], Topic::AllKeys), Input::AddKeys(48));
+    assert!(!has_shares(&even) && caption(&even).contains("Nodes store from"));
+    let hashed = press(&even, Input::Tokens(1));
+    assert_eq!(caption(&hashed), "Every replica is current. Nodes own 3–30% of the ring.");
+    let many = press(&hashed, Input::Tokens(128));
+    assert!(caption(&many).contains("17–23%, against 3–30%"), "{}", caption(&many));
+    let more_keys = press(&many, Input::AddKeys(48));
+    assert_eq!(caption(&more_keys), "Every replica is current. Nodes own 17–23% of the ring.");
+    let joined = press(&hashed, Preset::AddNode);
+    assert!([&hashed, &many, &more_keys, &joined].into_iter().all(has_shares));
+
+    // More tokens are not flattered.
+    let unlucky = press(&press(&hashed, Input::Tokens(8)), Input::Tokens(32));
+    assert_eq!(
+        caption(&unlucky),
+        "With 32 tokens each, nodes own 12–24%; with 8, 17–25%. By chance, that is less even."
+    );
+}
+
+#[test]
+fn only_the_ring_of_the_listed_tokens_has_their_name() {
+    for positions in ["A: 10, B: 45, C: 72", "A: 10 60, B: 45, C: 72"] {
+        let ring = view(&opened(&format!("setup nodes=3 n=2 positions=\"{positions}\"\n"))).ring;
+        assert_eq!(name(&ring), "Listed tokens");
+        let others: Vec<String> = alternatives(&ring).iter().map(name).collect();
+        assert_eq!(others, ["1 hashed token", "8 tokens", "128 tokens"]);
+    }
 }

@@ -6,7 +6,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use dynamo_core::collections::Map;
-use dynamo_core::{Change, Endpoint, Message, NodeId, Store, Subject};
+use dynamo_core::{Change, Endpoint, Message, NodeId, Ring, Store, Subject};
 use dynamo_sim::view::NodeView;
 use dynamo_words::{self as say, number};
 
@@ -17,7 +17,7 @@ use super::outage;
 use super::spokes::Spokes;
 use crate::layout::area::Area;
 use crate::node_class;
-use crate::overview::shares::{Shares, spread};
+use crate::overview::shares::{Shares, has_hashed_tokens, spread};
 use crate::overview::{Damage, Placement, Rebalance, Risk, State, share};
 use crate::phrases::members;
 use crate::phrases::overview::{counted, unit};
@@ -37,8 +37,9 @@ const MOST_WRITES: usize = 300;
 /// The height of a line of the legend.
 const LINE: f64 = 16.0;
 
-/// The tile of a node: how many keys it stores, and how many it has gained or lost. After a change
-/// of tokens or weights it has its share of the ring instead, of which the keys are only a sample.
+/// The tile of a node: how many keys it stores, and how many it has gained or lost. With hashed
+/// tokens, and after a change of tokens or weights, it has its share of the ring instead, of which
+/// the keys are only a sample.
 pub(in crate::stage) fn content(
     scene: &Scene<'_>,
     placement: &Placement,
@@ -48,11 +49,18 @@ pub(in crate::stage) fn content(
     let mut tile = nodes::card(scene, node, state);
     let load = placement.inventory.load(node);
     let change = placement.shown_rebalance();
-    let owned = shown_share(placement, node);
-    let gain = if owned.is_some() { 0 } else { change.map_or(0, |change| change.gain(node)) };
+    let owned = shown_share(scene, placement, node);
+    let is_about_shares = owned.is_some() && change.and_then(Shares::after).is_some();
+    let gain = if is_about_shares { 0 } else { change.map_or(0, |change| change.gain(node)) };
     let weight = scene.view.ring.member(node).map_or(1, |it| it.weight);
     let role = |text| Note::new("role", Style::Role, text);
-    tile.roles.extend((gain != 0).then(|| role(format!("{gain:+}").replace('-', "−"))));
+    if gain != 0 {
+        let signed = format!("{gain:+}").replace('-', "−");
+        // Above a share, a bare number would read as a percentage.
+        let noun = if gain.abs() == 1 { "key" } else { "keys" };
+        let full = if owned.is_some() { format!("{signed} {noun}") } else { signed.clone() };
+        tile.roles.push(role(full).or(signed));
+    }
     tile.roles.extend((weight > 1).then(|| role(format!("×{weight}"))));
     let standing = members::standing(scene.view, node);
     let keys = number::keys(load.keys);
@@ -64,14 +72,14 @@ pub(in crate::stage) fn content(
         tile.notes.push(Note::new("reach", Style::Remark, "out of reach").or("cut off"));
     }
     tile.notes.push(match standing.filter(|_| load.keys == 0) {
-        _ if let Some(owned) = &owned => Note::new("share", Style::Load, owned.clone()),
-        Some(standing) => Note::new("standing", Style::Remark, standing).or("–"),
-        None if load.hints > 0 => {
-            Note::new("hints", Style::Load, format!("{} + {hints}", load.keys))
-                .or(hints.clone())
-                .or(format!("■ {}", load.hints))
+        Some(standing) if !is_about_shares => {
+            Note::new("standing", Style::Remark, standing).or("–")
         }
-        None => Note::new("keys", Style::Load, keys.clone()).or(load.keys.to_string()),
+        _ if load.hints > 0 => Note::new("hints", Style::Load, format!("{} + {hints}", load.keys))
+            .or(hints.clone())
+            .or(format!("■ {}", load.hints)),
+        _ if let Some(owned) = &owned => Note::new("share", Style::Load, owned.clone()),
+        _ => Note::new("keys", Style::Load, keys.clone()).or(load.keys.to_string()),
     });
     if outage.is_none() && state.is_up() && standing != Some(say::members::HAS_LEFT) {
         tile.tint = Some(node_class(node));
@@ -82,7 +90,8 @@ pub(in crate::stage) fn content(
     }
     let mut parts = Vec::new();
     parts.extend(outage.filter(|_| is_apart).map(|it| format!("out of reach for {}", it.client)));
-    parts.extend((standing.is_none() || load.keys > 0).then_some(keys));
+    let sample = if owned.is_some() && load.keys > 0 { " of a small sample" } else { "" };
+    parts.extend((standing.is_none() || load.keys > 0).then(|| keys + sample));
     parts.extend(owned.map(|owned| format!("owns {owned} of the ring")));
     parts.extend((load.behind > 0).then(|| format!("behind on {}", number::keys(load.behind))));
     parts.extend((load.hints > 0).then_some(hints));
@@ -90,12 +99,21 @@ pub(in crate::stage) fn content(
     tile
 }
 
-/// A node's share of the ring, if the last change was about that.
-fn shown_share(placement: &Placement, node: NodeId) -> Option<String> {
-    let change = placement.shown_rebalance().filter(|change| Shares::after(change).is_some())?;
-    let [_, ring] = &change.rings;
-    (placement.outage.is_none() && ring.member(node).is_some())
-        .then(|| format!("{}%", share(ring, node)))
+/// The ring whose shares the tiles have: one with hashed tokens, or the result of a change that was
+/// about shares. During a fault, the keys at risk matter more.
+fn ring_of_shares<'a>(scene: &Scene<'a>, placement: &'a Placement) -> Option<&'a Ring> {
+    match placement.shown_rebalance() {
+        _ if placement.outage.is_some() => None,
+        Some(change) if Shares::after(change).is_some() => Some(&change.rings[1]),
+        _ if has_hashed_tokens(&scene.view.ring) => Some(&scene.view.ring),
+        _ => None,
+    }
+}
+
+/// A member's share of that ring.
+fn shown_share(scene: &Scene<'_>, placement: &Placement, node: NodeId) -> Option<String> {
+    let ring = ring_of_shares(scene, placement)?;
+    ring.member(node).map(|_| format!("{}%", share(ring, node)))
 }
 
 /// An arrow from each node to each that it has given keys, unless they would be a tangle.
@@ -155,8 +173,11 @@ pub(in crate::stage) fn paint_hints(
     let plan = scene.plan;
     for (node, spot) in plan.nodes.iter().filter(|_| !plan.detail.has_body()) {
         let hints = placement.inventory.load(*node).hints;
-        let text =
-            if hints > 0 { Some(counted(hints, "hint")) } else { shown_share(placement, *node) };
+        let text = if hints > 0 {
+            Some(counted(hints, "hint"))
+        } else {
+            shown_share(scene, placement, *node)
+        };
         let (tile, Some(text)) = (Area::new(spot.at, plan.detail.size()), text) else { continue };
         let places = beside(tile, (text_width(&text, SMALLEST * 0.9), 12.0), 2.5);
         if scene.view.nodes[node].is_up()
@@ -285,6 +306,7 @@ pub(in crate::stage) fn paint_notes(
         true => [plain("arc", "arc: keys"), plain("lane", "lane: a replica")],
         false => [plain("spoke", "spoke: a key"), plain("dot", "circle: a replica")],
     };
+    let has_shares = ring_of_shares(scene, placement).is_some();
     lines.clear();
     if let Some(outage) = outage {
         let subject = if plan.size.width > 640.0 { "a replica that is " } else { "" };
@@ -309,6 +331,10 @@ pub(in crate::stage) fn paint_notes(
     } else if count > 0 {
         let each = if is_roomy { counted(n.into(), "replica") } else { n.to_string() };
         lines.push(Line::new("total", "note", format!("{} × {each}", number::keys(count))));
+        // Circles and moved keys can seem to contradict the shares.
+        if has_shares {
+            lines.push(plain("sample", "a small sample"));
+        }
         if plan.size.width > 350.0 {
             lines.extend([key, replica]);
             if crate::stage::ring::marks_tokens(scene) {
@@ -321,6 +347,13 @@ pub(in crate::stage) fn paint_notes(
                 if spokes.are_ranges() { "wide: moved" } else { "solid: moved" },
             ));
         }
+    }
+    // A headline about shares says what the percentages are.
+    if has_shares && change.and_then(Shares::after).is_none() {
+        lines.insert(
+            lines.len().min(2),
+            plain("share", if is_roomy { "%: share of the ring" } else { "%: share" }),
+        );
     }
     if let Some(it) = view.ring.members().iter().find(|it| it.weight > 1 && plan.detail.has_body())
     {
