@@ -67,7 +67,7 @@ pub fn version(shown: &Shown, key: &Key, put: RequestId) -> Html {
 fn look(shown: &Shown, key: &Key, put: RequestId) -> Option<Chip> {
     let index = shown.version(key, put)?;
     Some(Chip {
-        name: shown.names().version(index),
+        name: shown.names().version(put, index),
         hue: (shown.focus.as_ref() == Some(key)).then(|| hue(index)),
         is_hollow: merged(&shown.view, key).dot_of(put).is_none(),
     })

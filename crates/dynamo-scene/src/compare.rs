@@ -17,7 +17,7 @@ use dynamo_words as say;
 
 use crate::layout::Size;
 use crate::layout::plan::Plan;
-use crate::letters::Letters;
+use crate::letters::{Letters, is_own_label};
 use crate::phrases::Names;
 use crate::phrases::{listed, machines, shortened, tone};
 use crate::pick::Pick;
@@ -256,10 +256,12 @@ fn spelled_out<'a>(
     letters: &Letters,
     names: Names<'_>,
 ) -> String {
-    let words = siblings.map(|(request, value)| {
-        let value = value.map_or_else(|| say::difference::DELETED.into(), quoted);
-        match letters.index(request).filter(|_| letters.is_about(key)) {
-            Some(index) => format!("{} {value}", names.version(index)),
+    let words = siblings.map(|(request, text)| {
+        let value = text.map_or_else(|| say::difference::DELETED.into(), quoted);
+        let number = letters.index(request).filter(|_| letters.is_about(key));
+        match number.map(|number| names.version(request, number)) {
+            Some(name) if is_own_label(&name, text.unwrap_or_default()) => name,
+            Some(name) => format!("{name} {value}"),
             None => value,
         }
     });

@@ -27,6 +27,24 @@ pub fn letter(index: usize) -> String {
     text.iter().rev().collect()
 }
 
+/// The letter and the number of a label such as `D3` or `v12`, which is short enough to name a
+/// version.
+#[doc(hidden)]
+pub fn parse_label(text: &str) -> Option<(char, u32)> {
+    let first = text.chars().next().filter(char::is_ascii_alphabetic)?;
+    let digits = &text[1..];
+    if digits.len() > 2 || !digits.bytes().all(|byte| byte.is_ascii_digit()) {
+        return None;
+    }
+    Some((first, digits.parse().ok()?))
+}
+
+/// Whether a version is named by its value, which then is not shown a second time.
+#[doc(hidden)]
+pub fn is_own_label(name: &str, value: &str) -> bool {
+    name == value && parse_label(name).is_some()
+}
+
 /// The class of the hue of the version with this number: `v0` to `v7`.
 pub fn hue(index: usize) -> &'static str {
     ["v0", "v1", "v2", "v3", "v4", "v5", "v6", "v7"][index % HUES]
@@ -36,6 +54,7 @@ pub fn hue(index: usize) -> &'static str {
 #[derive(Clone, Debug, Default)]
 pub struct Letters {
     key: Option<Key>,
+    puts: Vec<RequestId>,
     index: Map<RequestId, usize>,
 }
 
@@ -49,12 +68,17 @@ impl Letters {
     /// The letters of a key with these puts, in the order in which they were stored.
     pub fn among(key: Option<&Key>, minted: &[RequestId]) -> Self {
         let index = minted.iter().enumerate().map(|(i, put)| (*put, i));
-        Letters { key: key.cloned(), index: map(sorted(index.collect())) }
+        Letters { key: key.cloned(), puts: minted.to_vec(), index: map(sorted(index.collect())) }
     }
 
     /// The number of the version that a put wrote.
     pub fn index(&self, put: RequestId) -> Option<usize> {
         self.index.get(&put).copied()
+    }
+
+    /// The put that wrote the version with this number.
+    pub(crate) fn put(&self, number: usize) -> Option<RequestId> {
+        self.puts.get(number).copied()
     }
 
     /// The letter of the version that a put wrote.

@@ -8,6 +8,7 @@ mod difference;
 mod edit;
 pub mod file;
 pub(super) mod history;
+pub(crate) mod labels;
 mod order;
 pub mod player;
 pub mod reading;
@@ -32,6 +33,7 @@ use crate::selection::why::Side;
 use crate::trace::shared::SharedRun;
 pub use comparison::Comparison;
 pub use edit::Edit;
+use labels::Labelling;
 pub use shelved::Shelved;
 
 /// What the user has opened and changed. Undo restores it.
@@ -57,6 +59,8 @@ pub struct Contents<Run = SharedRun, Other = Comparison> {
     pub is_edited: bool,
     /// Which document this is a state of.
     pub identity: Identity,
+    /// The labels that named its versions when it was opened.
+    labelling: Rc<Labelling>,
 }
 
 /// Names a document for as long as the page is loaded. The workspace knows its stored ID and revision.
@@ -108,7 +112,8 @@ impl Document {
     /// Opens a run of a tree. A large one is simulated only in part.
     pub(super) fn open(tree: Tree, place: Place, activity: Activity, opened: u32) -> Self {
         let (run, tree) = (simulate(tree.script(place), Time::ZERO, &activity), Rc::new(tree));
-        Document(Contents {
+        let labelling = Rc::new(Labelling::of(&tree, place, &activity));
+        let document = Document(Contents {
             tree,
             place,
             run,
@@ -117,7 +122,10 @@ impl Document {
             opened,
             is_edited: false,
             identity: Identity::new(opened),
-        })
+            labelling,
+        });
+        document.label_versions();
+        document
     }
 
     /// Adopts a handle of one of its runs that has been simulated further.

@@ -218,6 +218,11 @@ impl Shown {
         self.view.minted.get(key)?.iter().position(|minted| *minted == request)
     }
 
+    /// The name of a version, once a disk has stored it.
+    pub fn version_name(&self, key: &Key, put: RequestId) -> Option<String> {
+        Some(self.names().version(put, self.version(key, put)?))
+    }
+
     /// A key's puts so far, oldest first.
     pub fn puts<'a>(&'a self, key: &'a Key) -> impl DoubleEndedIterator<Item = &'a RequestView> {
         let requests = self.view.requests.values().map(|request| &**request);

@@ -15,6 +15,7 @@ mod host;
 mod index;
 mod insights;
 mod inspectors;
+mod labels;
 mod loading;
 mod mechanisms;
 mod merge;

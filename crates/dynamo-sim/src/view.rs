@@ -24,6 +24,8 @@ pub use crate::settings::Settings;
 use crate::time::{Moment, Time};
 use crate::trace::{Ended, EventId, Loss, Started};
 pub use by_request::ByRequest;
+#[doc(hidden)]
+pub use by_request::Labels;
 pub use tree_diff::{DiffBelow, RangeDiff, TreeDiff};
 
 #[allow(deprecated, reason = "released paths")]

@@ -130,7 +130,7 @@ fn version_of(session: &Session, value: &str) -> Option<Chip> {
     let view = run.get().view_at(Moment::end_of(run.horizon()));
     let has_value = |put: &RequestId| written(&view, *put).as_deref() == Some(value);
     let index = view.minted.get(key)?.iter().positions(has_value).exactly_one().ok()?;
-    Some(Chip { name: Names::of(&view).version(index), hue: Some(hue(index)), is_hollow: false })
+    Some(Chip { name: Names::of(&view).unlabelled(index), hue: Some(hue(index)), is_hollow: false })
 }
 
 fn code(dispatch: &Dispatch, name: &str) -> Html {

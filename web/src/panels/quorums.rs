@@ -127,7 +127,7 @@ fn node(
     let is_down = !shown.view.nodes.get(&replica.node).is_some_and(|it| it.is_up());
     let owner = replica.hint().map(|it| format!("for {}", shown.view.name(it)));
     let versions = row.map_or(&[][..], |it| &it.versions);
-    let letters = versions.iter().map(|it| shown.names().version(it.number)).join(", ");
+    let letters = versions.iter().map(|it| shown.names().version(it.put, it.number)).join(", ");
     let _ = write!(
         text,
         "{name}{}{} holds {}. ",
@@ -138,7 +138,7 @@ fn node(
     let is_held = |put: &RequestId| versions.iter().any(|version| version.put == *put);
     let outdated = reply.map(|contact| &contact.returned).filter(|puts| !puts.iter().all(is_held));
     let answered = outdated.map(|puts| {
-        let name = |put: &RequestId| Some(shown.names().version(shown.version(key, *put)?));
+        let name = |put: &RequestId| shown.version_name(key, *put);
         let _ = write!(text, "It replied with {}. ", puts.iter().filter_map(name).join(", "));
         html! { <>{ for puts.iter().take(MOST_VERSIONS).map(|put| version(shown, key, *put)) }{ "→" }</> }
     });

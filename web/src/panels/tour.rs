@@ -151,7 +151,7 @@ pub fn marked_up(shown: &Shown, text: &str) -> Html {
     let drawn = |name: &str, has_value: bool| {
         let key = shown.focus.as_ref()?;
         let mut puts = shown.view.minted.get(key)?.iter().enumerate();
-        let (_, put) = puts.find(|(number, _)| shown.names().version(*number) == name)?;
+        let (_, put) = puts.find(|(number, put)| shown.names().version(**put, *number) == name)?;
         Some(if has_value { chip(shown, key, *put) } else { version(shown, key, *put) })
     };
     let piece = |piece| match piece {

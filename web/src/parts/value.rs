@@ -2,6 +2,7 @@
 
 use dynamo_core::{RequestId, Value};
 use dynamo_scene::excerpt;
+use dynamo_scene::letters::is_own_label;
 use dynamo_session::shown::written;
 use dynamo_sim::View;
 use dynamo_words as say;
@@ -22,7 +23,7 @@ const SHORT_SIBLING: usize = 24;
 /// How a version looks everywhere on the page.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Chip {
-    /// Its letter or number.
+    /// Its letter, number or label.
     pub name: String,
     /// The class of its colour, if it has one.
     pub hue: Option<&'static str>,
@@ -49,6 +50,9 @@ impl Chip {
 
     /// The chip with an [`Abridged`] value.
     pub fn with_typed(&self, text: &str, siblings: &[&str], most: usize) -> Html {
+        if is_own_label(&self.name, text) {
+            return self.with(Html::default());
+        }
         let Abridged { same, rest, is_cut } = Abridged::of(text, siblings, most);
         // The style sheet may cut a sibling further.
         let is_sibling = siblings.len() > 1;
@@ -63,6 +67,9 @@ impl Chip {
 
     /// The chip with a value, or with the word for a tombstone. A long one keeps what `others` lack.
     pub fn with_value(&self, value: Option<&str>, others: &[Value]) -> Html {
+        if is_own_label(&self.name, value.unwrap_or_default()) {
+            return self.with(Html::default());
+        }
         self.with(html! { <>{ " " }{ stored_value(value, others) }</> })
     }
 }

@@ -34,7 +34,7 @@ pub fn summary(shown: &Shown) -> String {
     for row in rows(view, key) {
         let mut versions = row.versions.iter().map(|it| {
             let hint = it.hint_for.map(|node| format!(" as a hint for {}", view.name(node)));
-            shown.names().version(it.number) + &hint.unwrap_or_default()
+            shown.names().version(it.put, it.number) + &hint.unwrap_or_default()
         });
         let held = if row.versions.is_empty() { "nothing".into() } else { versions.join(" and ") };
         said += &format!(" {} has {held}.", view.name(row.node));

@@ -24,7 +24,7 @@ pub struct Label {
 /// The labels of a run's steps. Only the versions of the focused key have names.
 pub fn of(shared: &SharedRun, focus: Option<&Key>) -> Vec<Label> {
     let (index, run, audit) = (shared.index(), shared.get(), shared.audit());
-    let (names, puts) = (Names::of_setup(&run.script().setup), index.puts(focus));
+    let (names, puts) = (Names::of_run(&run), index.puts(focus));
     let mut flags = audit.flags().iter().peekable();
     let labels = index.steps.all().iter().map(|step| {
         let name = step.name(run.trace());
@@ -37,7 +37,9 @@ pub fn of(shared: &SharedRun, focus: Option<&Key>) -> Vec<Label> {
             .first()
             .filter(|_| step.kind == Kind::Request && step.requests.len() == 1);
         match own.and_then(|it| puts.iter().position(|put| put == it)) {
-            Some(number) => label.version = Some((names.version(number), hue(number))),
+            Some(number) => {
+                label.version = Some((names.version(puts[number], number), hue(number)))
+            }
             None if own.is_some() && step.key.as_ref() != focus => {
                 let key = fitted(step.key.as_ref().map_or("", Key::as_str), 12.0, 72.0);
                 label.text = format!("{} {key}", label.text);

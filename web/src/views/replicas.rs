@@ -103,7 +103,7 @@ fn details(
     // The clock is that of the first dot, if two coordinators stored the put.
     let clock = stored.and_then(|it| Some(notation.text(it, &it.dot_of(version.put)?)));
     let hint = version.hint_for.map(|owner| say::narration::hint_for(view.name(owner)));
-    let name = Names::of(view).version(version.number);
+    let name = Names::of(view).version(version.put, version.number);
     let chip = Chip { name, hue: Some(version.hue()), is_hollow: version.is_superseded };
     Details {
         chip: chip.with_put(view, version.put, &dynamo_scene::excerpt::values(view, key)),

@@ -134,6 +134,7 @@ fn KeyHistory(HistoryProps { shown }: &HistoryProps) -> Html {
         Notation::of(run.trace(), &shown.view, key),
     );
     graph.shows_contexts = shown.step_view.shows_contexts;
+    graph.next_label = dispatch.session().document.next_label(key);
     // The tour opens this view to compare the siblings.
     let compares =
         chosen.is_empty() && merging.is_empty() && dispatch.session().chapter().is_some();

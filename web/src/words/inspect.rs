@@ -26,9 +26,8 @@ pub fn holder(view: &View, holder: &Holder) -> String {
 fn differences(view: &View, focus: Option<&Key>, node: NodeId) -> Vec<String> {
     let versions = Letters::of(view, focus);
     let letters = |puts: &[RequestId]| {
-        let number = |put: &RequestId| versions.index(*put);
-        let letters: Vec<String> =
-            puts.iter().filter_map(number).map(|it| Names::of(view).version(it)).collect();
+        let name = |put: &RequestId| Some(Names::of(view).version(*put, versions.index(*put)?));
+        let letters: Vec<String> = puts.iter().filter_map(name).collect();
         letters.join(" ")
     };
     let all = eyes::differences(view, node, focus);

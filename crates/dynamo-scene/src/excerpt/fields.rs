@@ -86,8 +86,9 @@ impl Fields {
         let is_document = |it: &&RequestId| document(it).is_some();
         let parents = all[..at].iter().filter(|it| replaces.contains(it)).filter(is_document);
         let mut puts: Vec<RequestId> = parents.take(MOST_PARENTS).copied().collect();
-        let name =
-            |put: &RequestId| Some(Names::of(view).version(all.iter().position(|it| it == put)?));
+        let name = |put: &RequestId| {
+            Some(Names::of(view).version(*put, all.iter().position(|it| it == put)?))
+        };
         let names: Vec<String> = puts.iter().filter_map(name).collect();
         let used = in_use(view, key);
         let older = used.iter().filter(|it| all[..at].contains(it));

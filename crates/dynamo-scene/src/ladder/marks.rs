@@ -15,7 +15,7 @@ use super::read::Kind;
 use crate::canvas::{cut, label_width};
 use crate::excerpt;
 use crate::layout::area::Area;
-use crate::letters::hue;
+use crate::letters::{hue, is_own_label, parse_label};
 use crate::phrases::{isolated, length, shortened};
 use crate::pick::Pick;
 use crate::shape::Point;
@@ -82,13 +82,17 @@ impl<'a> Painter<'a> {
                 }
                 let shown =
                     versions.len().min(if frame.is_across || frame.step > 56.0 { 3 } else { 2 });
+                let labels = names.versions(self.context.source.letters, &versions[..shown]);
+                // Two letters fit on the usual plate. A label needs a wider one.
+                let has_label = labels.iter().any(|name| parse_label(name).is_some());
+                let width = if has_label { 26.0 } else { 19.0 };
                 for (column, version) in versions[..shown].iter().enumerate() {
                     let (class, text) = match versions.len() - column {
                         rest @ 2.. if column + 1 == shown => ("plain", format!("+{rest}")),
-                        _ => (hue(*version), names.version(*version)),
+                        _ => (hue(*version), labels[column].clone()),
                     };
-                    let at = at.shifted(19.0 * (column as f64 + 0.5 - shown as f64 / 2.0), 0.0);
-                    self.plate(&format!("data {class}"), Area::new(at, (19.0, 18.0)), 5.0, &text);
+                    let at = at.shifted(width * (column as f64 + 0.5 - shown as f64 / 2.0), 0.0);
+                    self.plate(&format!("data {class}"), Area::new(at, (width, 18.0)), 5.0, &text);
                 }
             }
             Kind::Quorum(request, is_met) => {
@@ -125,7 +129,7 @@ impl<'a> Painter<'a> {
         let (frame, it, context) = (self.frame, &self.events[index], self.context);
         let (started, letters) = (self.started(index)?, context.source.letters);
         let last = it.pair.unwrap_or(usize::MAX).min(self.events.len());
-        let name = |put| letters.index(put).map(|it| context.names.version(it));
+        let name = |put| letters.index(put).map(|it| context.names.version(put, it));
         let (verb, mut value) = match &started.access {
             Access::Get { .. } => ("get", None),
             Access::Put { value: None, .. } => ("delete", None),
@@ -166,6 +170,8 @@ impl<'a> Painter<'a> {
             100.0
         };
         let name = what.clone();
+        let version = (if is_get { &found } else { &what }).rsplit(' ').next().unwrap_or_default();
+        value.take_if(|value| is_own_label(version, value));
         if let Some(value) = value.filter(|_| room > 36.0 && (frame.is_across || !is_get)) {
             let others =
                 context.view.map(|it| excerpt::values(it, &started.key)).unwrap_or_default();

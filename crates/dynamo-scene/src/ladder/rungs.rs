@@ -77,7 +77,7 @@ impl Painter<'_> {
             None => "",
         };
         let is_copy = matches!(source.trace.get(id)?.event, TraceEvent::MessageCopied { .. });
-        let mut title = message_title(name, message, is_copy, &carried, names);
+        let mut title = message_title(name, message, is_copy, source.letters, names);
         if let Some(why) = loss {
             title = say::ladder::lost(title, phrases::loss(why));
             self.canvas.add("lost", Shape::Path { d: cross(end, 5.0) }).id =

@@ -10,6 +10,7 @@ use dynamo_sim::trace::Loss;
 use dynamo_words as say;
 
 use super::Names;
+use crate::letters::Letters;
 
 /// What a kind of message is called and what it is for.
 pub struct KindWords {
@@ -107,7 +108,7 @@ pub(crate) fn message_title(
     name: &MessageName,
     message: &Message,
     is_copy: bool,
-    carried: &[usize],
+    letters: &Letters,
     names: Names<'_>,
 ) -> String {
     let what = kind(name.kind).name;
@@ -119,11 +120,9 @@ pub(crate) fn message_title(
         (_, Some(key)) => format!(" {key}"),
         (_, None) => String::new(),
     };
-    let with = match carried {
+    let with = match &names.versions(letters, &letters.carried(message))[..] {
         [] => String::new(),
-        carried => say::flight::with(
-            carried.iter().map(|it| names.version(*it)).collect::<alloc::vec::Vec<_>>().join(" "),
-        ),
+        carried => say::flight::with(carried.join(" ")),
     };
     let message =
         say::flight::message(what, about, with, names.endpoint(name.from), names.endpoint(name.to));

@@ -11,7 +11,7 @@ use super::{Level, Search, count, is_past};
 use crate::canvas::{Canvas, TEXT, cut, label_width};
 use crate::excerpt;
 use crate::layout::area::Area;
-use crate::letters::{Letters, hue};
+use crate::letters::{Letters, hue, is_own_label};
 use crate::phrases::{Names, isolated, listed};
 use crate::replicas::Notation;
 use crate::shape::{Anchor, Point, Shape, number, place};
@@ -243,8 +243,7 @@ impl Painter<'_> {
         let (view, key) = (self.view, &self.search.key);
         let (letters, names) = (Letters::of(view, Some(key)), Names::of(view));
         let (notation, values) = (Notation::of(trace, view, key), excerpt::values(view, key));
-        let list =
-            |it: &[usize]| listed(&it.iter().map(|it| names.version(*it)).collect::<Vec<_>>());
+        let list = |it: &[usize]| listed(&names.versions(&letters, it));
         let mut merged = had[0].clone();
         merged.merge(&had[1]);
         let kept = letters.versions(&merged);
@@ -301,7 +300,10 @@ impl Painter<'_> {
                 if row + 1 == SIBLINGS && all > SIBLINGS {
                     self.canvas.plate("equal", area, 5.0, &format!("{} more", all - row));
                 } else {
-                    let text = format!("{}: {}", names.version(number), isolated(&value));
+                    let mut text = names.version(sibling.request, number);
+                    if !is_own_label(&text, &value) {
+                        text += &format!(": {}", isolated(&value));
+                    }
                     self.canvas.plate(&format!("data {}", hue(number)), area, 5.0, &text);
                 }
             }

@@ -10,7 +10,7 @@ use dynamo_sim::View;
 use dynamo_sim::trace::{Access, Started};
 use dynamo_words::{self as say, listed};
 
-use crate::letters::Letters;
+use crate::letters::{Letters, is_own_label};
 use crate::phrases::{Names, key_words, shortened};
 
 /// More versions than this are counted: beside a picture, and without one.
@@ -53,6 +53,7 @@ impl<'a> Naming<'a> {
     pub fn name(self, key: &Key, puts: &[RequestId]) -> String {
         let minted = self.view.minted.get(key).map_or(&[][..], |puts| puts);
         let version = |put: &RequestId| Version {
+            put: *put,
             number: minted.iter().rposition(|other| other == put),
             value: self.view.requests.get(put).and_then(|put| value(&put.started)),
         };
@@ -75,6 +76,7 @@ impl<'a> Naming<'a> {
 
 /// What the name of a version is made of.
 pub(crate) struct Version<'a> {
+    pub put: RequestId,
     /// A put has none until a disk has stored it.
     pub number: Option<usize>,
     /// A tombstone has none.
@@ -84,6 +86,7 @@ pub(crate) struct Version<'a> {
 impl<'a> Version<'a> {
     pub fn all(letters: &Letters, siblings: &mut dyn Iterator<Item = &'a Sibling>) -> Vec<Self> {
         let version = |Sibling { request, value }: &'a Sibling| Version {
+            put: *request,
             number: letters.index(*request),
             value: value.as_ref(),
         };
@@ -115,23 +118,26 @@ pub(crate) fn name(names: Names<'_>, style: Style, versions: &[Version<'_>]) -> 
         }
         _ => {}
     }
-    let value = |number: &usize| versions.iter().find(|it| it.number == Some(*number))?.value;
+    let version = |number: &usize| versions.iter().find(|it| it.number == Some(*number));
+    let value = |number: &usize| version(number)?.value;
     let is_tombstone = |number: &usize| style != Style::Letters && value(number).is_none();
     // A bare number would read as a count.
-    let has_noun = style == Style::Nouns || names.has_numbered_versions();
+    let is_number = names.has_numbered_versions() && names.label(versions[0].put).is_none();
+    let has_noun = style == Style::Nouns || is_number;
     let shares_noun = has_noun && numbers.len() > 1 && !numbers.iter().any(is_tombstone);
-    let each = numbers.iter().map(|number| {
-        let mut name = names.version(*number);
+    let each = numbers.iter().filter_map(|number| {
+        let mut name = names.version(version(number)?.put, *number);
         if is_tombstone(number) {
-            return format!("tombstone {name}");
+            return Some(format!("tombstone {name}"));
         }
+        let value = value(number).filter(|value| !is_own_label(&name, value.as_str()));
         if has_noun && !shares_noun {
             name = say::why::version(name);
         }
-        match value(number) {
+        Some(match value {
             Some(value) if style == Style::Values => format!("{name} {}", quoted(value)),
             _ => name,
-        }
+        })
     });
     let all = listed(&each.collect::<Vec<_>>());
     Some(if shares_noun { say::why::versions(all) } else { all })

@@ -112,7 +112,7 @@ fn sentence(source: &Source<'_>, link: &Step, names: Names<'_>) -> Option<String
             if matches!(started.access, Access::Put { .. }) =>
         {
             let (put, value) = (started.request, naming::value(started));
-            let version = Version { number: source.letters.index(put), value };
+            let version = Version { put, number: source.letters.index(put), value };
             let own = naming::name(names, Style::Values, &[version])?;
             // The first of two concurrent writes could not have read the second.
             if let Role::Unseen { others } = role

@@ -51,10 +51,12 @@ impl Predicted {
         // An author's caption would hide the run's own.
         let bare = run.copy();
         bare.annotate(&run.get().script().without_comments());
+        // The hashes are stored, and a run with a question reopens with letters.
+        bare.set_labels(&Default::default());
         for (index, item) in Outline::of(run, Look::default()).items.into_iter().enumerate() {
             let (step, prompt) = (&run.index().steps.all()[index], item.question.prompt);
             if item.question.role == Role::Predict && !prompt.is_empty() {
-                let view = run.get().view_at(stops::step(run, step));
+                let view = bare.get().view_at(stops::step(run, step));
                 let caption = bare.caption(&view, Some(step.record));
                 let caption = caption.map_or_else(|| step.label.clone(), |caption| caption.text);
                 let mut question = wire::hash(prompt.as_str()).0;

@@ -123,6 +123,7 @@ impl Document {
         let is_guided = next.is_lesson() || next.activity.chapter().is_some() && !is_annotation;
         next.0.identity.is_work |=
             !is_guided && !self.identity.is_presented && next.tree != self.tree;
+        next.label_versions();
         *self = next;
         Ok(())
     }

@@ -124,7 +124,7 @@ fn label(run: &SharedRun, step: &Step) -> String {
     let puts = run.index().puts(step.key.as_ref());
     match puts.iter().position(|put| step.requests == [*put]) {
         Some(number) => {
-            format!("{} {}", step.label, Names::of_setup(&run.get().script().setup).version(number))
+            format!("{} {}", step.label, Names::of_run(&run.get()).version(puts[number], number))
         }
         None => step.label.clone(),
     }

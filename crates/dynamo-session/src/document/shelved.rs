@@ -6,6 +6,7 @@ use dynamo_lab::health::variant::Variant;
 use dynamo_sim::{Place, Time, Tree};
 
 use super::comparison::Comparison;
+use super::labels::Labelling;
 use super::{Contents, Document, Identity, simulate};
 use crate::document::activity::Activity;
 
@@ -17,6 +18,7 @@ impl Shelved {
     pub fn own(tree: Tree, place: Place, known_until: Time, opened: u32) -> Self {
         let (tree, activity) = (Rc::new(tree), Activity::Own);
         let identity = Identity { is_work: true, ..Identity::new(opened) };
+        let labelling = Rc::new(Labelling::of(&tree, place, &activity));
         Shelved {
             tree,
             place,
@@ -26,6 +28,7 @@ impl Shelved {
             opened,
             is_edited: false,
             identity,
+            labelling,
         }
     }
 
@@ -36,24 +39,54 @@ impl Shelved {
 
     /// Simulates its runs again.
     pub fn restore(&self) -> Document {
-        let Shelved { tree, place, run, comparison, activity, opened, is_edited, identity } =
-            self.clone();
+        let Shelved {
+            tree,
+            place,
+            run,
+            comparison,
+            activity,
+            opened,
+            is_edited,
+            identity,
+            labelling,
+        } = self.clone();
         let run = simulate(tree.script(place), run, &activity);
         let comparison = comparison.map(|(other, is_first, variant)| match variant {
             None => Comparison::of(&tree, other, is_first, None),
             Some(_) => Comparison::of(&tree, place, is_first, variant),
         });
-        Document(Contents { tree, place, run, comparison, activity, opened, is_edited, identity })
+        let document = Document(Contents {
+            tree,
+            place,
+            run,
+            comparison,
+            activity,
+            opened,
+            is_edited,
+            identity,
+            labelling,
+        });
+        document.label_versions();
+        document
     }
 }
 
 impl Document {
     /// Puts it aside.
     pub fn shelve(&self) -> Shelved {
-        let Contents { tree, place, run, comparison, activity, opened, is_edited, identity } =
-            self.0.clone();
+        let Contents {
+            tree,
+            place,
+            run,
+            comparison,
+            activity,
+            opened,
+            is_edited,
+            identity,
+            labelling,
+        } = self.0.clone();
         let comparison = comparison.map(|it| (it.place, it.is_first, it.variant));
         let run = run.known_until();
-        Shelved { tree, place, run, comparison, activity, opened, is_edited, identity }
+        Shelved { tree, place, run, comparison, activity, opened, is_edited, identity, labelling }
     }
 }

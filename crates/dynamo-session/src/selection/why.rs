@@ -228,7 +228,7 @@ impl Story {
             pick: None,
             because: &[],
         };
-        let mut told = told_named(&source, &diagnosis.steps, Names::of_setup(&run.script().setup));
+        let mut told = told_named(&source, &diagnosis.steps, Names::of_run(&run));
         for event in told.iter_mut().filter(|it| diagnosis.possible.contains(&it.id)) {
             event.text.insert_str(0, "Possible cause: ");
         }

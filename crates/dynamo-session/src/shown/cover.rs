@@ -9,6 +9,7 @@ use dynamo_sim::{Moment, Run, Script, Time, View};
 
 use crate::course::study::{Reader, Study};
 use crate::document::file::default_mode;
+use crate::document::labels;
 use crate::selection::opening::first_key;
 use crate::selection::step_view::StepView;
 use crate::selection::tab::Tab;
@@ -117,6 +118,15 @@ fn interest(view: &View, key: Option<&Key>) -> usize {
         is_changing(view),
     ];
     2 * versions.min(3) + features.into_iter().filter(|it| *it).count()
+}
+
+/// The picture of an example, with the names that its versions have on the page.
+pub fn of_example(script: Script, most_records: usize) -> Sight {
+    let labels = labels::of_example(&script);
+    let sight = of_script(script, most_records);
+    sight.run.set_labels(&labels);
+    let view = sight.run.get().view_at(sight.view.moment).into();
+    Sight { view, ..sight }
 }
 
 /// The most interesting of the states before each command and at the end.

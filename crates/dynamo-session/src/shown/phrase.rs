@@ -84,11 +84,15 @@ impl Phrase {
         let puts_in_order = puts.iter().in_order(|put| number(shown, key, **put));
         for (place, &put) in puts_in_order.take(MOST_VERSIONS).enumerate() {
             self = self.words(if place > 0 { " " } else { "" });
+            let is_label = shown
+                .names()
+                .label(put)
+                .is_some_and(|label| Some(label) == shown.value(put).as_deref());
             self.parts.push(match number(shown, key, put) {
                 Some(number) => Part::Version {
-                    name: shown.names().version(number),
+                    name: shown.names().version(put, number),
                     hue: (shown.focus.as_ref() == Some(key)).then(|| hue(number)),
-                    value: (detail == Detail::Value).then(|| value(shown, key, put)),
+                    value: (detail == Detail::Value && !is_label).then(|| value(shown, key, put)),
                 },
                 None => Part::Words(format!("“{}”", value(shown, key, put))),
             });

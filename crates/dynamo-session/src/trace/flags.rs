@@ -26,7 +26,7 @@ pub fn title(anomaly: Anomaly) -> &'static str {
 /// The name of the version that was missed, lost or resurrected.
 pub fn subject(run: &SharedRun, flag: &Flag) -> String {
     let put = if let Anomaly::Resurrected(value) = flag.anomaly { value } else { flag.write };
-    let name = |index| Names::of_setup(&run.get().script().setup).version(index);
+    let name = |index| Names::of_run(&run.get()).version(put, index);
     let index = run.index().puts(Some(&flag.key)).iter().position(|other| *other == put);
     index.map_or_else(|| put.to_string(), name)
 }

@@ -14,6 +14,7 @@ use dynamo_scene::steps::obstacles::one_sided;
 use dynamo_scene::steps::{self, Caption, Ending, Kind, Repair};
 use dynamo_sim::history::admission::Admission;
 use dynamo_sim::trace::{EVENT_WORK, Refused};
+use dynamo_sim::view::Labels;
 use dynamo_sim::world::{MAX_RECORDS, MAX_WORK};
 use dynamo_sim::{Command, EventId, Moment, Run, Script, Time, View, script::MAX_TIME};
 
@@ -101,6 +102,14 @@ impl SharedRun {
     /// Takes over the comments of a script. No earlier state may share the run.
     pub(crate) fn annotate(&self, script: &Script) {
         self.run.borrow_mut().annotate(script);
+    }
+
+    /// Names its versions by these labels.
+    pub fn set_labels(&self, labels: &Labels) {
+        // A run that has them already may be borrowed.
+        if self.get().labels() != labels {
+            self.run.borrow_mut().set_labels(labels.clone());
+        }
     }
 
     /// A copy that shares nothing. It is cheaper than a replay.

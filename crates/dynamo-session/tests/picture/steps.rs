@@ -56,7 +56,7 @@ impl Still<'_> {
         let number = |put| all.iter().position(|it| *it == put).expect("a stored put");
         versions
             .siblings()
-            .map(|(_, it)| Names::of(self.view).version(number(it.request)))
+            .map(|(_, it)| Names::of(self.view).version(it.request, number(it.request)))
             .collect()
     }
 
@@ -104,7 +104,7 @@ impl Still<'_> {
         let named = Still { text, ..*self }.versions();
         for (number, other) in self.view.minted[&put.started.key].iter().enumerate() {
             let is_covered = replaces.contains(other) || *other == put.started.request;
-            assert!(!is_covered || !named.contains(&Names::of(self.view).version(number)));
+            assert!(!is_covered || !named.contains(&Names::of(self.view).version(*other, number)));
         }
     }
 
@@ -183,7 +183,8 @@ impl Still<'_> {
         } else if has(" gets ") {
             let Ended::Found { siblings } = self.ended() else { panic!("no result") };
             let all = view.minted.get(self.key()).map(|it| it.to_vec()).unwrap_or_default();
-            let name = |put| Names::of(view).version(all.iter().position(|it| *it == put).unwrap());
+            let name =
+                |put| Names::of(view).version(put, all.iter().position(|it| *it == put).unwrap());
             let found: BTreeSet<_> = siblings.iter().map(|it| name(it.request)).collect();
             let missed = usize::from(has(" misses "));
             assert!(

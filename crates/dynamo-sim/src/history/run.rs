@@ -6,7 +6,7 @@ use super::checkpoints::{CHECKPOINT_EVERY, CHECKPOINT_EVERY_AFTER_COMMAND, Check
 use crate::script::{Command, MAX_TIME, Script};
 use crate::time::{Moment, Time};
 use crate::trace::{Ended, EventId, Record, Refused, Trace, TraceEvent};
-use crate::view::View;
+use crate::view::{Labels, View};
 use crate::world::{Limit, Progress, Truncation, World};
 
 /// The most that the records of a run may weigh, in bytes (see [`Trace::weight`]). With what the page
@@ -22,6 +22,7 @@ pub struct Run {
     ring: Shared<Ring>,
     known_until: Time,
     full: bool,
+    labels: Labels,
     pub(super) checkpoints: Checkpoints,
 }
 
@@ -45,7 +46,9 @@ impl Run {
         let ring = world.ring().clone();
         let checkpoints = Checkpoints::new(every);
         let known_until = Time::ZERO;
-        let mut run = Run { script, world, trace, ring, known_until, full: false, checkpoints };
+        let labels = Labels::default();
+        let mut run =
+            Run { script, world, trace, ring, known_until, full: false, labels, checkpoints };
         run.play_to(Time::ZERO, usize::MAX);
         run
     }
@@ -148,6 +151,7 @@ impl Run {
             ring: self.ring.clone(),
             known_until: Time::ZERO,
             full: false,
+            labels: Labels::default(),
             checkpoints,
         };
         run.play_to(end, usize::MAX);
@@ -209,6 +213,19 @@ impl Run {
         for (line, other) in self.script.lines.iter_mut().zip(&from.lines) {
             line.comments.clone_from(&other.comments);
         }
+    }
+
+    /// Gives versions labels in place of their letters. Every view of this run then has them, so all
+    /// that is drawn from one agrees. Like comments, they never change the trace.
+    #[doc(hidden)]
+    pub fn set_labels(&mut self, labels: Labels) {
+        self.labels = labels;
+    }
+
+    /// The labels of its versions.
+    #[doc(hidden)]
+    pub fn labels(&self) -> &Labels {
+        &self.labels
     }
 
     /// The script that reproduces this run, including the commands added since it began. Its text
@@ -307,6 +324,7 @@ impl Cursor {
         }
         self.fold_to(&run.trace, target);
         self.view.moment = moment;
+        self.view.requests.labels = run.labels.clone();
     }
 
     fn fold_to(&mut self, trace: &Trace, target: usize) {

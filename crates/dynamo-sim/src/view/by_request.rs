@@ -1,10 +1,15 @@
 //! A map by operation whose copies share what has not changed: there may be thousands of operations,
 //! and a view is copied for every frame.
 
+use alloc::string::String;
 use core::ops::Index;
 
 use dynamo_core::collections::Map;
 use dynamo_core::{ClientId, RequestId, Shared};
+
+/// The puts whose versions are named by a label, such as `D3`, in the order of the puts.
+#[doc(hidden)]
+pub type Labels = Shared<[(RequestId, String)]>;
 
 /// Values by operation, in the order of clients and of their operations.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -12,15 +17,23 @@ pub struct ByRequest<T> {
     each: Map<ClientId, Shared<Map<u32, T>>>,
     /// The operation of each client that was inserted last. Its number need not be the highest.
     last: Map<ClientId, u32>,
+    /// Those of the run, which include operations that have not begun.
+    pub(crate) labels: Labels,
 }
 
 impl<T> Default for ByRequest<T> {
     fn default() -> Self {
-        ByRequest { each: Map::new(), last: Map::new() }
+        ByRequest { each: Map::new(), last: Map::new(), labels: Labels::default() }
     }
 }
 
 impl<T: Clone> ByRequest<T> {
+    /// See [`Run::set_labels`](crate::Run::set_labels).
+    #[doc(hidden)]
+    pub fn labels(&self) -> &Labels {
+        &self.labels
+    }
+
     /// How many there are.
     pub fn len(&self) -> usize {
         self.each.values().map(|own| own.len()).sum()

@@ -25,7 +25,7 @@ impl Subject {
         match self {
             Subject::Topic(name) => cover::before_prediction(name),
             Subject::Example(run) => {
-                Some(cover::of_script(run.script().parse().ok()?, MOST_RECORDS))
+                Some(cover::of_example(run.script().parse().ok()?, MOST_RECORDS))
             }
         }
     }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use dynamo_core::RequestId;
 use dynamo_scene::json::syntax_error;
-use dynamo_scene::letters::hue;
+use dynamo_scene::letters::{hue, is_own_label};
 use dynamo_session::merge::{Comparison, Draft, Merging};
 use dynamo_session::session::{Action, Merge};
 use dynamo_session::shown::Shown;
@@ -84,10 +84,16 @@ pub fn MergeTable(MergeTableProps { shown, merging, brief }: &MergeTableProps) -
         Layout::of(&Comparison::of(ancestry, &blank, true).lines(&blank), puts.len(), *width)
     });
 
-    let chip = |it| Chip { name: shown.names().version(it), hue: Some(hue(it)), is_hollow: false };
-    let chip_of = |put: &RequestId| chip(shown.version(key, *put).unwrap_or(0));
+    let chip = |name, number| Chip { name, hue: Some(hue(number)), is_hollow: false };
+    let chip_of = |put: &RequestId| {
+        let number = shown.version(key, *put).unwrap_or(0);
+        chip(shown.names().version(*put, number), number)
+    };
     let chips = puts.iter().map(chip_of).collect_vec();
     let next = || shown.view.minted.get(key).map_or(0, |it| it.len());
+    let number = outlook.map_or_else(next, |it| it.number);
+    let label = dispatch.session().document.next_label(key);
+    let merged = chip(label.unwrap_or_else(|| shown.names().unlabelled(number)), number);
     let send = Callback::from(move |it| dispatch.dispatch(Action::Merge(it)));
     let on_fold = {
         let unfolded = unfolded.clone();
@@ -104,7 +110,7 @@ pub fn MergeTable(MergeTableProps { shown, merging, brief }: &MergeTableProps) -
         comparison: &comparison,
         draft,
         chips: &chips,
-        merged: &chip(outlook.map_or_else(next, |it| it.number)),
+        merged: &merged,
         outlook,
         layout: *layout,
         choose: send.reform(|it| Merge::Choose(Rc::new(it))),
@@ -210,10 +216,12 @@ fn ancestor(
     } else {
         let chip = |version: &usize| chip_of(&ancestry.versions[*version].put);
         let Chip { mut name, hue, .. } = chip(version);
+        let text = ancestry.versions[*version].value.as_deref();
+        let is_named_by_value = is_own_label(&name, text.unwrap_or_default());
         if heirs.len() < ancestry.siblings.len() {
             name += &format!(" (of {})", heirs.iter().map(|heir| chip(heir).name).join(", "));
         }
-        let value = one_line(ancestry.versions[*version].value.as_deref(), &[], EXCERPT);
+        let value = if is_named_by_value { Html::default() } else { one_line(text, &[], EXCERPT) };
         (
             div("merge-base", hue, vec![span("value", name.into()), value]),
             "A real client lacks it, and cannot tell a removal from an addition.",

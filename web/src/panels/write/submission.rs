@@ -62,7 +62,7 @@ impl Draft {
 
 /// The siblings that a client's next put would replace, in a few characters.
 fn replaced(shown: &Shown, key: &Key, client: ClientId) -> Option<String> {
-    let name = |put| Some(shown.names().version(shown.version(key, put)?));
+    let name = |put| shown.version_name(key, put);
     match proposal::siblings(&shown.view, key, client)[..] {
         [] | [_] => None,
         [one, other] => Some(format!("{} and {}", name(one)?, name(other)?)),

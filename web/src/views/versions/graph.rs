@@ -4,7 +4,7 @@ use dynamo_check::audit::Discard;
 use dynamo_core::{Key, Operation, RequestId, Versioning, Versions};
 use dynamo_scene::excerpt;
 use dynamo_scene::history::{Birth, History, Version};
-use dynamo_scene::letters::hue;
+use dynamo_scene::letters::{hue, is_own_label};
 use dynamo_scene::replicas::{Notation, merged};
 use dynamo_scene::words::Names;
 use dynamo_session::shown::written;
@@ -33,6 +33,8 @@ pub struct Graph<'a> {
     pub seen: Seen,
     /// Whether a version has the context of its put in place of its clock.
     pub shows_contexts: bool,
+    /// The label of the version that a merge would write.
+    pub next_label: Option<String>,
     /// With last write wins, the same versions as their timestamps order them.
     by_timestamp: Vec<Version>,
     latest: Versions,
@@ -53,11 +55,21 @@ impl<'a> Graph<'a> {
             history.versions = seen.relate(&by_timestamp);
         }
         let latest = merged(view, key);
-        Graph { trace, view, history, notation, seen, shows_contexts: false, by_timestamp, latest }
+        Graph {
+            trace,
+            view,
+            history,
+            notation,
+            seen,
+            shows_contexts: false,
+            next_label: None,
+            by_timestamp,
+            latest,
+        }
     }
 
     pub fn name(&self, it: &Version) -> String {
-        Names::of(self.view).version(it.number)
+        Names::of(self.view).version(it.put, it.number)
     }
 
     /// Names in a sentence: `A, B and C`.
@@ -160,7 +172,10 @@ impl<'a> Graph<'a> {
         let Some(it) = self.history.versions.get(cell.version) else {
             let number = self.history.older + cell.version;
             let chip = Chip {
-                name: Names::of(self.view).version(number),
+                name: self
+                    .next_label
+                    .clone()
+                    .unwrap_or_else(|| Names::of(self.view).unlabelled(number)),
                 hue: Some(hue(number)),
                 is_hollow: false,
             };
@@ -173,9 +188,11 @@ impl<'a> Graph<'a> {
         };
         let text = value(written(self.view, it.put).map(short).as_deref());
         let tombstone = it.is_tombstone.then_some("is-tombstone");
+        let chip = self.chip(it);
+        let is_named_by_value = is_own_label(&chip.name, &text);
         let content = html! {
             <>
-                { self.chip(it).with(html! { <>{ " " }<span class={classes!("value", tombstone)}>{ text }</span></> }) }
+                { chip.with(html! { if !is_named_by_value { { " " }<span class={classes!("value", tombstone)}>{ text }</span> } }) }
                 { self.clocks(it) }
                 <span class="hidden">{ self.relations(it).iter().flat_map(|clause| [", ", clause]).collect::<String>() }</span>
             </>

@@ -77,6 +77,7 @@ pub fn Schemes(SchemesProps { shown, other }: &SchemesProps) -> Html {
     let kept = last.take().filter(|(of, scheme, _)| of.is_same_run(&shown.run) && scheme == other);
     let second = kept.map_or_else(|| SharedRun::play(other.apply(run.script())), |it| it.2);
     let second = second.known_to(now);
+    second.set_labels(run.labels());
     last.replace(Some((shown.run.clone(), *other, second.clone())));
     let discards = [&shown.run, &second].map(|it| {
         let events = it.events_at(Moment::end_of(now));

@@ -21,7 +21,7 @@ use super::quorum::Quorums;
 use crate::excerpt;
 use crate::gossip::{self, Phase, Spread};
 use crate::layout::plan::Plan;
-use crate::letters::{Letters, hue};
+use crate::letters::{Letters, hue, is_own_label};
 use crate::overview::Overview;
 use crate::phrases::{Names, listed, message_title};
 use crate::pick::Pick;
@@ -154,7 +154,9 @@ impl<'a> Scene<'a> {
 
     /// As much of a version's value as fits.
     pub fn excerpt(&self, source: &Source, fits: &dyn Fn(&str) -> bool) -> String {
+        let label = Names::of(self.view).label(source.put).unwrap_or_default();
         match (&source.value, &source.fields) {
+            (Some(value), _) if is_own_label(label, value.as_str()) => String::new(),
             (None, _) => excerpt::of(say::ring_label::DELETED, &[], fits),
             (Some(_), Some(fields)) => fields.fitted(fits),
             (Some(value), None) => excerpt::of(value.as_str(), &self.values, fits),
@@ -167,7 +169,7 @@ impl<'a> Scene<'a> {
         let source =
             Source { put, value: value.cloned(), fields: excerpt::Fields::of(self.view, put) };
         Chip {
-            name: number.map(|it| Names::of(self.view).version(it)).unwrap_or_default(),
+            name: number.map(|it| Names::of(self.view).version(put, it)).unwrap_or_default(),
             hue: number.map_or("plain", hue),
             longest: self.excerpt(&source, &excerpt::within_characters(200)),
             source: Some(source),
@@ -210,14 +212,12 @@ impl<'a> Scene<'a> {
 
     /// The names of some versions in a row: `A B`.
     pub fn spelled(&self, numbers: &[usize]) -> String {
-        let names: Vec<String> =
-            numbers.iter().map(|it| Names::of(self.view).version(*it)).collect();
-        names.join(" ")
+        Names::of(self.view).versions(&self.letters, numbers).join(" ")
     }
 
     /// A message in a few words.
     pub fn title(&self, name: &MessageName, message: &Message, is_copy: bool) -> String {
-        message_title(name, message, is_copy, &self.letters.carried(message), Names::of(self.view))
+        message_title(name, message, is_copy, &self.letters, Names::of(self.view))
     }
 
     /// Whether a message belongs to a client's get.

@@ -6,6 +6,7 @@ use alloc::vec::Vec;
 
 use super::tile::Tile;
 use crate::excerpt;
+use crate::letters::is_own_label;
 use crate::stage::parts::chip::{Chip, Space, Texts};
 use crate::stage::parts::scene::Scene;
 
@@ -25,8 +26,10 @@ impl Version {
         Version { chip, nodes: Vec::new(), others: Vec::new(), text: String::new() }
     }
 
+    /// Its value, unless its name says that already.
     fn value(&self) -> Option<&str> {
-        Some(self.chip.source.as_ref()?.value.as_ref()?.as_str())
+        let value = self.chip.source.as_ref()?.value.as_ref()?.as_str();
+        (!is_own_label(&self.chip.name, value)).then_some(value)
     }
 
     fn fits_in(&self, spaces: &[Space], text: &str) -> bool {

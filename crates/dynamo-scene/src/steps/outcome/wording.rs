@@ -137,6 +137,9 @@ impl Report<'_> {
                 gets + &delay
             }
             [_] if self.naming.style == Style::Values => gets + ".",
+            [only] if Names::of(self.naming.view).label(only.request) == Some(only.text()?) => {
+                gets + "."
+            }
             [only] => format!("{gets}{}.", quoted(",", only.text()?)),
             _ if puts.iter().all(|put| *put == puts[0]) => {
                 format!("{client} gets duplicates of {found}, which several nodes coordinated.")

@@ -58,8 +58,10 @@ pub fn write(it: &Narrator<'_>, node: NodeId, asked: EventId, outcome: &Outcome)
                 ));
             }
             let (number, value) = ((it.letters)(&slot.key).index(*request), value.as_ref());
-            let text = value.map(|value| quoted(":", value.as_str())).unwrap_or_default();
-            (slot, Vec::from([Version { number, value }]), text)
+            let label = it.names.label(*request);
+            let unsaid = value.map(|value| value.as_str()).filter(|text| label != Some(*text));
+            let text = unsaid.map(|text| quoted(":", text)).unwrap_or_default();
+            (slot, Vec::from([Version { put: *request, number, value }]), text)
         }
         (Operation::Merge { slot, .. }, Outcome::Merged { versions, changed: true }) => {
             (slot, Version::stored(&(it.letters)(&slot.key), versions), String::new())

@@ -169,7 +169,7 @@ impl Writer<'_> {
         let mut listed = minted.iter().enumerate().filter(|(_, put)| puts.contains(put));
         let mut line = Line::default();
         for (number, &put) in listed.by_ref().take(MOST_VERSIONS) {
-            let name = Names::of(self.view).version(number);
+            let name = Names::of(self.view).version(put, number);
             line.push(Line(vec![Part::Version { put, name, hue: hue(number) }]));
             if has_clocks && let Some(birth) = self.birth(put) {
                 line.push(Line(vec![Part::Clock(self.notation.text(birth.versions, birth.dot))]));

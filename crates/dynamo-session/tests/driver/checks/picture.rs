@@ -39,7 +39,13 @@ fn check_tiles(view: &View, picture: &Picture) {
         let is_filled = picture.find(&format!("node.{node}")).is_some_and(|it| has(it, "filled"));
         let stored = rows.iter().filter(|it| it.node == *node).flat_map(|it| &it.versions);
         let stored: BTreeSet<_> = stored
-            .map(|it| (Names::of(view).version(it.number), it.is_superseded, it.hint_for.is_some()))
+            .map(|it| {
+                (
+                    Names::of(view).version(it.put, it.number),
+                    it.is_superseded,
+                    it.hint_for.is_some(),
+                )
+            })
             .collect();
         let holder = parts.iter().find(|it| has(it, "hint-chip")).map(|it| Bounds::of(it));
         let chip = |it: &&Item| {
