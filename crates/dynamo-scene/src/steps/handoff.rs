@@ -8,9 +8,9 @@ use dynamo_core::message::Write;
 use dynamo_core::{
     Endpoint, Fact, Key, Message, MessageName, NodeId, Operation, Outcome, Strictness, TaskKind,
 };
-use dynamo_sim::account::{Account, Words};
+use dynamo_sim::account::{Account, Claim, Obstacle, Words};
 use dynamo_sim::trace::Record;
-use dynamo_sim::{EventId, Trace, TraceEvent};
+use dynamo_sim::{EventId, Trace, TraceEvent, View, hold};
 
 use super::narrator::{MOST_READ, Narrator};
 use super::subject::{Kind, Subject};
@@ -207,5 +207,14 @@ fn reason(it: &Narrator<'_>, node: NodeId) -> Option<String> {
     let mut detours =
         account.attempts.iter().rev().flat_map(|attempt| account.detours(it.trace, view, attempt));
     let claim = detours.find(|detour| detour.node == node)?.reason.claim;
-    account.words(view).clause(&claim).filter(|_| !claim.is_obvious()).map(Words::capitalized)
+    if claim.is_obvious() && !is_released(&claim, view) {
+        return None;
+    }
+    account.words(view).clause(&claim).map(Words::capitalized)
+}
+
+/// Whether a claim is about a hold that the picture no longer shows.
+fn is_released(claim: &Claim, view: &View) -> bool {
+    let Claim::Undelivered { from, to, why: Obstacle::Held, .. } = claim else { return false };
+    hold::held(view).all(|(_, flight)| (flight.name.from, flight.name.to) != (*from, *to))
 }

@@ -6,8 +6,9 @@ use dynamo_core::{Sibling, wire};
 use dynamo_scene::steps::naming::{Naming, Style};
 use dynamo_scene::steps::outcome::Report;
 use dynamo_scene::steps::{Kind, Step};
-use dynamo_sim::View;
+use dynamo_sim::script::MessageFault;
 use dynamo_sim::trace::{Access, Ended};
+use dynamo_sim::{Command, View, hold};
 
 use super::outline::{Outline, Role};
 use crate::selection::look::Look;
@@ -117,8 +118,17 @@ fn facts(run: &SharedRun, step: &Step, view: &View) -> String {
     sorted(facts).join("\n")
 }
 
+/// Whether the script releases a message, or delays one without holding it.
+fn has_delayed_arrival(run: &SharedRun) -> bool {
+    run.get().script().lines.iter().any(|line| match line.command {
+        Command::Message(_, hold::HOLD) => false,
+        Command::Message(_, MessageFault::Deliver | MessageFault::Delay(_)) => true,
+        _ => false,
+    })
+}
+
 /// Whether version 0.2.2 certainly had the same caption. It worded conflicts, tombstones, failed
-/// repairs, slow coordinators and membership changes differently.
+/// repairs, slow coordinators, messages that arrived after a delay and membership changes differently.
 fn keeps_wording(run: &SharedRun, step: &Step, view: &View) -> bool {
     let has_delete = view
         .requests
@@ -129,7 +139,7 @@ fn keeps_wording(run: &SharedRun, step: &Step, view: &View) -> bool {
         coordinator.and_then(|node| view.nodes.get(&node)).is_some_and(|node| node.machine.slow > 1)
     });
     match step.kind {
-        _ if has_slow_coordinator => false,
+        _ if has_slow_coordinator || has_delayed_arrival(run) => false,
         Kind::Request | Kind::Hint => {
             !has_delete && step.requests.iter().all(|id| run.audit().concurrent(*id).is_empty())
         }

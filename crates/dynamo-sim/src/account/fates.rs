@@ -4,6 +4,7 @@
 use dynamo_core::{Endpoint, MessageKind, MessageName, NodeId};
 
 use super::past::Past;
+use super::progress::is_pending;
 use super::{Account, Attempt, Claim, Halt, Job, Obstacle, Skip, Statement, Transit};
 use crate::hold::is_held;
 use crate::trace::EventId;
@@ -167,19 +168,40 @@ impl Account {
             true => (&[Read], &[ReadReply, NotMine]),
             false => (&[Write, DurableWrite], &[WriteAck, BufferedAck, NotMine]),
         };
-        if let Some(reply) = last((node.into(), by), replies) {
-            return match reply.name.kind {
-                NotMine => Some(halted(node, Halt::Declined, reply.sent, at)),
-                _ => self.undelivered(past, reply, at),
-            };
-        }
+        let asked = last((by, node.into()), asks);
+        let reply = last((node.into(), by), replies);
         let is_own =
             |job: &&Job| (job.node, job.coordinator) == (node, by) && span.contains(&job.first);
-        if let Some(job) = self.jobs.iter().rfind(is_own) {
-            return Self::unfinished(past, job, at);
+        let symptom = match (reply, self.jobs.iter().rfind(is_own)) {
+            (Some(reply), _) if reply.name.kind == NotMine => {
+                halted(node, Halt::Declined, reply.sent, at)
+            }
+            (Some(reply), _) => self.undelivered(past, reply, at)?,
+            (None, Some(job)) => Self::unfinished(past, job, at)?,
+            (None, None) => self
+                .undelivered(past, asked?, at)
+                .or_else(|| past.halt(node, self.arrival(asked?, at)?, at))?,
+        };
+        // A node that only takes its normal time is not to blame if the message was kept from it.
+        let has_timed_out = attempt.contact(node).is_some_and(|contact| contact.has_timed_out);
+        if has_timed_out && is_pending(&symptom.claim) {
+            let mut messages = asked.into_iter().chain(reply);
+            return messages.find_map(|message| self.held_up(past, message, at)).or(Some(symptom));
         }
-        let asked = last((by, node.into()), asks)?;
-        self.undelivered(past, asked, at).or_else(|| past.halt(node, self.arrival(asked, at)?, at))
+        Some(symptom)
+    }
+
+    /// The hold or the delay of a message, if it has ended but has taken most of the time so far.
+    fn held_up(&self, past: Past<'_>, message: &Transit, at: EventId) -> Option<Statement> {
+        let dues = &message.dues;
+        let change = dues.iter().rposition(|(_, record)| *record < at)?;
+        let was_held = is_held(dues[change.checked_sub(1)?].0);
+        let end = if was_held { dues[change].1 } else { self.arrival(message, at)? };
+        let lost = past.time(end).since(past.time(message.sent));
+        if lost <= past.time(at).since(past.time(end)) {
+            return None;
+        }
+        self.undelivered(past, message, end)
     }
 
     /// Why a coordinator did not choose a primary.

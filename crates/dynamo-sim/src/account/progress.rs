@@ -12,7 +12,7 @@ use crate::trace::{EventId, Trace};
 use crate::view::View;
 
 /// Whether a claim only says that something takes its normal time.
-fn is_pending(claim: &Claim) -> bool {
+pub(super) fn is_pending(claim: &Claim) -> bool {
     matches!(
         claim,
         Claim::Undelivered { why: Obstacle::Late { slow: None }, .. }
