@@ -22,6 +22,7 @@ use crate::platform::location::hash;
 use crate::platform::manual;
 use crate::platform::theme::use_theme;
 use crate::state::store::{Dispatch, use_dispatch};
+use crate::timeline::list::loopholes;
 
 /// The props of [`Paper`].
 #[derive(Clone, PartialEq, Properties)]
@@ -87,7 +88,7 @@ pub fn Preview(PreviewProps { text }: &PreviewProps) -> Html {
     let unused = use_memo((*settled).clone(), |text| dynamo_session::words::unused_lines(text));
     let body = match &*use_memo((*settled).clone(), |text| dynamo_session::files::opening(text)) {
         Ok(Action::Navigate(Navigate::Study(study, _))) => {
-            html! { <Handout study={Study::clone(study)} is_open=false /> }
+            html! { <>{ loopholes::of_lesson(study) }<Handout study={Study::clone(study)} is_open=false /></> }
         }
         Ok(_) => html! {},
         Err(wrong) => html! { <p class="error">{ wrong.to_string() }</p> },

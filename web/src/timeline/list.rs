@@ -6,6 +6,7 @@ mod change;
 mod controls;
 mod fields;
 mod goal;
+pub mod loopholes;
 mod question;
 mod slices;
 

@@ -4,6 +4,7 @@
 //! or R, is a list that starts elsewhere. Only the client and the key start as in the solution.
 
 mod cluster;
+pub mod lazy;
 mod messages;
 mod requests;
 

@@ -7,6 +7,7 @@ use dynamo_session::commands::presets::Preset;
 use dynamo_session::course::outline::Role;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::session::{Action, Input, Navigate, Playback, Session};
+use dynamo_session::shown::exercise::lazy::LazyStudent;
 use dynamo_session::shown::exercise::{Control, Entries, controls};
 use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_sim::{Command, Moment, Time};
@@ -166,6 +167,44 @@ fn an_open_exercise_has_power_buttons_but_no_shortcut() {
         aside(&start).reduce(Action::InTurn(miss)).document.run.is_same_run(&start.document.run)
     );
     assert!(aside(&attempt(&start, "Send to=n3; Get")).offers().shortcuts);
+}
+
+/// The buttons that solve the first exercise of a lesson, each with its number of presses.
+fn loopholes(text: &str) -> Vec<(String, usize)> {
+    let study = Study::custom(text, text.parse().expect(text));
+    let mut student = LazyStudent::at(&study, study.tasks[0].number - 1);
+    while student.advance() {}
+    student.loopholes.into_iter().map(|found| (found.button, found.presses)).collect()
+}
+
+#[test]
+fn an_author_learns_of_a_button_that_passes_unless_it_is_the_solution() {
+    let homework = include_str!("homework.md");
+    assert_eq!(loopholes(homework), [("Get".to_string(), 1)]);
+    assert_eq!(dynamo_lessons::unsolved(homework), None, "it can still be shared");
+    for (clicks, steps, expected) in [
+        ("c1 put basket milk; c1 get basket", "get .. get", None),
+        ("c1 put basket milk; c1 get basket via n2", "get .. get", Some("Get")),
+        ("c1 put basket milk; crash n3; c1 put basket jam", "3 .. hint", Some("Put")),
+        ("c1 put basket milk; crash n3; c1 put basket jam", "crash .. hint", None),
+        ("c1 put basket milk; crash n3", "crash .. crash", Some("Crash")),
+    ] {
+        let list = teach(clicks, steps, "Do it.").0;
+        let found = loopholes(&list.markdown());
+        let buttons: Vec<&str> = found.iter().map(|(button, _)| button.as_str()).collect();
+        assert_eq!(buttons, Vec::from_iter(expected), "{}", list.markdown());
+        assert!(list.trial().is_ok(), "{clicks}");
+    }
+}
+
+#[test]
+fn the_presses_that_a_warning_names_earn_the_point_and_fewer_do_not() {
+    // The Value field proposes `milk` first, and then adds to it.
+    let text = "# Tea\n```dynamo\nsetup nodes=5\n```\n## Add tea\n```dynamo\ngoal ended-ok\n\
+        from 1s\nsolution at 1s c1 put basket tea\n```\n```dynamo-require\ncontains tea\n```\n";
+    assert_eq!(loopholes(text), [("Put".to_string(), 2)]);
+    let is_solved = |presses| attempt(&student(text), presses).is_step_over();
+    assert_eq!(["Put", "Put; Put"].map(is_solved), [false, true]);
 }
 
 #[test]

@@ -9,6 +9,7 @@ use yew::prelude::*;
 use super::controls::Controls;
 use super::fields::Fields;
 use super::goal::Goal;
+use super::loopholes::OfStep;
 use crate::kit::fields::{Field, use_select};
 use crate::kit::tag;
 
@@ -147,6 +148,7 @@ pub fn QuestionForm(props: &QuestionFormProps) -> Html {
                 "What should students make happen?",
                 |it| &mut it.question.prompt,
             ));
+            parts.push(html! { <OfStep key="loopholes" outline={outline.clone()} run={run.clone()} {index} /> });
             let on_change =
                 on(fields, Rc::new(move |it, _, goal| it.items[index].question.goal = goal));
             parts.push(html! { <Goal key="goal" outline={outline.clone()} run={run.clone()} {index} {on_change} /> });
