@@ -4,6 +4,8 @@ mod ending;
 pub mod feedback;
 pub mod glossary;
 pub mod grading;
+mod help;
+mod interlude;
 pub mod onward;
 mod options;
 pub mod practice;

@@ -8,6 +8,7 @@ pub mod lecture;
 pub mod loose_notes;
 pub mod outdated;
 pub mod outline;
+pub mod pages;
 pub mod paging;
 pub mod predicted;
 pub mod progress;

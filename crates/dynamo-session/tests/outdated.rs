@@ -26,7 +26,9 @@ fn finish(mut session: Session) -> Session {
             true => after(&session, submitted("c1 get basket")),
             false => after(&session, Action::Read(Reader::GoesOn)),
         };
-        assert!(session.is_step_over(), "step {step}");
+        // Generated steps play on to the next written one.
+        let open = session.document.study().expect("a lesson").step;
+        assert!(session.is_step_over() || open > step, "step {step}");
     }
     session
 }

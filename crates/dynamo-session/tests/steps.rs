@@ -4,6 +4,7 @@
 mod authoring;
 mod editing;
 mod lecture;
+mod pages;
 mod released;
 mod students;
 

@@ -42,6 +42,8 @@ for (const [name, clicks] of Object.entries(CLICKS)) {
     for (let step = 1; step <= count; step += 1) {
       await select(page, step);
       authored.push(await figures((await rendered(page)).locator("main")));
+      // Playback rests only at a step that has a text.
+      if (step < count) await field(page, "Caption").fill(`Caption ${step}`);
     }
     assert.ok(authored.some((step) => step.length > 0));
 
@@ -51,8 +53,6 @@ for (const [name, clicks] of Object.entries(CLICKS)) {
     await opened(page, url.replace("#free", `?embed#${lesson}`));
     for (let step = 1; step <= count; step += 1) {
       if (step > 1) await go(page, `${lesson}&step=${step}`);
-      // A caption tells the result, so it waits for the run.
-      if (step < count) await expect(page.locator(".lesson-body > .text-blocks > *")).toHaveCount(0);
       await (step === count ? page.getByRole("button", { name: "Option 1" }) : button(page, "See what happens")).click();
       await button(page, "Play").waitFor();
       await expect.poll(() => figures(page.locator("main")), `step ${step}`).toEqual(authored[step - 1]);

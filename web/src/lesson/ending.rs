@@ -75,7 +75,7 @@ pub fn ending(
     };
     let buttons = html! {
         <>
-            { tag::button("button", say::lesson::BACK, dispatch.callback::<MouseEvent>(Action::Read(Reader::Turns(study.step - 1)))) }
+            { tag::button("button", say::lesson::BACK, dispatch.callback::<MouseEvent>(Action::Read(Reader::Turns(study.pages.previous(study.step).unwrap_or(0))))) }
             { drill_button(dispatch, study).unwrap_or_default() }
             if let Some((name, onclick)) = onward {
                 <button type="button" class={classes!("button", is_answered.then_some("is-main"))} data-next={is_answered.then_some("")} {onclick}>{ name }</button>

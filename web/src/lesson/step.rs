@@ -14,6 +14,7 @@ use super::ending::ending;
 use super::options::Options;
 use super::problem::{self, ProblemForm};
 use super::score::{self, Credit};
+use super::{help, interlude};
 use crate::kit::pane::pane;
 use crate::kit::prelude::*;
 use crate::kit::tag;
@@ -53,7 +54,13 @@ pub fn LessonStep(props: &StepProps) -> Html {
         props;
     let dispatch = use_dispatch();
     let lesson = &study.lesson;
-    let count = study.pages();
+    let page = study.pages.number(study.step);
+    let count = study.pages.count();
+    let interlude = study.pages.interlude(study.step);
+    // The steps of an interlude are one text, which is neither announced nor scrolled again.
+    let first = interlude.as_ref().map_or(study.step, |steps| steps.start);
+    let unplayed = study.step + usize::from(*is_over);
+    let is_over = &(unplayed == study.pages.next(study.step));
     let is_done = study.is_at_review() && results.is_complete(study);
     use_effect_with((study.name.clone(), study.step, is_done), |(name, step, is_done)| {
         if let Some(name) = name {
@@ -69,12 +76,12 @@ pub fn LessonStep(props: &StepProps) -> Html {
     let credit = if is_copy { Credit::None } else { *credit };
     let has_points = credit == Credit::Reported || credit == Credit::Private && !is_first;
     let points = if has_points { score::points(study, results) } else { Html::default() };
-    let place = AttrValue::from(format!("{} {}", study.id, study.step));
+    let place = AttrValue::from(format!("{} {first}", study.id));
     let response = results.responses.get(&(study.step + 1));
     use_reading_place(
         &text,
         (
-            (study.id.clone(), study.step, response.is_some()),
+            (study.id.clone(), first, response.is_some()),
             *is_over,
             study.prediction.is_some(),
             study.hints,
@@ -85,15 +92,15 @@ pub fn LessonStep(props: &StepProps) -> Html {
     if *is_aside {
         return tag::button(
             "link lesson-back",
-            say::lesson::back_to(study.step + 1),
+            say::lesson::back_to(page),
             reader(Reader::PlaysFreely(false)),
         );
     }
     let head = html! {
         <>
         <div class="lesson-head" data-say="off">
-            <p class="lesson-place">{ &lesson.title }{ " · " }{ say::lesson::place((study.step + 1).min(count), count) }</p>
-            <progress max={count.to_string()} value={(study.step + 1).to_string()} aria-hidden="true" />
+            <p class="lesson-place">{ &lesson.title }{ " · " }{ say::lesson::place(page, count) }</p>
+            <progress max={count.to_string()} value={page.to_string()} aria-hidden="true" />
         </div>
         if credit == Credit::None && !study.tasks.is_empty() {
             <p class="lesson-ungraded"><b>{ "Not graded." }</b>{ " Work in this copy is not sent to your course." }</p>
@@ -129,10 +136,10 @@ pub fn LessonStep(props: &StepProps) -> Html {
         })
     };
     let back = study
-        .step
-        .checked_sub(1)
+        .pages
+        .previous(study.step)
         .map(|before| tag::button("button", say::lesson::BACK, reader(Reader::Turns(before))));
-    let exit = match study.step == 0 || study.problem().is_some() {
+    let exit = match first == 0 || study.problem().is_some() {
         _ if !Surface::of(&dispatch.session()).navigation => Html::default(),
         true => tag::button("link lesson-free", say::lesson::SKIP, leave),
         false => tag::button(
@@ -141,7 +148,25 @@ pub fn LessonStep(props: &StepProps) -> Html {
             reader(Reader::PlaysFreely(true)),
         ),
     };
-    let title = html! { <h2 tabindex="-1" data-focus={&place}>{ &step.title }</h2> };
+    let heading = |text: &str| html! { <h2 tabindex="-1" data-focus={&place}>{ text }</h2> };
+    let introduction = html! {
+        if study.pages.has_introduction(study.step) { <Text blocks={lesson.about.clone()} /> }
+    };
+    if let Some(steps) = interlude {
+        let title = heading(match (first, lesson.about.is_empty()) {
+            (0, false) => "Introduction",
+            (0, true) => "What happens first",
+            _ => "What happens next",
+        });
+        let captions = interlude::captions(study, steps, unplayed);
+        let next = on(&dispatch, step, study, *is_over, *is_playing);
+        return framed(
+            html! { <>{ title }{ introduction }{ captions }</> },
+            html! { <>{ back.unwrap_or_default() }{ Html::default() }{ next }</> },
+            exit,
+        );
+    }
+    let title = heading(&step.title);
     if let (Some(practice), Some(problem)) = (study.practice.clone(), study.problem()) {
         if !results.is_graded(study.step + 1) {
             let head = html! { <>{ head }{ title }</> };
@@ -163,36 +188,36 @@ pub fn LessonStep(props: &StepProps) -> Html {
     let is_goal = matches!(step.act, Act::Goal(_));
     let is_passed = *is_over || is_goal && results.is_graded(study.step + 1);
     let is_solved = is_goal && results.right.contains(&(study.step + 1));
+    let lead_in = study.pages.lead_in(study.step);
+    let opening = if lead_in.is_empty() {
+        html! { <>{ title }{ introduction }</> }
+    } else {
+        let captions = interlude::captions(study, lead_in, study.step);
+        html! { <><div class="lesson-lead-in" data-say="off">{ introduction }{ captions }</div>{ title }</> }
+    };
+    let is_open = is_goal && !is_over;
+    let help = || help::offer(&dispatch, step, study, has_points.then_some(&**results));
     let body = html! {
         <>
-            { title }
-            if study.step == 0 { <Text blocks={lesson.about.clone()} /> }
+            { opening }
             // Keyed, so that an opened `<details>` does not stay open in the next step.
             if *is_over || !study.has_automatic_text(study.step) {
                 <Text key={study.step} blocks={step.text.clone()} />
             }
             { prediction(&dispatch, step, study, *is_over, has_points) }
             if is_solved && !is_over { <p class="lesson-reached">{ "You have already solved this exercise." }</p> }
-            if is_goal && !is_over { { goal(&dispatch, step, study, points.clone(), children.clone()) } }
+            if is_open { { goal(&dispatch, step, study, children.clone(), html! { <>{ help() }{ points.clone() }</> }) } }
             if *is_over {
                 if is_goal { <p class="lesson-reached">{ say::lesson::REACHED }</p>{ points } }
                 <Text blocks={step.after.clone()} />
             }
         </>
     };
-    let help = (is_goal && !is_over).then(|| {
-        let is_tip = study.hints < step.hints.len();
-        let (name, request) = match is_tip {
-            true => (say::lesson::HINT, Reader::AsksForHint),
-            false => (say::lesson::SHOW, Reader::GivesUp),
-        };
-        let cost = score::help_cost(study, results, is_tip).filter(|_| has_points);
-        html! { <button type="button" class="button" data-cost={cost} onclick={reader(request)}>{ name }</button> }
-    });
+    let to_help = (is_open && !is_passed).then(help::pointer);
     let next = on(&dispatch, step, study, is_passed, *is_playing);
     framed(
         body,
-        html! { <>{ back.unwrap_or_default() }{ help.unwrap_or_default() }{ next }</> },
+        html! { <>{ back.unwrap_or_default() }{ to_help.unwrap_or_default() }{ next }</> },
         exit,
     )
 }
@@ -201,7 +226,7 @@ pub fn LessonStep(props: &StepProps) -> Html {
 fn on(dispatch: &Dispatch, step: &Step, study: &Study, is_over: bool, is_playing: bool) -> Html {
     let has_to_predict = !is_over && !step.prediction.is_empty() && study.prediction.is_none();
     let (name, reader) = match &step.act {
-        _ if is_over => (say::lesson::NEXT, Reader::Turns(study.step + 1)),
+        _ if is_over => (say::lesson::NEXT, Reader::Continues),
         Act::Goal(_) => return html! {},
         // The options take its place.
         _ if has_to_predict => return html! {},
@@ -244,8 +269,8 @@ fn prediction(
     }
 }
 
-/// The controls, the tips that were asked for, and what the exercise is worth.
-fn goal(dispatch: &Dispatch, step: &Step, study: &Study, points: Html, controls: Html) -> Html {
+/// The controls, the tips that were asked for, and the `offer` of further help with its price.
+fn goal(dispatch: &Dispatch, step: &Step, study: &Study, controls: Html, offer: Html) -> Html {
     html! {
         <div class="lesson-goal" data-say="off">
             { skip::links(&[skip::RING]) }
@@ -258,7 +283,7 @@ fn goal(dispatch: &Dispatch, step: &Step, study: &Study, points: Html, controls:
                     <li key={index}>{ inlines(dispatch, hint) }</li>
                 }) }
             </ul>
-            { points }
+            { offer }
         </div>
     }
 }

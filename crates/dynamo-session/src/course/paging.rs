@@ -36,13 +36,37 @@ impl Phase {
 }
 
 fn next(study: &Study) -> Turn {
-    Turn { step: Some(study.step + 1), phase: Phase::entering(study, study.step + 1) }
+    let step = study.pages.next(study.step);
+    Turn { step: Some(step), phase: Phase::entering(study, step) }
+}
+
+/// The button Next opens a step at its text. An interlude has none, and so plays at once.
+pub fn onward(study: &Study) -> Turn {
+    let step = study.pages.next(study.step);
+    let is_interlude = study.pages.interlude(step).is_some();
+    Turn { step: Some(step), phase: if is_interlude { Phase::Playing } else { Phase::Start } }
+}
+
+/// The step that takes the place of the open one, if that is part of an interlude: the one that the
+/// playhead is in, or the written one to which the interlude has led while it `was_playing`.
+pub fn follow(study: &Study, now: Moment, was_playing: bool) -> Option<usize> {
+    let interlude = study.pages.interlude(study.step)?;
+    let last = interlude.end - 1;
+    let step = if was_playing && now >= study.ends(last) {
+        // The end of the lesson has no picture, so the reader first gets to see this one.
+        interlude.end.min(study.lesson.steps.len() - 1)
+    } else if (study.begins(study.step)..=study.ends(study.step)).contains(&now) {
+        study.step
+    } else {
+        (interlude.start..last).find(|step| now < study.ends(*step)).unwrap_or(last)
+    };
+    (step != study.step).then_some(step)
 }
 
 /// Play goes to the end of the step, and then on to the next one. It is an ordinary Play in an
 /// exercise, or if the reader has left the step.
 pub fn play(study: &Study, now: Moment) -> Option<Turn> {
-    match (&study.lesson.steps.get(study.step)?.act, now.cmp(&study.ends(study.step))) {
+    match (&study.lesson.steps.get(study.step)?.act, now.cmp(&study.rest())) {
         (Act::Until(_), Ordering::Less) => Some(Turn { step: None, phase: Phase::Playing }),
         (Act::Until(_) | Act::Read, Ordering::Equal) => Some(next(study)),
         _ => None,
@@ -54,11 +78,12 @@ pub fn play(study: &Study, now: Moment) -> Option<Turn> {
 pub fn page(study: &Study, way: Way, now: Moment, is_playing: bool) -> Turn {
     match way {
         Way::Back => {
-            let before = study.step.saturating_sub(1);
-            let has_played = study.plays(before) && before < study.step;
+            let before = study.pages.previous(study.step).unwrap_or(0);
+            let is_written = study.pages.interlude(before).is_none();
+            let has_played = study.plays(before) && before < study.step && is_written;
             Turn { step: Some(before), phase: if has_played { Phase::End } else { Phase::Start } }
         }
-        Way::Forward if study.plays(study.step) && now < study.ends(study.step) => {
+        Way::Forward if study.plays(study.step) && now < study.rest() => {
             Turn { step: None, phase: if is_playing { Phase::End } else { Phase::Playing } }
         }
         Way::Forward => next(study),

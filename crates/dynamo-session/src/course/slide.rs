@@ -107,7 +107,7 @@ pub fn kind(step: &Step) -> Option<&'static str> {
 }
 
 /// The blocks without those that only the engine reads.
-fn prose(blocks: &[Block]) -> Vec<Block> {
+pub(super) fn prose(blocks: &[Block]) -> Vec<Block> {
     let is_prose = |it: &&Block| !matches!(it, Block::Code(name, _) if name.starts_with("dynamo-"));
     blocks.iter().filter(is_prose).cloned().collect()
 }

@@ -8,6 +8,8 @@ use dynamo_lessons::{Act, Block, Event, Inline, Lesson, Step, Target, plain};
 use dynamo_sim::script::Line;
 use dynamo_sim::{Command, EventId, Moment, Place, Script, Setup, Time};
 
+use crate::course::pages::Pages;
+use crate::course::slide::prose;
 use crate::course::task::{Practice, Task};
 use crate::trace::order::last_key;
 use crate::trace::shared::SharedRun;
@@ -28,6 +30,8 @@ pub struct Study {
     pub practice: Option<Rc<Practice>>,
     /// What is graded.
     pub tasks: Rc<[Task]>,
+    /// Which steps share a page.
+    pub pages: Pages,
     /// For each step, the moment at which it is over and the event that it waits for.
     places: Rc<Vec<(Moment, Option<EventId>)>>,
     /// The step, from 0. After the last one come the questions.
@@ -57,6 +61,8 @@ pub enum Reader {
     Answers(usize, String),
     /// Lets the run go on to the event of the step, or replays an answered problem.
     GoesOn,
+    /// Leaves a step that is over. An interlude that follows plays at once.
+    Continues,
     /// Turns to a step.
     Turns(usize),
     /// Asks for a tip.
@@ -80,11 +86,6 @@ impl Study {
     /// Whether the steps are over, and the review questions are open.
     pub fn is_at_review(&self) -> bool {
         self.step == self.lesson.steps.len()
-    }
-
-    /// The number of pages: the steps, and one for the review questions.
-    pub fn pages(&self) -> usize {
-        self.lesson.steps.len() + usize::from(!self.lesson.questions.is_empty())
     }
 
     /// Whether the text of the open step names a key.
@@ -124,6 +125,7 @@ impl Study {
             id: name.clone().unwrap_or_else(|| format!("term={}", lesson.title)).into(),
             name,
             tasks: Task::of_lesson(&lesson).into(),
+            pages: Pages::new(vec![false; lesson.steps.len()], !lesson.questions.is_empty()),
             lesson: Rc::new(lesson),
             text: None,
             practice: None,
@@ -141,11 +143,13 @@ impl Study {
 
     /// A lesson that exists only as this text.
     pub fn custom(text: &str, mut lesson: Lesson) -> Self {
-        let (captioned, tasks) =
-            (add_captions(&mut lesson).into(), Task::of_lesson(&lesson).into());
+        let Captioned { steps: captioned, generated } = add_captions(&mut lesson);
+        let pages = pages(&lesson, &generated);
+        let tasks = Task::of_lesson(&lesson).into();
         lesson.steps.iter_mut().for_each(improve_heading);
         let id = format!("md={}", wire::hash(text).0).into();
-        Study { id, text: Some(text.into()), captioned, tasks, ..Study::new(None, lesson) }
+        let captioned = captioned.into();
+        Study { id, text: Some(text.into()), captioned, tasks, pages, ..Study::new(None, lesson) }
     }
 
     /// A practice set, as a lesson about an empty cluster with one step for each problem.
@@ -196,6 +200,11 @@ impl Study {
         self.places.get(step).map_or(Moment::default(), |(moment, _)| *moment)
     }
 
+    /// Where playback rests for a reader of the open step: at its end, or at that of its interlude.
+    pub fn rest(&self) -> Moment {
+        self.ends(self.pages.next(self.step) - 1)
+    }
+
     /// The key of a step: that of the last request before its time, of the first one in its
     /// solution, or else of its goal.
     pub(crate) fn key(&self, step: usize) -> Option<Key> {
@@ -241,23 +250,55 @@ impl Study {
     }
 }
 
-/// Gives the run's own caption to each step that plays to a time and has no text, and returns
-/// those steps.
-fn add_captions(lesson: &mut Lesson) -> Vec<usize> {
-    let (mut run, mut captioned) = (None, Vec::new());
+/// The steps that have got the run's own caption.
+#[derive(Default)]
+struct Captioned {
+    steps: Vec<usize>,
+    /// Those of them in which even the heading is not the author's.
+    generated: Vec<usize>,
+}
+
+/// Gives the run's own caption to each step that plays to a time and has no text.
+fn add_captions(lesson: &mut Lesson) -> Captioned {
+    let mut run = None;
+    let mut captioned = Captioned::default();
     for (index, step) in lesson.steps.iter_mut().enumerate() {
         let is_blank = step.text.iter().chain(&step.after).all(|it| matches!(it, Block::Code(..)));
         let is_watched = matches!(step.act, Act::Until(_)) && step.prediction.is_empty();
         let Some(stop) = step.stop().filter(|_| is_blank && is_watched) else { continue };
         let run = &*run.get_or_insert_with(|| SharedRun::play(lesson.script.clone()));
+        if is_generated(step, run) {
+            captioned.generated.push(index);
+        }
         // Of several steps that end together, the title names one.
         let ending = run.index().steps.all().iter().filter(|it| stops::step(run, it) == stop);
         let record = ending.max_by_key(|it| step.title.ends_with(&it.label)).map(|it| it.record);
         let caption = run.caption(&run.get().view_at(stop), record);
         step.text.extend(caption.map(|it| Block::Paragraph(vec![Inline::Text(it.text)])));
-        captioned.push(index);
+        captioned.steps.push(index);
     }
     captioned
+}
+
+/// Whether a step has only what the list of steps writes by itself.
+fn is_generated(step: &Step, run: &SharedRun) -> bool {
+    let label = step.title.strip_prefix("Watch: ");
+    let has_label = run.index().steps.all().iter().any(|known| Some(&*known.label) == label);
+    has_label && !has_prose(&step.text) && !has_prose(&step.after)
+}
+
+/// Whether a reader sees anything of some blocks.
+fn has_prose(blocks: &[Block]) -> bool {
+    !prose(blocks).is_empty()
+}
+
+/// The pages of a lesson in which these steps are generated.
+fn pages(lesson: &Lesson, generated: &[usize]) -> Pages {
+    let has_review = !lesson.questions.is_empty();
+    // Without any text of the author's, the captions are all that there is to read.
+    let has_text = generated.len() < lesson.steps.len() || has_review || has_prose(&lesson.about);
+    let is_generated = (0..lesson.steps.len()).map(|step| has_text && generated.contains(&step));
+    Pages::new(is_generated.collect(), has_review)
 }
 
 /// A longer question or task stays below its heading.

@@ -76,7 +76,6 @@ impl Session {
             return self.load_problem();
         }
         let (moment, view) = (study.begins(study.step), StepView::of(&study.lesson, study.step));
-        let key = study.key(study.step);
         self.continue_with(study.lesson.script_at(study.step));
         self.switch(Place::Trunk);
         self.pause_at(moment);
@@ -86,12 +85,35 @@ impl Session {
             self.pause_at(end);
         }
         let selection = self.selection_mut();
-        selection.focus = key.or(selection.focus.take());
         (selection.why, selection.pick) = (None, None);
+        self.show_step(&study, &view);
+    }
+
+    /// Selects the key, the mode and the view of the open step.
+    fn show_step(&mut self, study: &Study, view: &StepView) {
+        let selection = self.selection_mut();
+        selection.focus = study.key(study.step).or(selection.focus.take());
         selection.show(view.look(selection.look()));
         // All keys marks a key of the text as it marks one that is typed.
         let is_named = selection.focus.as_ref().is_some_and(|key| study.mentions(key));
         selection.is_typed = is_named && view.mode == Mode::Keys;
+    }
+
+    /// In an interlude, the open step follows the playhead.
+    pub(super) fn follow_interlude(&mut self, before: &Session) {
+        let Some(study) = self.document.lesson().filter(|_| !self.is_lecture()) else { return };
+        let is_same_step = |old: &Study| old.id == study.id && old.step == study.step;
+        let was_playing =
+            before.player.is_playing() && before.document.lesson().is_some_and(is_same_step);
+        let Some(step) = paging::follow(study, self.playhead(), was_playing) else { return };
+        if study.pages.interlude(step).is_none() {
+            return self.turn_to(step);
+        }
+        // Turning to it would stop the playback.
+        let mut study = study.clone();
+        study.turn_to(step, 0);
+        self.show_step(&study, &StepView::of(&study.lesson, step));
+        self.document_mut().change_study(&|open| open.turn_to(step, 0));
     }
 
     /// Loads the script of a step, which has the solutions of earlier exercises.
@@ -143,13 +165,15 @@ impl Session {
         match phase {
             Phase::Start => {}
             Phase::Playing => self.read(Reader::GoesOn),
-            Phase::End => self.pause_at(study.ends(step.unwrap_or(study.step))),
+            Phase::End => self.pause_at(step.map_or(study.rest(), |step| study.ends(step))),
         }
     }
 
     pub(super) fn read(&mut self, reader: Reader) {
         let Some(study) = self.document.study().cloned() else { return };
-        let (step, end) = (study.step, study.ends(study.step));
+        let step = study.step;
+        // Each step has a slide, also in an interlude.
+        let end = if self.is_lecture() { study.ends(step) } else { study.rest() };
         match reader {
             Reader::Predicts(options) => {
                 self.document_mut().change_study(&|it| it.prediction = Some(options.clone()));
@@ -168,6 +192,8 @@ impl Session {
                 self.grade(&|results| results.note_hints(step + 1, study.hints + 1));
             }
             Reader::GoesOn if study.practice.is_some() => self.play_problem(),
+            Reader::Continues if self.is_lecture() => self.read(Reader::Turns(step + 1)),
+            Reader::Continues => self.turn(&study, paging::onward(&study)),
             Reader::Turns(step) if self.is_lecture() => {
                 self.open_slide(lecture::position(&study, step), Phase::Start)
             }

@@ -95,6 +95,10 @@ pub fn of_session(session: &Session) -> Session {
 pub fn of_step(session: &Session, step: usize) -> Session {
     let start = session.reduce(Action::Read(Reader::Turns(step)));
     let Some(study) = session.document.study() else { return start };
+    // Playing it would lead on to the steps after it.
+    if study.pages.interlude(step).is_some() {
+        return start.reduce(Playback::Seek(study.ends(step)));
+    }
     if !matches!(study.lesson.steps[step].act, Act::Goal(_)) {
         // Views withhold their verdict until something is predicted.
         let answered = start.reduce(Action::Read(Reader::Predicts(Vec::new())));

@@ -103,7 +103,9 @@ fn a_student_solves_it_their_own_way_and_continues_from_the_solution() {
         assert!(!it.is_step_over(), "{label}");
         it = read(&it, Reader::GoesOn);
         assert_eq!(it.playhead(), list.reduce(Playback::GoTo(step)).playhead());
-        assert!(it.is_step_over(), "{label}");
+        // It has no text, and so leads on to the prediction.
+        assert_eq!(it.awaits_prediction(), label == "set R");
+        assert_eq!(it.is_step_over(), label != "set R", "{label}");
         it = read(&it, Reader::Turns(step + 1));
     }
     assert_eq!(labels(&it), ["put", "set R", "put"], "the solution is not in the student's run");

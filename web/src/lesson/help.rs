@@ -1,0 +1,42 @@
+//! The tips and the solution of an exercise, which cost points.
+//!
+//! Their button is in the text and never among the buttons that lead on, so that one press too many
+//! on Next costs nothing.
+
+use dynamo_lessons::Step;
+use dynamo_session::course::results::Results;
+use dynamo_session::course::study::{Reader, Study};
+use dynamo_session::session::Action;
+use dynamo_words as say;
+use yew::prelude::*;
+
+use super::score;
+use crate::kit::hooks::focus_first;
+use crate::kit::tag;
+use crate::state::store::Dispatch;
+
+/// The button for the next tip, and after the last one for the solution. Without `results`, it names
+/// no cost.
+pub fn offer(dispatch: &Dispatch, step: &Step, study: &Study, results: Option<&Results>) -> Html {
+    let is_tip = study.hints < step.hints.len();
+    let (name, request) = match is_tip {
+        true => (say::lesson::HINT, Reader::AsksForHint),
+        false => (say::lesson::SHOW, Reader::GivesUp),
+    };
+    let cost = results.and_then(|results| score::help_cost(study, results, is_tip));
+    let dispatch = dispatch.clone();
+    let onclick = move |click: MouseEvent| {
+        // The second half of a double click was aimed at whatever was here before.
+        if click.detail() <= 1 {
+            dispatch.dispatch(Action::Read(request.clone()));
+        }
+    };
+    let class = classes!("button", "lesson-help", (!is_tip).then_some("is-solution"));
+    html! { <button type="button" {class} data-cost={cost} {onclick}>{ name }</button> }
+}
+
+/// The way to that button in a low panel, where it may be out of view. It costs nothing.
+pub fn pointer() -> Html {
+    let show = Callback::from(|_: MouseEvent| _ = focus_first(".lesson-help"));
+    tag::button("button lesson-to-help", "Need help?", show)
+}
