@@ -41,7 +41,8 @@ journey("a lesson made by clicking is presented and printed", FREE, async ({ pag
   await pressUntil(page, /Exercise 1/);
   await expect(slide(page)).not.toContainText("through n3");
   await press(page);
-  await expect(slide(page)).toContainText("c2 gets basket through n3.");
+  await expect(slide(page).locator(".solution")).toHaveText(/R is set to 1\.$/);
+  await pressUntil(page, /c2 gets basket through n3\./);
   await button(page, "Exit").click();
   await button(page, "Back to editing").click();
 
@@ -49,7 +50,7 @@ journey("a lesson made by clicking is presented and printed", FREE, async ({ pag
   await opened(page, await page.getByRole("link", { name: "Print all steps" }).getAttribute("href"));
   await page.emulateMedia({ media: "print" });
   await expect(page.getByText("Three replicas store the basket.")).toHaveCount(1);
-  await expect(page.getByText("Setting changed: R = 1.")).toHaveCount(1);
+  await expect(page.getByText("The write of basket from n1 to n3 is held.")).toHaveCount(1);
   await expect(page.locator(".paper-answers")).toContainText("c2 gets basket through n3.");
   await expect(page.locator(".paper-part > :last-child figcaption")).toHaveText(["The starting state.", "The starting state."]);
   await expect(page.locator(".paper-part").last()).toHaveCSS("break-before", "page");

@@ -4,7 +4,7 @@ import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
 import { back, button, card, clean, fits, onRing, rested, seek, text, tool } from "../helpers/page.mjs";
 import { hosted } from "../helpers/hosted.mjs";
-import { field, list, reachExercise, row, solve, teach } from "../helpers/step-list.mjs";
+import { field, list, reachExercise, row, solve, TASK, teach } from "../helpers/step-list.mjs";
 import { opened } from "../helpers/support.mjs";
 import { FREE, openAt, perform } from "../helpers/views.mjs";
 
@@ -14,11 +14,12 @@ const labels = (page) => list(page).locator(".step-label");
 journey("clicks become a lesson that a student solves in an iframe", FREE, async (visit) => {
   const { page } = visit;
   await teach(page);
+  await expect(list(page).locator(".loopholes")).toHaveText("");
   const verdicts = list(page).getByRole("table", { name: "Trial attempts" }).getByRole("row");
   await expect(field(page, "A client gets a stale read")).toBeChecked();
   for (const [who, verdict] of [["only c2", "does not"], ["any client", "solves it"]]) {
     await list(page).getByRole("combobox", { name: /stale read/ }).selectOption(who);
-    await expect(verdicts).toHaveText([/Your clicks.*solves it/, /Only waiting.*does not/, new RegExp(`By c1.*${verdict}`)]);
+    await expect(verdicts).toHaveText([/Your clicks.*solves it/, /Only waiting.*does not/, /Without “set r=1”.*does not/, /Without “c2 get”.*does not/, new RegExp(`By c1.*${verdict}`)]);
   }
   await clean(page, "the list", { part: ".tool" });
 
@@ -28,6 +29,15 @@ journey("clicks become a lesson that a student solves in an iframe", FREE, async
   await expect(button(card(page), "Release")).toBeVisible();
   await expect(page.getByRole("button", { name: /^Get through/ })).toHaveCount(0);
   await back(page).click();
+  await expect(page.locator(".lesson-place")).toHaveText(/3 of 3$/);
+  const buttons = page.getByRole("region", { name: "Exercise" }).getByRole("button");
+  await expect(buttons).toHaveText(["Get"]);
+  for (let press = 0; press < 10; press += 1) {
+    await perform(page, "Get");
+    await expect(page.locator(".lesson-feedback:not(.is-waiting)")).toBeVisible();
+  }
+  await button(page, "Start over").click();
+  await page.getByLabel("R", { exact: true }).selectOption("1");
   for (const [node, verdict] of [["n1", /^The goal is/], ["n1", /^The goal is/], ["n2", "After these steps, the intended solution no longer works."]]) {
     await page.getByLabel("Send to", { exact: true }).selectOption(node);
     await perform(page, "Get");
@@ -37,7 +47,7 @@ journey("clicks become a lesson that a student solves in an iframe", FREE, async
   await solve(page);
   await button(page, "Back to the steps").click();
   await page.reload();
-  await expect(field(page, "Task")).toHaveValue("Read the basket without tea.");
+  await expect(field(page, "Task")).toHaveValue(TASK);
 
   await button(list(page), "Share").click();
   await expect(page.getByRole("dialog").getByRole("button", { name: /SCORM/ })).toBeEnabled();
@@ -45,6 +55,23 @@ journey("clicks become a lesson that a student solves in an iframe", FREE, async
     await solve(frame);
     await frame.getByText("You earned 1 of 1 point.").waitFor();
   });
+});
+
+journey("a button that passes is named beside the task, and the lesson can still be shared", FREE, async ({ page }) => {
+  await openAt(page, "setup positions=even\nat 0s c1 put basket milk\nat 1s set r=1\nat 2s c1 get basket via n2", 2_500_000);
+  await button(page, "Edit steps").click();
+  await list(page).getByRole("button", { name: /^\d c1 get/ }).click();
+  await list(page).getByRole("radio", { name: "Do it themselves" }).check();
+  await field(page, "Task").fill("Read through n2.");
+  const warning = list(page).getByText("A student who presses “Get” and changes nothing gets the point.");
+  await expect(warning).toBeVisible();
+  await button(list(page), "Share").click();
+  await expect(page.getByRole("dialog").getByRole("button", { name: /SCORM/ })).toBeEnabled();
+  await page.keyboard.press("Escape");
+  const first = field(page, "Students take over at");
+  await first.selectOption(await first.getByRole("option", { name: /set R/ }).getAttribute("value"));
+  await expect(field(page, "R is set to 1")).toBeChecked();
+  await expect(list(page).locator(".loopholes[aria-busy=false]")).toHaveText("");
 });
 
 journey("one key requires the action at which students take over", FREE, async ({ page }) => {

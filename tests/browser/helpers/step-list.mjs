@@ -1,9 +1,10 @@
 // Helpers for the list of steps.
-import { button, card, onRing, pointOn, rested } from "./page.mjs";
+import { button, card, onRing, pointOn, readAndGoOn, rested } from "./page.mjs";
 import { perform, rendered } from "./views.mjs";
 
 export const list = (page) => page.getByRole("region", { name: "Edit steps" });
 export const row = (page, number) => list(page).locator(".step-row").nth(number - 1);
+export const TASK = "Change the quorum, so that a get returns the basket without tea.";
 export const field = (page, name) => list(page).getByLabel(name, { exact: true });
 
 async function pressOnRing(page, name) {
@@ -15,10 +16,11 @@ async function pressOnRing(page, name) {
 // `stage` is called after "clicks", "prediction" and "exercise".
 export async function teach(page, stage = async () => {}) {
   await perform(page, "Put");
-  await page.getByRole("combobox", { name: /^R\b/ }).selectOption("1");
   await perform(page, "Put");
   await page.mouse.click(...await pointOn(page.locator(".way-target").filter({ hasText: /^write basket.*to n3/ })));
   await button(card(page), "Hold").click();
+  await rested(await rendered(page));
+  await page.getByRole("combobox", { name: /^R\b/ }).selectOption("1");
   await rested(await rendered(page));
   await pressOnRing(page, "Get through n3");
   await pressOnRing(page, "Release");
@@ -38,26 +40,28 @@ export async function teach(page, stage = async () => {}) {
   await stage("prediction");
   await open(/stale get/);
   await list(page).getByRole("radio", { name: "Do it themselves" }).check();
-  await field(page, "Task").fill("Read the basket without tea.");
-  await field(page, "Tip").fill("Which replica does not have B yet?");
+  await field(page, "Task").fill(TASK);
+  await field(page, "Tip").fill("Which replica lacks B, and how many replies does a get wait for?");
   await list(page).locator(".attempts[aria-busy=false]").waitFor();
+  await list(page).locator(".loopholes[aria-busy=false]").waitFor({ state: "attached" });
+  await field(page, "Task").evaluate((task) => task.closest(".step").scrollIntoView());
   await stage("exercise");
 }
 
 // Plays that lesson as a student, up to its exercise.
 export async function reachExercise(page) {
-  while (!await page.getByText("Read the basket without tea.").isVisible()) {
-    const option = page.getByRole("button", { name: /No, two replicas/ });
-    if (await option.count() > 0) await option.click();
-    else await button(page, "See what happens").click();
-    await button(page, "Next").click();
-    await rendered(page);
-  }
+  if (await page.getByText(TASK).isVisible()) return;
+  await button(page, "See what happens").click();
+  await readAndGoOn(page);
+  await page.getByRole("button", { name: /No, two replicas/ }).click();
+  await readAndGoOn(page);
+  await page.getByText(TASK).waitFor();
 }
 
 // Plays it until its goal is reached.
 export async function solve(page) {
   await reachExercise(page);
+  await page.getByLabel("R", { exact: true }).selectOption("1");
   // The teacher has read as c2.
   await page.getByLabel("Client", { exact: true }).selectOption("c1");
   await page.getByLabel("Send to", { exact: true }).selectOption("n3");
