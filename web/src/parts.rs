@@ -1,6 +1,7 @@
 //! Nodes, keys, requests, versions and times as they look in every panel. A press selects them.
 
 mod abridged;
+pub mod choices;
 pub mod enlarge;
 pub mod reading;
 mod term;

@@ -21,7 +21,6 @@ use dynamo_scene::Pick;
 pub use dynamo_scene::letters::letter;
 use dynamo_scene::replicas::latest_request;
 use dynamo_scene::stage::{Counted, Quorums};
-use dynamo_scene::steps::explanation::Reason;
 use dynamo_scene::words::Names;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::view::RequestView;
@@ -38,6 +37,7 @@ use crate::shown::pair::Beside;
 use crate::sort::InOrder;
 use crate::status::Status;
 use crate::trace::shared::{SharedRun, Viewer};
+use crate::trace::walkthrough::Picture;
 use crate::words;
 
 /// The run at the current moment, with the selection and the key in focus.
@@ -190,7 +190,7 @@ impl Shown {
     }
 
     /// The step of the open explanation whose picture this is.
-    pub fn reason(&self) -> Option<Reason> {
+    pub fn reason(&self) -> Option<Picture> {
         self.why.as_ref()?.picture(self.view.moment)
     }
 

@@ -1,5 +1,6 @@
 //! What the page reads from a run: its index, findings and problems, and where playback stops.
 
+pub mod asked;
 pub mod cluster;
 pub mod findings;
 pub mod flags;
@@ -7,7 +8,6 @@ pub mod hold;
 pub mod index;
 pub mod order;
 pub mod problems;
-pub mod replay;
 pub mod rerouted;
 pub mod search;
 pub mod shared;

@@ -118,8 +118,8 @@ fn a_quorum_with_required_primaries_is_always_called_sloppy() {
     for put in ["c1.1", "c1.2"] {
         assert_says(&explanation(&session, put), "Sloppy quorum");
     }
-    let replay = session.find_replay(&question(&session, "c1.1"));
-    assert_eq!(replay.expect("a replay").setting, "no required primaries");
+    let suggestion = session.find_replay(&question(&session, "c1.1")).expect("a replay");
+    assert_eq!(suggestion.clause, "the sloppy quorum had required no primaries");
 }
 
 #[test]

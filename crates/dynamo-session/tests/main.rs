@@ -42,5 +42,6 @@ mod story;
 mod textbook;
 mod tour;
 mod turns;
+mod what_if;
 mod why;
 mod work;

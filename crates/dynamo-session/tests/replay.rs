@@ -11,8 +11,8 @@ use dynamo_sim::trace::Ended;
 use dynamo_sim::{Moment, View};
 
 use crate::integration::driver::{
-    Case, Dice, after, after_all, aimed, clicked, command, script, submitted, view, view_in_turn,
-    with_setup,
+    Case, Dice, after, after_all, aimed, clicked, command, labels, opened, script, submitted, view,
+    view_in_turn, with_setup,
 };
 
 const DOG: &str = "c1 put pet dog";
@@ -152,8 +152,37 @@ fn a_merge_under_last_write_wins_says_that_typed_values_stay() {
     let session = replayed(&merged, premise(&[("versions", "lww")]));
     assert!(opening(&session).contains("instead of B and C"), "{}", opening(&session));
     assert!(Comparison::of(&session).unwrap().note.is_some());
-    let notice = merged.reduce(Replaying::LastWriteWins(true)).notice.expect("a notice").text;
-    assert!(notice.contains("instead of B and C. Puts keep the values"), "{notice}");
+}
+
+#[test]
+fn last_write_wins_shows_what_it_would_change_and_otherwise_applies_at_once() {
+    let plain = clicked(&["c1 put basket milk", "c1 get basket"]);
+    let applied = plain.reduce(Replaying::LastWriteWins(true));
+    assert!(applied.replay().is_none() && script(&applied).contains("versions=lww"));
+
+    // Only the disks differ, because nobody has read the conflict.
+    let unread = after_all(&plain, &["c2 put basket tea"]);
+    for conflict in [after(&plain, Action::in_turn(Preset::Conflict)), unread] {
+        let asked = conflict.reduce(Replaying::LastWriteWins(true));
+        assert!(opening(&asked).starts_with("First difference"), "{}", opening(&asked));
+        assert_eq!(script(&asked), script(&conflict));
+        assert!(script(&asked.reduce(Replaying::Adopt)).contains("versions=lww"));
+    }
+
+    let busy = opened("setup textbook\nat 0s workload rate=50 length=1s");
+    let reopened = busy.reduce(Replaying::LastWriteWins(true));
+    assert!(reopened.replay().is_none() && script(&reopened).contains("versions=lww"));
+}
+
+#[test]
+fn a_change_of_the_quorum_is_also_offered_after_rewinding() {
+    let split = "partition n1 n2 n5 c1 from n3 n4 c2";
+    let own = clicked(&["c1 put basket a", split, "c1 put basket b", "c2 get basket", "heal"]);
+    let get = labels(&own).iter().position(|label| label.contains("get")).expect("a get");
+    let rewound = after(&own.reduce(Playback::GoTo(get)), command("set r=3"));
+    let offer = rewound.replay_offer(&view(&rewound)).expect("an offer");
+    assert_eq!(offer.question, "What if R had been 3 all along?");
+    assert!(Comparison::of(&offered(&rewound)).is_some());
 }
 
 #[test]

@@ -9,16 +9,18 @@ mod released;
 mod students;
 
 use dynamo_lessons::Act;
-use dynamo_scene::steps::explanation::Reason;
+use dynamo_session::commands::premise::choices::Choice;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::selection::Mode;
 use dynamo_session::selection::why;
-use dynamo_session::session::{Action, Clock, Explain, Navigate, Playback, Select, Session};
+use dynamo_session::session::{
+    Action, Clock, Explain, Navigate, Playback, Replaying, Select, Session,
+};
 use dynamo_session::shown::sight::Sight;
 use dynamo_session::tour::famous::{self, RUNS};
 use dynamo_session::trace::order::Way;
-use dynamo_session::trace::replay::Replay;
+use dynamo_session::trace::walkthrough::{Picture, Step};
 use dynamo_sim::explain::Question;
 use dynamo_sim::link::Link;
 use dynamo_sim::{Run, Saved, Seed, TraceEvent};
@@ -197,7 +199,7 @@ fn a_shown_solution_does_not_stop_in_the_middle_of_a_request() {
 }
 
 /// Opens the explanation of the last response.
-fn explained(script: &str) -> (Session, Vec<Reason>, Option<Replay>) {
+fn explained(script: &str) -> (Session, Vec<Step>, Option<Choice>) {
     let session = opened(&format!(
         "dynamo 1\nsetup positions=even latency=constant-4ms anti-entropy=off {script}\n"
     ));
@@ -209,13 +211,12 @@ fn explained(script: &str) -> (Session, Vec<Reason>, Option<Replay>) {
         .rfind(|it| matches!(it.1.event, TraceEvent::OperationEnded { .. }))
         .map(|it| it.0);
     let question = Question::Event(last.expect("a response"));
-    let reasons = why::Story::of(run, None, &question).reasons;
-    assert!(reasons.len() <= 4 && reasons.is_sorted_by(|one, other| one.moment < other.moment));
-    (session.reduce(Explain::Why(question.clone())), reasons, session.find_replay(&question))
+    let steps = why::Story::of(run, None, &question).steps;
+    (session.reduce(Explain::Why(question.clone())), steps, session.find_replay(&question))
 }
 
-fn outlined(reason: &Reason) -> [Vec<u16>; 2] {
-    [&reason.quorums.write, &reason.quorums.read].map(|it| {
+fn outlined(picture: &Picture) -> [Vec<u16>; 2] {
+    [&picture.quorums.write, &picture.quorums.read].map(|it| {
         let nodes = it.iter().flat_map(|it| &it.nodes);
         dynamo_core::collections::sorted(nodes.map(|it| it.0).collect())
     })
@@ -226,14 +227,14 @@ const SPLIT: &str = "\nat 10ms c1 put basket milk via n1\nat 100ms c2 get basket
 
 #[test]
 fn a_stale_read_is_explained_by_quorums_that_do_not_overlap() {
-    let (session, reasons, replay) = explained(SPLIT);
-    let titles: Vec<_> = reasons.iter().map(|it| it.title.as_str()).collect();
-    assert_eq!(titles, ["The network split", "A fallback counted", "The quorums do not overlap"]);
-    assert_eq!(outlined(&reasons[2]), [[3, 4], [1, 2]]);
-    assert_eq!(session.reduce(Playback::Page(Way::Back)).playhead(), reasons[1].moment);
-    let replay = replay.expect("a strict quorum rejects the put");
-    assert_eq!(replay.variant.name(), dynamo_words::health::STRICT);
-    assert!(session.reduce(Explain::Replay(replay)).replay().is_some());
+    let (session, steps, replay) = explained(SPLIT);
+    let titles: Vec<_> = steps.iter().map(|it| it.title.as_str()).collect();
+    assert_eq!(titles, ["The network splits", "c2 puts B", "c1’s get uses n1 and n2"]);
+    assert_eq!(outlined(&steps[2].picture), [[3, 4], [1, 2]]);
+    assert_eq!(Some(session.reduce(Playback::Page(Way::Back)).playhead()), steps[1].picture.moment);
+    let choice = replay.expect("a strict quorum rejects the put");
+    assert_eq!(choice.clause, "the quorum had been strict");
+    assert!(session.reduce(Replaying::Open(choice.premise)).replay().is_some());
 }
 
 #[test]
@@ -252,7 +253,7 @@ fn a_replay_is_offered_only_if_it_changes_the_result() {
         |nodes: &[u8]| nodes.iter().map(|it| format!("\nat 0s crash n{it}")).collect::<String>();
     let put = "\nat 1s c1 put basket milk via n1";
     let (.., replay) = explained(&format!("mode=strict{}{put}", down(&[2, 3])));
-    assert_eq!(replay.expect("a replay").variant.name(), dynamo_words::health::SLOPPY);
+    assert_eq!(replay.expect("a replay").clause, "the quorum had been sloppy");
     assert_eq!(explained(&format!("mode=strict{}{put}", down(&[1, 2, 3, 4, 5]))).2, None);
 }
 
@@ -268,7 +269,12 @@ fn the_explanation_of_a_put_includes_its_hint() {
 fn a_cluster_that_is_down_is_explained_once_and_blames_no_single_node() {
     let crashes: String = (1..=5).map(|it| format!("\nat 5ms crash n{it}")).collect();
     let (session, ..) = explained(&format!("{crashes}\nat 1s c1 put basket milk"));
-    assert_eq!(super::answers::explanation(&session, "c1.1").matches("down").count(), 1);
+    let text = super::answers::explanation(&session, "c1.1");
+    let (answer, steps) = text.split_once('\n').expect("steps");
+    assert!(
+        answer.ends_with("every node was down.") && steps.matches("down").count() == 1,
+        "{text}"
+    );
     assert_eq!(caption(&session), "c1’s put times out: every node was down.");
 }
 

@@ -1,6 +1,7 @@
 //! "Why?": what it says about known cases, and how a reader moves through it.
 
 mod random;
+pub mod stories;
 
 use std::rc::Rc;
 
@@ -45,7 +46,7 @@ fn a_put_reads_as_its_algorithm() {
     assert_eq!(
         explanation(&session, "c1.2"),
         "The put succeeded because a fallback counted toward W.
-Hash the key to N = 3 replicas: basket → n1 n2 n3
+Hash the key and go clockwise: basket → next N = 3: n1 n2 n3
 One of them coordinates: n1 got it, with the context A
 Store the value with a new clock: B [n1:2] replaces A [n1:1]
 Send it to the other replicas: n2 down n3 down
@@ -121,10 +122,10 @@ fn selecting_a_request_neither_pauses_nor_seeks_until_a_step_is_selected() {
 }
 
 #[test]
-fn a_card_leads_to_the_steps_of_its_request_and_back() {
+fn a_step_of_a_story_leads_to_the_steps_of_its_request_and_back() {
     let session = clicked(&STALE);
     let asked = ask(&session, "c1.1");
-    let put = story(&asked).reasons[1].request.expect("the put");
+    let put = story(&asked).steps[1].request.expect("the put");
     let inside = asked.reduce(Explain::Request(put)).reduce(Explain::Step(0));
     assert_eq!(steps(&inside).started.request, put);
     let back = inside.reduce(Select::Close);
@@ -136,11 +137,19 @@ fn a_card_leads_to_the_steps_of_its_request_and_back() {
 fn siblings_are_answered_at_once_and_name_a_fault_only_after_its_replay() {
     let rest = ["c1 put basket b via n1", "heal", "c1 get basket r=3"];
     let draft = ask(&after_all(&clicked(&STALE), &rest), "c1.3");
+    let selected = |session: &Session| {
+        let index = session.selection.why.as_ref().and_then(|asked| asked.step).expect("a step");
+        story(session).steps[index].title.clone()
+    };
+    assert_says(&selected(&draft), "c1’s get uses");
+    for reading in [draft.clone(), draft.reduce(Explain::Step(0))] {
+        assert_eq!(selected(&reading.reduce(Explain::Confirm)), selected(&reading));
+    }
     let [draft, whole] = [story(&draft), story(&draft.reduce(Explain::Confirm))];
     assert_says(&draft.opening, "siblings because c1 wrote B without A in its context.");
     assert_eq!(draft.opening, whole.opening);
-    assert!(draft.reasons.iter().all(|card| card.request.is_some()));
-    assert_eq!(whole.reasons[0].title, "The network split");
+    assert!(draft.steps.iter().all(|step| step.request.is_some()));
+    assert_eq!(whole.steps[0].title, "The network splits");
 }
 
 #[test]
@@ -176,7 +185,7 @@ fn a_replica_that_dropped_the_key_is_named() {
         ["c1 put inv:3 ten", "set r=1", "set w=1", "replicas 1", "crash n5", "c1 get inv:3"];
     let text = explanation(&clicked(&lines), "c1.2");
     assert_says(&text, "c1’s get missed A because the key’s replicas had changed.");
-    assert_says(&text, "n1 had dropped version A when it ceased to be a replica.");
+    assert_says(&text, "n1 had dropped version A when it ceased to be a replica");
 }
 
 #[test]
@@ -247,4 +256,41 @@ fn a_hint_that_a_wipe_has_destroyed_is_said_to_be_lost() {
 fn a_strict_request_on_a_sloppy_cluster_is_said_to_differ() {
     let session = clicked(&["c1 put basket a mode=strict"]);
     assert_says(&explanation(&session, "c1.1"), "this request was strict, unlike the current");
+}
+
+#[test]
+fn a_get_that_leaves_hints_says_that_it_has_repaired_fallbacks() {
+    let session = clicked(&["c1 put basket a", "crash n2", "crash n3", "c1 get basket via n1"]);
+    assert!(view(&session).nodes.values().any(|node| node.hints().next().is_some()));
+    assert_says(&explanation(&session, "c1.2"), "repairs fallbacks, which store that as a hint");
+    let healthy = clicked(&["c1 put basket a", "wipe n3", "restart n3", "c1 get basket via n3"]);
+    assert!(!explanation(&healthy, "c1.2").contains("repairs fallbacks"));
+}
+
+#[test]
+fn a_put_that_reaches_no_coordinator_ends_there_and_names_the_cause() {
+    for (fault, cause) in [("crash n4", "n4 was down"), ("partition c1 from n4", "n4 was beyond")] {
+        let walkthrough = steps(&ask(&clicked(&[fault, "c1 put basket a via n4"]), "c1.1"));
+        assert_says(&walkthrough.answer, &format!("it reached no coordinator: {cause}"));
+        let [_, coordinate, rest @ ..] = &walkthrough.steps[..] else { panic!("too few steps") };
+        assert_eq!(coordinate.state, State::Failed);
+        assert!(rest.iter().all(|step| step.state == State::Skipped && step.lines.is_empty()));
+    }
+}
+
+#[test]
+fn a_merge_that_brings_a_removed_item_back_says_so() {
+    let fork = [
+        "c1 put basket \"milk, tea\"",
+        "c2 get basket",
+        "c1 put basket tea via n1",
+        "c2 put basket \"milk, tea, jam\" via n2",
+        "c1 get basket",
+    ];
+    let answer = |value: &str| {
+        let session = after_all(&clicked(&fork), &[&format!("c1 put basket {value:?}")]);
+        steps(&ask(&session, "c1.4")).answer.clone()
+    };
+    assert_says(&answer("milk, tea, jam"), "comes back, although c1 removed it.");
+    assert!(!answer("tea, jam").contains("comes back"));
 }

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { ask, button, cleanInBothThemes, fits, rested, text, tool } from "../helpers/page.mjs";
+import { answer, ask, button, card, cleanInBothThemes, fits, onRing, rested, text, tool } from "../helpers/page.mjs";
 import { FREE, openAt, perform } from "../helpers/views.mjs";
 
 const PHONE = { ...FREE, viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
@@ -47,10 +47,52 @@ journey("a command and a reload both return to the user's run", FREE, async ({ p
   await page.reload();
   await button(page, "What if it had been strict all along?").click();
   await button(page, "Previous").waitFor();
-  await perform(page, "Get");
+  await expect(button(page, "Get")).toBeHidden();
+  await page.evaluate(() => dynamo.act("c1 get basket"));
   await expect(replay(page)).toHaveCount(0);
   assert.match(await text(page), /set mode=strict\n.* get basket/);
 });
+
+const STALE = "setup textbook\nput basket tea\ncrash n1 n2\nput basket milk\ncrash n3 n4 n5\nrestart n1 n2\nget basket";
+
+journey("any result is replayed with another setting, and Back returns to its steps", FREE, async ({ page }) => {
+  await openAt(page, STALE, 20_000_000);
+  await answer(page).getByRole("button", { name: "Why?" }).click();
+  await expect(card(page).getByRole("heading", { level: 2 })).toBeFocused();
+  await expect(card(page).locator(".reason").last()).toHaveAttribute("aria-current", "step");
+  await button(card(page), "the quorum had been strict").waitFor();
+  await button(card(page), "Another setting").click();
+  await cleanInBothThemes(page);
+  await button(card(page), "R had been 1").press("Enter");
+  await expect(replay(page).getByRole("heading", { level: 2 })).toHaveText(/^Same result: .*get/);
+  await expect(page.locator("[data-region=panel], [data-region=side]")).toHaveCount(0);
+
+  await button(replay(page), "Another setting").press("Enter");
+  await expect(button(replay(page), "R had been 1")).toHaveAttribute("aria-current", "true");
+  await cleanInBothThemes(page);
+  await button(replay(page), "the quorum had been strict").press("Enter");
+  await expect(replay(page)).toContainText("is not stale, because B was never acknowledged");
+  await expect(button(replay(page), "Another setting")).toBeFocused();
+  await page.keyboard.press("Enter");
+  await page.keyboard.press("Escape");
+  await expect(button(replay(page), "R had been 1")).toHaveCount(0);
+  await page.keyboard.press("Escape");
+  await expect(button(card(page), "R had been 1")).toBeFocused();
+  await expect(card(page).locator(".reason").last()).toHaveAttribute("aria-current", "step");
+});
+
+for (const [controls, menus] of [["time", 0], ["all", 1]]) {
+  journey(`an embed with controls=${controls} ${menus ? "also has" : "has one replay, but not"} the menu of settings`, { hash: `?embed&controls=${controls}#open=the-read-that-missed` }, async ({ page }) => {
+    await page.evaluate(() => dynamo.seek(1_030_000));
+    await onRing(page, "c2").click();
+    await card(page).getByRole("button", { name: /^Get / }).first().click();
+    await button(page, "the quorum had been strict").waitFor();
+    await expect(button(page, "Another setting")).toHaveCount(menus);
+    await button(page, "the quorum had been strict").click();
+    await button(page, "Previous").waitFor();
+    await expect(button(page, "Another setting")).toHaveCount(menus);
+  });
+}
 
 journey("a phone shows one ring, with a switch", PHONE, async ({ page }) => {
   await askAboutStrict(page);

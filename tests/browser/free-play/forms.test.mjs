@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { eventually, expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
 import { nodeMenu } from "../helpers/nodes.mjs";
-import { answer, ask, button, notice, rested, text, tool } from "../helpers/page.mjs";
+import { answer, ask, button, rested, text, tool } from "../helpers/page.mjs";
 import { FREE, mode, openAt, perform, rendered } from "../helpers/views.mjs";
 
 const USER = '{"name":"Ada Lovelace","email":"ada@example.org","address":{"city":"Paris","zip":"75"},"tags":["math","poetry","code"]}';
@@ -98,7 +98,9 @@ journey("a replica is slowed, and the run is replayed with last write wins, from
   assert.deepEqual(before.slice(-2), ["slow n3 10", "slow n3 1"]);
 
   await page.getByRole("switch", { name: "Last write wins" }).click();
-  await notice(page).getByText("Your steps were replayed").waitFor();
+  await expect(page.locator(".replay-name")).toContainText(["Your run", "Replay: last write wins"]);
+  assert.doesNotMatch(await page.evaluate(() => dynamo.text()), /lww/);
+  await button(page, "Continue from the replay").click();
   await expect(button(page, "Create a conflict")).toBeEnabled();
   await perform(page, "Get");
   await expect(answer(page).locator(".version")).toHaveCount(1);

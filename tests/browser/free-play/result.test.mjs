@@ -44,8 +44,8 @@ journey("a stale read names the write that it missed, and Why starts with the pa
   await card(page).getByText("c1’s get missed C because a fallback counted in place of a replica.").waitFor();
   const causes = await card(page).locator(".reason").allTextContents();
   assert.match(causes[0], /partition separates/);
-  assert.match(causes[1], /n4 stood in for n1, so C reached W = 2/);
-  assert.match(causes[2], /do not overlap The get used n1 and n\d\. The quorum is sloppy/);
+  assert.match(causes[1], /c2 puts C C \[.*\] on n3 ✓ n4 for n1 ✓.*A fallback counts toward W = 2/);
+  assert.match(causes[2], /get uses n1 and n\d B \[.*The quorums do not overlap, although R \+ W > N/);
   await clean(page);
 });
 

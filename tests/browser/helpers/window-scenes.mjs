@@ -117,6 +117,8 @@ async function replay(page, look) {
   await button(page, "What if it had been strict all along?").click();
   await button(page, "Previous").waitFor();
   await look("the first difference");
+  await button(page, "Another setting").click();
+  await look("the other settings");
 }
 
 const EXAMPLE = "#open=the-write-that-survives";

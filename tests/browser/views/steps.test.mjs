@@ -78,6 +78,6 @@ journey("Why? draws its steps one by one, and replays with the setting that help
     assert.equal(pictures.size, count);
     await expect(caption(page)).toHaveText(/no node|overlap/i);
     await expect(card(page).locator(".chain-row").first()).toBeHidden();
-    await card(page).getByRole("button", { name: "Replay with a strict quorum" }).click();
+    await card(page).getByRole("button", { name: "the quorum had been strict" }).click();
     await expect(page.locator(".replay-name")).toContainText(["Your run: sloppy", "Replay: strict"]);
   });

@@ -141,9 +141,9 @@ impl Regions {
         let is_message = shown.why.is_none() && matches!(shown.pick, Some(Pick::Message(_)));
         let (is_wide, is_embed) = (room == Room::Wide, wanted.more.is_some());
 
+        // Everything else describes the playhead's moment, and the replay shows another one.
         if wanted.has_replay {
-            let panel = desk.filter(|_| is_wide && !is_embed && text.is_none());
-            return Regions { panel, ..only(Part::Replay) };
+            return only(Part::Replay);
         }
         // The laboratory makes room for the ring while a card explains one of its runs.
         let covers = |tool: &Tool| {

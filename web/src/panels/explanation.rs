@@ -1,20 +1,21 @@
-//! The answer to "Why?", and the inspector of a request: one sentence, then steps or cards that
-//! each have a picture.
+//! The answer to "Why?", and the inspector of a request: one sentence, then steps that each have
+//! a picture, and then "What if…".
 
 mod details;
 mod steps;
+mod what_if;
 
 use std::rc::Rc;
 
+use dynamo_core::RequestId;
 use dynamo_scene::Pick;
-use dynamo_scene::steps::explanation::Reason;
-use dynamo_session::selection::why::{Answer, Story, Subject};
+use dynamo_session::selection::why::{self, Answer, Asked, Subject};
 use dynamo_session::session::Explain;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::phrase::verb;
 use dynamo_session::trace::flags;
-use dynamo_session::trace::replay::Replay;
 use dynamo_session::trace::walkthrough::Walkthrough;
+use dynamo_sim::EventId;
 use dynamo_sim::explain::Question;
 use dynamo_words as say;
 use gloo_timers::callback::Timeout;
@@ -25,17 +26,14 @@ use crate::kit::pane::reveal;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::text;
-use crate::parts::why;
 use crate::state::shown::PanelProps;
 use crate::state::store::{Dispatch, use_dispatch};
-use crate::state::surface::Surface;
-use crate::words;
+use crate::{parts, words};
+use what_if::{REPLAY_DELAY, WhatIf};
 
 /// The id of the heading.
 const HEADING: &str = "explanation";
 const CURRENT: &str = ".reason[aria-current]";
-/// Replays wait for so many milliseconds, so that the answer is painted first.
-const REPLAY_DELAY: u32 = 100;
 
 /// The open explanation, or else that of the selected request.
 #[component]
@@ -44,67 +42,64 @@ pub fn Explanation(PanelProps { shown }: &PanelProps) -> Html {
     let followed = use_followed(shown, dispatch);
     let answer = shown.why.as_ref().map(|why| why.answer.clone()).or(followed.map(Answer::Steps));
     let asked = shown.why.as_ref().map(|why| &why.asked);
-    let step = asked.and_then(|asked| asked.step);
-    let (request, question) = match &answer {
-        Some(Answer::Steps(steps)) => {
-            (Some(steps.started.request), steps.result.map(Question::Event))
-        }
-        Some(Answer::Story(story)) => (None, Some(story.question.clone())),
-        None => (None, None),
-    };
-    // The focus follows, so that screen readers go on with the answer or the step.
-    use_effect_with(asked.map(|_| (request, question.clone(), step)), |place| match place {
-        None => {}
-        Some((.., None)) => {
-            find(".card-room").inspect(|room| room.set_scroll_top(0));
-            focus(HEADING);
-        }
-        Some(_) => {
-            find(CURRENT).inspect(reveal);
-            if find(".explanation :focus").is_some() {
-                focus_first(CURRENT);
-            }
-        }
-    });
+    use_focus(asked.zip(answer.as_ref()).map(|(asked, answer)| Place::of(asked, answer)));
+    use_confirmation(dispatch, asked);
+    let Some(answer) = answer else { return tag::hint("This request has not started yet.") };
+
+    let question = answer.question();
     // The steps of a wrong result or of siblings lead to their story, unless they come from it.
     let is_alone =
         asked.is_none_or(|it| matches!(it.subject, Subject::Request { story: None, .. }));
     let story = question.clone().filter(|question| {
         is_alone && !matches!(Subject::of(&shown.run, question.clone()), Subject::Request { .. })
     });
-    let story = story.map(|question| why(dispatch, question, "this result"));
-    let replay = use_replay(shown, dispatch, question);
-    let (subject, opening, list, details) = match answer {
-        None => return tag::hint("This request has not started yet."),
-        Some(Answer::Steps(walkthrough)) => {
-            let started = &walkthrough.started;
-            let (name, key) = (words::capital(verb(started)), text(started.key.as_str()));
-            let (id, until) = (started.request, asked.map(|asked| asked.until));
-            (
-                format!("{name} of {key} by {}", id.client),
-                walkthrough.answer.clone(),
-                steps::list(dispatch, &walkthrough, step.filter(|_| shown.reason().is_some())),
-                html! { <details::Details shown={shown.clone()} {id} {until} /> },
-            )
-        }
-        Some(Answer::Story(story)) => {
-            let subject = story.flag.as_ref().map(|flag| flags::title(flag.anomaly));
-            let opening = match &story.question {
-                Question::Event(_) => story.opening.clone(),
-                Question::Replica { node, key, at } => {
-                    words::replica_question(&shown.view.name(*node), key, *at)
-                }
-            };
-            let events = tag::fold("Events", details::events(shown, dispatch, &story.told, true));
-            (subject.unwrap_or_default().into(), opening, cards(shown, dispatch, &story), events)
-        }
-    };
+    let story = story.map(|question| parts::why(dispatch, question, "this result"));
+    let current = asked.and_then(|asked| asked.step).filter(|_| shown.reason().is_some());
     html! {
         <div class="explanation">
-            <h2 id={HEADING} tabindex="-1">{ format!("{} {subject}", say::why::WHY).trim_end() }</h2>
-            <p class="opening">{ opening }{ " " }{ story }</p>
-            { list }{ replay }{ details }
+            <h2 id={HEADING} tabindex="-1">{ format!("{} {}", say::why::WHY, subject(&answer)).trim_end() }</h2>
+            <p class="opening">{ opening(shown, &answer) }{ " " }{ story }</p>
+            { steps::list(dispatch, answer.steps(), current) }
+            if let Some(question) = question { <WhatIf shown={shown.clone()} {question} is_draft={is_draft(asked)} /> }
+            { fold(shown, dispatch, &answer, asked) }
         </div>
+    }
+}
+
+fn subject(answer: &Answer) -> String {
+    match answer {
+        Answer::Steps(walkthrough) => {
+            let started = &walkthrough.started;
+            let name = words::capital(verb(started));
+            format!("{name} of {} by {}", text(started.key.as_str()), started.request.client)
+        }
+        Answer::Story(story) => {
+            story.flag.as_ref().map(|flag| flags::title(flag.anomaly)).unwrap_or_default().into()
+        }
+    }
+}
+
+fn opening(shown: &Shown, answer: &Answer) -> String {
+    match answer {
+        Answer::Steps(walkthrough) => walkthrough.answer.clone(),
+        Answer::Story(story) => match &story.question {
+            Question::Event(_) => story.opening.clone(),
+            Question::Replica { node, key, at } => {
+                words::replica_question(&shown.view.name(*node), key, *at)
+            }
+        },
+    }
+}
+
+fn fold(shown: &Shown, dispatch: &Dispatch, answer: &Answer, asked: Option<&Asked>) -> Html {
+    match answer {
+        Answer::Steps(walkthrough) => {
+            let until = asked.map(|asked| asked.until);
+            html! { <details::Details shown={shown.clone()} id={walkthrough.started.request} {until} /> }
+        }
+        Answer::Story(story) => {
+            tag::fold("Events", details::events(shown, dispatch, &story.told, true))
+        }
     }
 }
 
@@ -118,48 +113,67 @@ fn use_followed(shown: &Shown, dispatch: &Dispatch) -> Option<Rc<Walkthrough>> {
         let Shown { run, view, pick: Some(Pick::Request(id)), .. } = state.as_ref()? else {
             return None;
         };
-        Walkthrough::of(run, view, *id).map(Rc::new)
+        why::walkthrough(run, view, *id).map(Rc::new)
     });
     Option::clone(&steps)
 }
 
-/// Runs the replays for a question, and offers the one that changes its result.
-#[hook]
-fn use_replay(shown: &Shown, dispatch: &Dispatch, question: Option<Question>) -> Html {
-    let found = use_state_eq(|| None::<Replay>);
-    // A comparison would be replaced, and a lesson has its own course.
-    let session = dispatch.session();
-    let is_offered = session.offers().shortcuts && Surface::of(&session).other_runs;
-    let may_replay = shown.comparison.is_none() && is_offered;
-    let is_draft =
-        shown.why.as_ref().is_some_and(|why| matches!(why.asked.subject, Subject::Draft(_)));
-    let (setter, store) = (found.setter(), dispatch.clone());
-    use_effect_with((question.clone(), may_replay, is_draft), move |_| {
-        setter.set(None);
-        let later = Timeout::new(REPLAY_DELAY, move || {
-            if is_draft {
-                store.dispatch(Explain::Confirm);
-            } else if may_replay && let Some(question) = question {
-                setter.set(store.session().find_replay(&question));
-            }
-        });
-        move || drop(later)
-    });
-    let Some(replay) = Option::clone(&found) else { return Html::default() };
-    let (label, result) = (format!("Replay with {}", replay.setting), replay.result);
-    let onclick = dispatch.callback::<MouseEvent>(Explain::Replay(replay));
-    Html::from_iter([tag::button("button", label, onclick), tag::hint(result)])
+/// Where the reader is.
+#[derive(Clone, PartialEq)]
+struct Place {
+    /// A story has none.
+    request: Option<RequestId>,
+    question: Option<Question>,
+    /// The title and the record of the selected step. Its number changes when a cause is confirmed.
+    step: Option<(String, Option<EventId>)>,
 }
 
-fn cards(shown: &Shown, dispatch: &Dispatch, story: &Story) -> Html {
-    let card = |(index, card): (usize, &Reason)| {
-        let link = card.request.map(|id| {
-            let onclick = dispatch.callback::<MouseEvent>(Explain::Request(id));
-            html! { <button type="button" class="link" aria-label={format!("Steps: {}", card.title)} {onclick}>{ "Steps ›" }</button> }
-        });
-        let text = html! { <span>{ card.text.join(" ") }</span> };
-        let is_current = card.moment == shown.view.moment;
-        html! { <li>{ steps::button(dispatch, index, is_current, &card.title, text) }{ link }</li> }
-    };
-    html! { <ol class="plain reasons is-story">{ for story.reasons.iter().enumerate().map(card) }</ol> }
+impl Place {
+    fn of(asked: &Asked, answer: &Answer) -> Place {
+        let request = match answer {
+            Answer::Steps(walkthrough) => Some(walkthrough.started.request),
+            Answer::Story(_) => None,
+        };
+        let step = asked.step.and_then(|index| answer.steps().get(index));
+        let step = step.map(|step| (step.title.clone(), step.record));
+        Place { request, question: answer.question(), step }
+    }
+}
+
+/// The focus follows, so that screen readers go on with the answer or the step.
+#[hook]
+fn use_focus(place: Option<Place>) {
+    let previous = use_mut_ref(|| None::<Place>);
+    use_effect_with(place, move |place| {
+        let before = previous.replace(place.clone());
+        let Some(place) = place else { return };
+        // A story opens with its last step selected, and is still read from its answer on.
+        let was_open =
+            before.is_some_and(|it| it.request.is_none() && it.question == place.question);
+        if place.step.is_none() || place.request.is_none() && !was_open {
+            find(".card-room").inspect(|room| room.set_scroll_top(0));
+            focus(HEADING);
+        } else {
+            find(CURRENT).inspect(reveal);
+            if find(".explanation :focus").is_some() {
+                focus_first(CURRENT);
+            }
+        }
+    });
+}
+
+fn is_draft(asked: Option<&Asked>) -> bool {
+    asked.is_some_and(|asked| matches!(asked.subject, Subject::Draft(_)))
+}
+
+/// Completes the draft of a story, once that is painted.
+#[hook]
+fn use_confirmation(dispatch: &Dispatch, asked: Option<&Asked>) {
+    let dispatch = dispatch.clone();
+    let draft = if is_draft(asked) { asked.map(|asked| asked.subject.clone()) } else { None };
+    use_effect_with(draft, move |draft| {
+        let confirm = move || dispatch.dispatch(Explain::Confirm);
+        let later = draft.is_some().then(|| Timeout::new(REPLAY_DELAY, confirm));
+        move || drop(later)
+    });
 }

@@ -13,7 +13,9 @@ use super::still::Still;
 use crate::kit::hooks::use_size;
 use crate::kit::prelude::*;
 use crate::kit::tag;
+use crate::parts::choices::Choices;
 use crate::state::store::use_dispatch;
+use crate::state::surface::Surface;
 
 /// Two rings need this many pixels.
 const SIDE_BY_SIDE: f64 = 640.0;
@@ -50,7 +52,7 @@ fn Replay(ReplayProps { open }: &ReplayProps) -> Html {
     };
     let (heading, body) = match &*comparison {
         None => (Html::from("Replaying…"), Html::default()),
-        Some(Comparison { heading, label, sentence, note, sides, neighbours }) => {
+        Some(Comparison { heading, label, sentence, note, sides, neighbours, .. }) => {
             let is_narrow = width < SIDE_BY_SIDE;
             let side = |(index, side): (usize, &Side)| {
                 let (is_chosen, chosen) = (*chosen == index, chosen.setter());
@@ -66,7 +68,7 @@ fn Replay(ReplayProps { open }: &ReplayProps) -> Html {
                     <div class={classes!("replay-runs", is_narrow.then_some("is-narrow"))}>{ for sides.iter().enumerate().map(side) }</div>
                     <div class="replay-foot">
                         { turn("Previous", Way::Back, neighbours[0]) }
-                        <div><p data-say="text">{ sentence }</p>{ note.map(tag::hint) }</div>
+                        <div><p data-say="text">{ sentence }</p>{ note.as_ref().map(tag::hint) }</div>
                         { turn("Next", Way::Forward, neighbours[1]) }
                     </div>
                 </>
@@ -74,10 +76,20 @@ fn Replay(ReplayProps { open }: &ReplayProps) -> Html {
             (html! { <><b>{ heading }{ ": " }</b><bdi>{ label }</bdi></> }, body)
         }
     };
+    // The menu keeps its place, and so the focus, while its own choice is being simulated.
+    let request = Option::as_ref(&comparison).map_or(open.premise().request, |it| it.request);
+    let session = dispatch.session();
+    let menu = match request {
+        Some(request) if Surface::of(&session).commands => html! {
+            <Choices {request} tree={session.document.tree.clone()} open={open.premise().clone()} />
+        },
+        _ => Html::default(),
+    };
     html! {
         <section class="replay" ref={node} aria-label="Replay">
             <div class="replay-head">
                 <h2 tabindex="-1" data-focus="replay">{ heading }</h2>
+                { menu }
                 if comparison.is_some() { { exit("button", "Continue from the replay", Replaying::Adopt) } }
                 { exit("button is-main", "Back to your run", Replaying::Close) }
             </div>

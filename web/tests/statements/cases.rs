@@ -183,7 +183,7 @@ const CASES: &[Case] = &[
         "!": "Most requests",
     ),
     case!("a-lost-write-buffer",
-        "why": "n1 crashed before it flushed version A to its disk.",
+        "why": "n1 crashed before it flushed version A to its disk",
         "!": "disk fault",
     ),
     case!("a-crash-and-a-pause",

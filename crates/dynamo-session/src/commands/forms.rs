@@ -49,18 +49,22 @@ pub enum Verb {
 }
 
 /// What the user has chosen for puts under "More options".
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PutOptions {
     /// The node that receives them.
     pub via: Option<NodeId>,
     /// Their own W.
     pub needed: Option<u8>,
+    /// What is wrong with the W that was typed.
+    pub error: Option<String>,
 }
 
 impl OperationForm {
-    /// Its valid options for a put to `n` replicas.
+    /// Its options for a put to `n` replicas.
     pub fn put_options(&self, n: u8) -> PutOptions {
-        PutOptions { via: node(&self.via), needed: quorum_number("W", &self.w, n).ok().flatten() }
+        let mut error = None;
+        let needed = keep(quorum_number("W", &self.w, n), &mut error).flatten();
+        PutOptions { via: node(&self.via), needed, error }
     }
 
     /// The command, or the errors in the fields.

@@ -1,8 +1,12 @@
 //! The premise of "What if?": settings that hold from the start of a replay.
 
-use dynamo_core::{Change, Strategy, Strictness};
+pub mod choices;
+
+use dynamo_core::{Change, RequestId, Strategy, Strictness};
 use dynamo_lab::health::variant::Variant;
-use dynamo_sim::script::{Line, Setting, SettingSpec, Trigger, standard_term};
+use dynamo_sim::script::{
+    Line, OperationCommand, OperationKind, Setting, SettingSpec, Trigger, standard_term,
+};
 use dynamo_sim::trace::loads::has_workload;
 use dynamo_sim::{Command, Moment, Script, View};
 use dynamo_words as say;
@@ -20,6 +24,10 @@ pub struct Premise {
     fields: Vec<(&'static str, String)>,
     /// The same premise for a run with traffic, whose comparison has one clock.
     pub(crate) variant: Option<Variant>,
+    /// The request that it is about. Its replay opens there.
+    pub request: Option<RequestId>,
+    /// Whether it changes only an option of that request, such as its own `r=`.
+    is_option: bool,
 }
 
 /// The question that a change of the quorum raises.
@@ -36,7 +44,7 @@ pub struct Offer {
 impl Premise {
     /// These values.
     pub fn new(fields: Vec<(&'static str, String)>) -> Premise {
-        Premise { fields, variant: None }
+        Premise { fields, ..Premise::default() }
     }
 
     /// One hashed token for each node. No membership change can do that to an evenly spaced ring.
@@ -55,7 +63,7 @@ impl Premise {
         };
         let setup = variant.apply(script).setup;
         let fields = names.iter().map(|name| (*name, forms::value(&setup, name))).collect();
-        Premise { fields, variant: Some(variant) }
+        Premise { variant: Some(variant), ..Premise::new(fields) }
     }
 
     /// Whether it changes no setting.
@@ -63,19 +71,32 @@ impl Premise {
         self.fields.is_empty()
     }
 
+    /// Whether it sets the same values as another, whichever request each is about.
+    pub fn has_values_of(&self, other: &Premise) -> bool {
+        self.fields == other.fields
+    }
+
     /// Whether a line changes one of its settings, and so is left out of the replay.
     pub(crate) fn replaces(&self, line: &Line) -> bool {
-        self.fields.iter().any(|(name, _)| value_set_by(&line.command, name).is_some())
+        let mut names = self.fields.iter().map(|(name, _)| name);
+        !self.is_option && names.any(|name| value_set_by(&line.command, name).is_some())
     }
 
     /// A script with these settings from its start. The times of its commands stay.
     pub(crate) fn apply(&self, script: &Script) -> Result<Script, String> {
         let mut script = script.clone();
+        if self.is_option {
+            self.change_option(&mut script);
+            return Ok(script);
+        }
         script.setup = forms::setup(script.setup, &self.fields).map_err(|errors| {
             let (name, error) = &errors[0];
             format!("Another setting excludes this one. {}: {error}", label(name))
         })?;
         script.lines.retain(|line| !self.replaces(line));
+        if self.fields.iter().any(|(name, _)| *name == "n") {
+            limit_quorums(&mut script);
+        }
         for (name, value) in &self.fields {
             // Some settings are no part of a setup.
             if SettingSpec::find(name).is_some_and(|spec| spec.field.is_none()) {
@@ -95,11 +116,51 @@ impl Premise {
         }
     }
 
+    /// Edits the line of its request, because a replay pairs the turns by counting lines.
+    fn change_option(&self, script: &mut Script) {
+        for line in &mut script.lines {
+            if let Command::Operation(operation) = &mut line.command
+                && Some(operation.request) == self.request
+                && let [(name, value)] = &self.fields[..]
+            {
+                match (*name, value.as_str()) {
+                    ("mode", "strict") => operation.strictness = Some(Strictness::Strict),
+                    ("mode", _) => operation.strictness = Some(Strictness::Sloppy),
+                    _ => operation.needed = value.parse().ok(),
+                }
+            }
+        }
+    }
+
+    /// Says that a request keeps an option of its own in place of one of these settings. If several
+    /// do, it names the one that is `shown`, or else the first.
+    pub(crate) fn exception(&self, script: &Script, shown: Option<RequestId>) -> Option<String> {
+        if self.is_option {
+            return Some("Only this request changes, because it has an option of its own.".into());
+        }
+        let mut all = Vec::new();
+        for operation in operations(script) {
+            for (name, value) in &self.fields {
+                if let Some(own) = option(operation, name).filter(|own| own != value) {
+                    all.push((operation, described(name, &own)));
+                }
+            }
+        }
+        let (operation, own) =
+            all.iter().find(|(it, _)| Some(it.request) == shown).or(all.first())?;
+        let verb = if matches!(operation.kind, OperationKind::Get { .. }) { "get" } else { "put" };
+        let others = if all.len() > 1 { ", and other requests keep theirs" } else { "" };
+        Some(format!("{}’s {verb} keeps its own setting, {own}{others}.", operation.request.client))
+    }
+
     /// What a script's own run has for these settings, and what its replay has.
     pub(crate) fn titles(&self, script: &Script) -> [String; 2] {
         let (mut own, mut replayed) = (Vec::new(), Vec::new());
         for (name, value) in &self.fields {
-            let mut values = values_at_requests(script, name);
+            let mut values = match self.is_option {
+                true => Vec::from_iter(self.request.and_then(|id| option_of(script, id, name))),
+                false => values_at_requests(script, name),
+            };
             if values.is_empty() {
                 values.push(Values::initial(&script.setup).text(name));
             }
@@ -124,13 +185,14 @@ impl Premise {
 }
 
 impl Offer {
-    /// The offer at the end of a run whose last commands have changed R, W or the kind of quorum.
+    /// The offer in a view whose latest commands have changed R, W or the kind of quorum.
     pub fn of(script: &Script, view: &View) -> Option<Offer> {
         use Setting::{Mode, R, W};
         let is_past = |line: &Line| matches!(line.trigger, Trigger::At(at) if at <= view.moment);
-        let changes = script.lines.iter().rev().take_while(|line| {
-            matches!(line.command, Command::Set(R(_) | W(_) | Mode(_))) && is_past(line)
-        });
+        // After rewinding, later commands follow the change.
+        let past = script.lines.iter().rev().filter(|line| is_past(line));
+        let changes =
+            past.take_while(|line| matches!(line.command, Command::Set(R(_) | W(_) | Mode(_))));
         // A comparison under traffic varies only one setting.
         let most = if has_workload(script) { 1 } else { usize::MAX };
         let changes: Vec<&Line> = changes.take(most).collect();
@@ -169,8 +231,44 @@ impl Offer {
                 (format!("From now on: {all}."), "What if it had been so all along?".into())
             }
         };
-        Some(Offer { statement, question, premise: Premise { fields, variant } })
+        Some(Offer { statement, question, premise: Premise { variant, ..Premise::new(fields) } })
     }
+}
+
+/// Lowers each R and W of a script's commands to the N of its setup.
+fn limit_quorums(script: &mut Script) {
+    let n = script.setup.quorum.n();
+    for line in &mut script.lines {
+        match &mut line.command {
+            Command::Set(Setting::R(needed) | Setting::W(needed))
+            | Command::Operation(OperationCommand { needed: Some(needed), .. }) => {
+                *needed = n.min(*needed);
+            }
+            _ => {}
+        }
+    }
+}
+
+fn operations(script: &Script) -> impl Iterator<Item = &OperationCommand> {
+    script.lines.iter().filter_map(|line| match &line.command {
+        Command::Operation(operation) => Some(operation),
+        _ => None,
+    })
+}
+
+/// The value that a request has in place of a setting.
+fn option(operation: &OperationCommand, name: &str) -> Option<String> {
+    match (name, &operation.kind) {
+        ("r", OperationKind::Get { .. }) | ("w", OperationKind::Put { .. }) => {
+            operation.needed.map(|needed| needed.to_string())
+        }
+        ("mode", _) => operation.strictness.map(|mode| Setting::Mode(mode).describe().1),
+        _ => None,
+    }
+}
+
+fn option_of(script: &Script, request: RequestId, name: &str) -> Option<String> {
+    option(operations(script).find(|operation| operation.request == request)?, name)
 }
 
 fn label(name: &'static str) -> &'static str {

@@ -5,6 +5,8 @@
 
 mod difference;
 mod open;
+mod outcomes;
+mod suggestion;
 
 use dynamo_core::{Key, RequestId};
 use dynamo_scene::steps::{Step, lines};
@@ -17,9 +19,10 @@ use crate::commands::premise::Premise;
 use crate::trace::order;
 use crate::trace::problems::refusals;
 use crate::trace::shared::SharedRun;
+pub(crate) use difference::latency;
 pub use difference::{Difference, Verdict};
-pub(crate) use difference::{latency, returned};
 pub use open::OpenReplay;
+pub(crate) use outcomes::{Outcomes, returned};
 
 /// A run and its replay. In each pair of values, the user's own run comes first.
 #[derive(Debug)]
@@ -28,6 +31,8 @@ pub struct Replayed {
     pub(crate) result: Rearranged,
     /// Whether that lacks a text of the user's, which belonged to a change of a setting.
     pub(crate) loses_text: bool,
+    /// What has been changed.
+    pub premise: Premise,
     /// The two runs.
     pub runs: [SharedRun; 2],
     /// What they are called.
@@ -78,7 +83,8 @@ impl Document {
             let end = turns.iter().map(|turn| turn.ends[side].time).max();
             *run = run.clone().known_to(end.unwrap_or(Time::ZERO));
         }
-        Ok(Replayed { result, loses_text, runs, titles: premise.titles(&script), turns })
+        let titles = premise.titles(&script);
+        Ok(Replayed { result, loses_text, premise: premise.clone(), runs, titles, turns })
     }
 }
 
@@ -134,15 +140,25 @@ impl Replayed {
     /// Both clusters at the end of a turn. A version of the key has the same letter in both.
     pub fn views(&self, turn: &Turn, key: Option<&Key>) -> [View; 2] {
         let [own, mut replay] = [0, 1].map(|side| self.runs[side].get().view_at(turn.ends[side]));
-        if let Some((key, minted)) = key.and_then(|key| Some((key, replay.minted.get(key)?))) {
-            let mut order = self.runs[0].index().puts(Some(key)).to_vec();
-            let others: Vec<_> = minted.iter().filter(|put| !order.contains(put)).collect();
-            order.extend(others);
-            let count = order.iter().rposition(|put| minted.contains(put)).map_or(0, |at| at + 1);
-            order.truncate(count);
-            replay.minted.insert(key.clone(), order.into());
+        if let Some(key) = key {
+            outcomes::share_letters(&self.runs[0], &mut replay, key);
         }
         [own, replay]
+    }
+
+    /// The index of the turn with the request that the premise is about.
+    pub(crate) fn asked_turn(&self) -> Option<usize> {
+        let request = self.premise.request?;
+        self.turns.iter().position(|turn| turn.requests.contains(&request))
+    }
+
+    /// The request that a turn is about. One without any stands for the request before it.
+    pub(crate) fn request_at(&self, index: usize) -> Option<RequestId> {
+        if self.asked_turn() == Some(index) {
+            return self.premise.request;
+        }
+        let (earlier, later) = self.turns.split_at(index + 1);
+        earlier.iter().rev().chain(later).find_map(|turn| turn.requests.last().copied())
     }
 
     /// Where the user's run is over.

@@ -1,23 +1,20 @@
-//! The open explanation: the steps of one request, or a story of cards.
+//! The open explanation: the steps of one request, or those of a story.
 
 use std::cell::Cell;
 use std::rc::Rc;
 
-use dynamo_check::audit::Flag;
-use dynamo_check::diagnosis::diagnose;
 use dynamo_core::{Key, NodeId, RequestId};
-use dynamo_scene::ladder::Source;
-use dynamo_scene::steps::explanation::{self, Case, Reason, opening};
-use dynamo_scene::steps::naming::{Naming, Style};
-use dynamo_scene::why::{Told, numbered, told_named};
-use dynamo_scene::words::Names;
+use dynamo_scene::why::numbered;
 use dynamo_sim::explain::Question;
 use dynamo_sim::trace::Ended;
-use dynamo_sim::{EventId, Moment, TraceEvent};
+use dynamo_sim::{EventId, Moment, TraceEvent, View};
 
+use crate::merge::dropped;
 use crate::selection::Selection;
+use crate::trace::asked::{self, flag, result};
 use crate::trace::shared::SharedRun;
-use crate::trace::walkthrough::{Highlight, Walkthrough};
+pub use crate::trace::walkthrough::Story;
+use crate::trace::walkthrough::{Picture, Step, Walkthrough};
 
 /// What an explanation is about.
 #[derive(Clone, Debug, PartialEq)]
@@ -26,7 +23,7 @@ pub enum Subject {
     Request {
         /// The request.
         id: RequestId,
-        /// The story whose card has led here.
+        /// The story whose step has led here.
         story: Option<Question>,
     },
     /// A result that several requests explain, a replica, or another event.
@@ -65,7 +62,7 @@ pub struct Asked {
     pub side: Side,
     /// The steps of a request describe the run up to here, whichever of them is selected.
     pub until: Moment,
-    /// The selected step of a request. Several can have the same moment.
+    /// The selected step. Several can have the same moment.
     pub step: Option<usize>,
     /// The moment that the explanation has shown last.
     pub moment: Moment,
@@ -90,11 +87,27 @@ pub struct Why {
 pub enum Answer {
     /// The steps of a request.
     Steps(Rc<Walkthrough>),
-    /// Cards.
+    /// The steps of a story.
     Story(Rc<Story>),
 }
 
 impl Answer {
+    /// Its steps.
+    pub fn steps(&self) -> &[Step] {
+        match self {
+            Answer::Steps(walkthrough) => &walkthrough.steps,
+            Answer::Story(story) => &story.steps,
+        }
+    }
+
+    /// What it answers, unless that is a request which is still in flight.
+    pub fn question(&self) -> Option<Question> {
+        match self {
+            Answer::Steps(walkthrough) => walkthrough.result.map(Question::Event),
+            Answer::Story(story) => Some(story.question.clone()),
+        }
+    }
+
     /// Whether it can refer to a node. A story can reach back to any former member.
     pub(crate) fn may_name(&self, node: NodeId) -> bool {
         let Answer::Steps(walkthrough) = self else { return true };
@@ -105,19 +118,15 @@ impl Answer {
     }
 }
 
-/// An explanation in cards.
-#[derive(Debug)]
-pub struct Story {
-    /// What it answers.
-    pub question: Question,
-    /// What is wrong with its result.
-    pub flag: Option<Flag>,
-    /// The result with its cause, or the event in question.
-    pub opening: String,
-    /// The cards.
-    pub reasons: Vec<Reason>,
-    /// The causes, in order of time.
-    pub told: Vec<Told>,
+/// The steps of a request in a view. The answer of a merge also says what that has lost.
+pub fn walkthrough(run: &SharedRun, view: &View, request: RequestId) -> Option<Walkthrough> {
+    let mut walkthrough = Walkthrough::of(run, view, request)?;
+    if let Some((_, Ended::Stored, _)) = view.requests.get(&request)?.ended
+        && let Some(loss) = dropped(view, request).first()
+    {
+        walkthrough.answer += &format!(" {loss}");
+    }
+    Some(walkthrough)
 }
 
 thread_local! {
@@ -146,43 +155,41 @@ impl Why {
     fn of(run: &SharedRun, focus: Option<&Key>, asked: &Asked) -> Option<Why> {
         let (key, events, answer) = match &asked.subject {
             Subject::Request { id, .. } => {
-                let steps = Walkthrough::of(run, &run.get().view_at(asked.until), *id)?;
+                let steps = walkthrough(run, &run.get().view_at(asked.until), *id)?;
                 let key = run.index().key_of(*id).cloned();
                 (key, step_numbers(run, &steps), Answer::Steps(steps.into()))
             }
             subject @ (Subject::Story(question) | Subject::Draft(question)) => {
-                let story = Story::new(run, focus, question, matches!(subject, Subject::Story(_)));
-                (key_of(run, question), numbered(&story.told), Answer::Story(story.into()))
+                let story = match subject {
+                    Subject::Draft(_) => Story::draft(run, focus, question),
+                    _ => Story::of(run, focus, question),
+                };
+                (asked::key(run, question), numbered(&story.told), Answer::Story(story.into()))
             }
         };
         Some(Why { asked: asked.clone(), answer, key, events, of: (run.clone(), focus.cloned()) })
     }
 
+    /// The selected step.
+    pub fn step(&self) -> Option<&Step> {
+        self.answer.steps().get(self.asked.step?)
+    }
+
     /// What it adds to the ring at a moment.
-    pub fn picture(&self, moment: Moment) -> Option<Reason> {
-        let walkthrough = match &self.answer {
-            Answer::Story(story) => {
-                return story.reasons.iter().find(|it| it.moment == moment).cloned();
-            }
-            Answer::Steps(_) if moment != self.asked.moment => return None,
-            Answer::Steps(walkthrough) => walkthrough,
-        };
-        let step = self.asked.step.and_then(|index| walkthrough.steps.get(index));
-        let caption = step.map(|step| step.rule.into());
-        let mut reason = Reason {
-            moment,
-            caption,
-            request: Some(walkthrough.started.request),
-            ..Reason::default()
-        };
-        match step.map(|step| (step.highlight, step.record)) {
-            None | Some((Highlight::Quorums, Some(_))) => {
-                reason.quorums = walkthrough.quorums.clone()
-            }
-            Some((Highlight::Aftermath, Some(_))) => reason.request = None,
-            Some(_) => {}
+    pub fn picture(&self, moment: Moment) -> Option<Picture> {
+        if moment != self.asked.moment {
+            return None;
         }
-        Some(reason)
+        match (self.step(), &self.answer) {
+            (Some(step), _) => Some(step.picture.clone()),
+            (None, Answer::Story(_)) => None,
+            (None, Answer::Steps(walkthrough)) => Some(Picture {
+                moment: Some(moment),
+                caption: None,
+                request: Some(walkthrough.started.request),
+                quorums: walkthrough.quorums.clone(),
+            }),
+        }
     }
 }
 
@@ -202,66 +209,6 @@ fn step_numbers(run: &SharedRun, walkthrough: &Walkthrough) -> Vec<(EventId, Opt
         all.extend(step.record.into_iter().chain(message).map(|id| (id, Some(index + 1))));
     }
     all
-}
-
-impl Story {
-    /// The answer to a question, with the faults that replays confirm.
-    pub fn of(run: &SharedRun, focus: Option<&Key>, question: &Question) -> Story {
-        Story::new(run, focus, question, true)
-    }
-
-    fn new(shared: &SharedRun, focus: Option<&Key>, question: &Question, replays: bool) -> Story {
-        let (run, index, audit) = (shared.get(), shared.index(), shared.audit());
-        let (flag, key) = (flag(shared, question), key_of(shared, question));
-        let (focus, steps) = (key.as_ref().or(focus), index.steps.all());
-        let moment = explanation::moment(&run, steps, question).unwrap_or_default();
-        let view = &run.view_at(moment.max(shared.start()));
-        let naming = Naming { view, style: Style::Nouns, focus };
-        let diagnosis =
-            replays.then(|| diagnose(&run, &audit, question, &|put| naming.of_put(put)));
-        let diagnosis = &diagnosis.unwrap_or_default();
-        let source = Source {
-            trace: run.trace(),
-            lives: &[],
-            engine: run.script().setup.config.engine,
-            letters: &index.letters(focus),
-            pick: None,
-            because: &[],
-        };
-        let mut told = told_named(&source, &diagnosis.steps, Names::of_run(&run));
-        for event in told.iter_mut().filter(|it| diagnosis.possible.contains(&it.id)) {
-            event.text.insert_str(0, "Possible cause: ");
-        }
-        let opening = match (&flag, result(shared, question)) {
-            (Some(flag), _) => opening::of_flag(view, flag, &diagnosis.grounds),
-            (_, Some((_, found))) if found.len() > 1 => opening::of_siblings(view, &audit, &found),
-            _ => told.last().map(|outcome| outcome.text.clone()).unwrap_or_default(),
-        };
-        let case = Case { run: &run, steps, question, flag: flag.as_ref(), diagnosis, told: &told };
-        let reasons = case.reasons(view);
-        Story { question: question.clone(), flag, opening, reasons, told }
-    }
-}
-
-fn flag(run: &SharedRun, question: &Question) -> Option<Flag> {
-    run.audit().flags().iter().rfind(|flag| *question == Question::Event(flag.event)).cloned()
-}
-
-/// The request whose result a question is about, and the puts whose versions it returned.
-fn result(run: &SharedRun, question: &Question) -> Option<(RequestId, Vec<RequestId>)> {
-    let Question::Event(id) = question else { return None };
-    match &run.get().trace().get(*id)?.event {
-        TraceEvent::OperationEnded { request, ended: Ended::Found { siblings } } => {
-            Some((*request, siblings.iter().map(|sibling| sibling.request).collect()))
-        }
-        TraceEvent::OperationEnded { request, .. } => Some((*request, Vec::new())),
-        _ => None,
-    }
-}
-
-fn key_of(run: &SharedRun, question: &Question) -> Option<Key> {
-    let of_result = || run.index().key_of(result(run, question)?.0).cloned();
-    flag(run, question).map(|flag| flag.key).or_else(of_result)
 }
 
 /// The key of a workload's request, if the question is about its response.

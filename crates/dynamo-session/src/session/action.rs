@@ -119,7 +119,7 @@ impl Session {
             Action::Playback(action) => self.control_playback(action),
             Action::Clock(action) => self.follow_clock(action),
             Action::Select(action) => self.select(action),
-            Action::Explain(action) => self.explain(action)?,
+            Action::Explain(action) => self.explain(action),
             Action::Branching(action) => self.branch(action)?,
             Action::Replaying(action) => self.control_replay(action)?,
             Action::Merge(action) => self.merge(action)?,

@@ -44,6 +44,14 @@ pub(super) struct GetToMerge {
 
 impl Session {
     pub(super) fn merge(&mut self, action: Merge) -> Result<(), String> {
+        // The table hides the form, so a wrong field is reported before it opens.
+        if let Merge::Begin(_) | Merge::Open(_) | Merge::Put = action
+            && let Some(error) = &self.user.put_options.error
+        {
+            return Err(format!(
+                "{error} Correct “W for put” under More options, and merge again."
+            ));
+        }
         match action {
             Merge::Begin(get) => self.begin_merge(get)?,
             Merge::Open(read) => {
@@ -68,7 +76,7 @@ impl Session {
 
     /// The put of a merged value, with the options of the request form.
     pub fn merge_put(&self, client: ClientId, key: &Key, value: Option<Value>) -> Command {
-        let (mut command, PutOptions { via, needed }) =
+        let (mut command, PutOptions { via, needed, .. }) =
             (put(client, key, value), self.put_options());
         if let Command::Operation(request) = &mut command {
             (request.via, request.needed) = (via, needed);
@@ -78,7 +86,7 @@ impl Session {
 
     /// The options of the request form, while there is one.
     pub fn put_options(&self) -> PutOptions {
-        self.user.put_options
+        self.user.put_options.clone()
     }
 
     fn begin_merge(&mut self, get: OperationCommand) -> Result<(), String> {

@@ -2,17 +2,18 @@
 
 use std::rc::Rc;
 
+use dynamo_core::RequestId;
 use dynamo_lab::health::variant::Variant;
-use dynamo_scene::words::instant;
 use dynamo_sim::explain::Question;
 use dynamo_sim::trace::loads::has_workload;
 use dynamo_sim::{Moment, Saved, Tree, View};
 
 use super::{Action, Explain, Playback, Select, Session};
+use crate::commands::premise::choices::Choice;
 use crate::commands::premise::{Offer, Premise};
-use crate::document::replay::{OpenReplay, Replayed, Verdict};
+use crate::document::replay::{OpenReplay, Outcomes, Replayed, Verdict};
+use crate::selection::Mode;
 use crate::trace::order::{self, Way};
-use crate::trace::replay::Replay;
 
 /// What a replay cannot do for the user.
 pub const VALUES_STAY: &str =
@@ -24,7 +25,7 @@ const ON_A_COPY: &str = "This continues on a copy. The original is under Example
 pub enum Replaying {
     /// Opens the replay, which is empty until it is simulated.
     Open(Premise),
-    /// Simulates it, and shows its first difference.
+    /// Simulates it, and shows the request that it is about, or else its first difference.
     Simulate,
     /// Shows the next or the previous command in both runs.
     Turn(Way),
@@ -32,7 +33,7 @@ pub enum Replaying {
     Close,
     /// Continues from the replay.
     Adopt,
-    /// Switches last write wins. Stored versions cannot be converted, so that replaces the run.
+    /// Switches last write wins. Stored versions cannot be converted, so that needs a replay.
     LastWriteWins(bool),
 }
 
@@ -51,18 +52,8 @@ impl Session {
     }
 
     /// A setting under which the result that a question is about ends differently.
-    pub fn find_replay(&self, question: &Question) -> Option<Replay> {
-        let run = self.pictured_run();
-        let script = run.get().script().clone();
-        Replay::find(run, question, &|variant| match has_workload(&script) {
-            // The parser knows which settings exclude each other.
-            true => variant.apply(&script).to_string().parse().ok(),
-            false => {
-                let replayed =
-                    self.document.replayed(&Premise::of_variant(variant, &script)).ok()?;
-                Some(replayed.runs[1].get().script().clone())
-            }
-        })
+    pub fn find_replay(&self, question: &Question) -> Option<Choice> {
+        self.document.suggestion(question)
     }
 
     pub(super) fn control_replay(&mut self, action: Replaying) -> Result<(), String> {
@@ -116,7 +107,7 @@ impl Session {
         // Traffic has no turns, so its two runs share a clock.
         if has_workload(self.document.run.get().script()) {
             return match premise.variant {
-                Some(variant) => self.vary(variant),
+                Some(variant) => self.compare_traffic(variant, premise.request),
                 None => self.reopen_with(&premise),
             };
         }
@@ -125,6 +116,33 @@ impl Session {
         }
         self.player.set_playing(false);
         self.pending.replay = Some(Rc::new(OpenReplay::new(premise)));
+        Ok(())
+    }
+
+    /// Plays the request in question again on two rings, and says how it ends.
+    fn compare_traffic(
+        &mut self,
+        variant: Variant,
+        request: Option<RequestId>,
+    ) -> Result<(), String> {
+        let view = self.document.run.get().view_at(Moment::end_of(self.document.run.known_until()));
+        self.vary(variant)?;
+        let Some(state) = request.and_then(|id| view.requests.get(&id)) else { return Ok(()) };
+        let Some(comparison) = &self.document.comparison else { return Ok(()) };
+        let id = state.started.request;
+        // A write can be lost long after its put.
+        let loss = self.document.run.audit().flag(id, usize::MAX).map(|flag| flag.time);
+        let until = loss.unwrap_or(state.at) + Outcomes::SLACK;
+        let outcomes = Outcomes::at([self.document.run.clone(), comparison.run.clone()], until);
+        let ends = [0, 1].map(|side| outcomes.ended(side, id).map_or(until, |(end, _)| end));
+        let text = match outcomes.first_difference(&[id]) {
+            Some((_, clause)) => format!("In the replay, {clause}."),
+            None => format!("{}’s request has the same result in both runs.", id.client),
+        };
+        self.selection_mut().show_mode(Mode::Key);
+        self.pause_at(Moment::at(state.at));
+        self.play_to(Moment::end_of(ends[0].max(ends[1]).max(loss.unwrap_or(state.at))));
+        self.say(text, false);
         Ok(())
     }
 
@@ -149,38 +167,35 @@ impl Session {
     fn switch_last_write_wins(&mut self, is_on: bool) -> Result<(), String> {
         let script = self.document.run.get().script().clone();
         let premise = Premise::of_variant(Variant::LastWriteWins(is_on), &script);
-        let rule = if is_on { "the later timestamp wins" } else { "both stay as siblings" };
-        let mut text = format!("Your steps were replayed. Of two concurrent writes, {rule}.");
         if has_workload(&script) || self.document.study().is_some() {
+            // Traffic has no turns to compare, and a lesson would grade an adopted replay.
             self.reopen_with(&premise)?;
         } else {
-            let replayed = self.replay_in_place(&premise)?;
-            if let Verdict::Differs(first) = replayed.verdict()
-                && let Some(difference) = replayed.difference(&replayed.turns[first])
-                && !difference.is_stored
-            {
-                let note = if replayed.has_stale_values() { VALUES_STAY } else { "" };
-                let time = replayed.turns[first].ends[1].time;
-                text = format!(
-                    "Your steps were replayed. At {}, {}. {note}",
-                    instant(time),
-                    difference.clause
-                );
+            self.close_why();
+            self.skip_to_result();
+            let replayed = self.document.replayed(&premise)?;
+            // No past result changes unseen.
+            if let Verdict::Differs(_) = replayed.verdict() {
+                self.player.set_playing(false);
+                self.pending.replay = Some(Rc::new(OpenReplay::of(replayed)));
+                return Ok(());
             }
+            self.continue_from(&replayed, self.playhead(), false);
         }
         if !script.lines.is_empty() && self.notice.is_none() {
-            self.say(text.trim_end().into(), false);
+            let rule = if is_on { "the later timestamp wins" } else { "both stay as siblings" };
+            self.say(format!("Your steps were replayed. Of two concurrent writes, {rule}."), false);
         }
         Ok(())
     }
 
     /// Replaces the run with its replay, at the same point of its story.
-    pub(super) fn replay_in_place(&mut self, premise: &Premise) -> Result<Replayed, String> {
+    pub(super) fn replay_in_place(&mut self, premise: &Premise) -> Result<(), String> {
         self.close_why();
         self.skip_to_result();
         let replayed = self.document.replayed(premise)?;
         self.continue_from(&replayed, self.playhead(), false);
-        Ok(replayed)
+        Ok(())
     }
 
     fn continue_from(&mut self, replayed: &Replayed, now: Moment, needs_copy: bool) {

@@ -6,11 +6,9 @@ use dynamo_sim::explain::Question;
 use dynamo_sim::{EventId, Moment};
 
 use super::{Playback, Session};
-use crate::commands::premise::Premise;
+use crate::selection::BeforeWhy;
 use crate::selection::why::{self, Answer, Asked, Side, Subject};
-use crate::selection::{BeforeWhy, Mode};
 use crate::trace::order::Way;
-use crate::trace::replay::Replay;
 use crate::trace::stops;
 
 /// A request for an explanation.
@@ -20,22 +18,20 @@ pub enum Explain {
     Why(Question),
     /// Shows the run beside that one, and explains one of its responses.
     WhyInOther(EventId),
-    /// Shows a card of the open story, or a step of the explained or selected request.
+    /// Shows a step of the open explanation, or of the selected request.
     Step(usize),
     /// Shows the next or the previous of those, if there is one.
     Turn(Way),
     /// Goes to one of the events below them, and marks what it is about.
     Event(EventId, Option<Pick>),
-    /// Goes from a card of the open story to the steps of its request.
+    /// Goes from a step of the open story to the steps of its request.
     Request(RequestId),
     /// Completes the draft of a story with its replays.
     Confirm,
-    /// Shows the run beside its replay under a setting that changes the explained result.
-    Replay(Replay),
 }
 
 impl Session {
-    pub(super) fn explain(&mut self, action: Explain) -> Result<(), String> {
+    pub(super) fn explain(&mut self, action: Explain) {
         match action {
             Explain::Why(question) => self.ask_why(self.selection.side(), question),
             Explain::WhyInOther(id) => self.ask_why_in_other(id),
@@ -50,25 +46,8 @@ impl Session {
                 self.control_playback(Playback::Show(id, pick));
             }
             Explain::Request(id) => self.explain_request(id),
-            Explain::Confirm => {
-                if let Some(asked) = &mut self.selection_mut().why
-                    && let Subject::Draft(question) = &asked.subject
-                {
-                    asked.subject = Subject::Story(question.clone());
-                }
-            }
-            Explain::Replay(replay) => {
-                let premise = Premise::of_variant(replay.variant, self.document.run.get().script());
-                self.open_replay(premise)?;
-                // Under traffic, the request plays again on two rings.
-                if self.replay().is_none() {
-                    self.selection_mut().show_mode(Mode::Key);
-                    self.pause_at(replay.span[0]);
-                    self.play_to(replay.span[1]);
-                }
-            }
+            Explain::Confirm => self.confirm_story(),
         }
-        Ok(())
     }
 
     /// Explains a response of the run beside the pictured one.
@@ -94,6 +73,34 @@ impl Session {
             self.selection_mut().focus = Some(key);
         }
         self.open_why(side, Subject::of(&run, question), moment);
+        self.show_ending(moment);
+    }
+
+    /// A story begins with its last step selected, unless that comes after `latest`.
+    fn show_ending(&mut self, latest: Moment) {
+        if let Some(Answer::Story(story)) = self.open_answer()
+            && let Some(moment) = story.steps.last().and_then(|step| step.picture.moment)
+            && moment <= latest
+        {
+            self.show_explained(Some(story.steps.len() - 1), moment);
+        }
+    }
+
+    /// Completes a draft. Its confirmed causes are new steps, so the selected one is found again.
+    fn confirm_story(&mut self) {
+        let Some(draft) = why::open(self.pictured_run(), &self.selection) else { return };
+        let Subject::Draft(question) = &draft.asked.subject else { return };
+        if let Some(asked) = &mut self.selection_mut().why {
+            asked.subject = Subject::Story(question.clone());
+        }
+        let Some(selected) = draft.step() else { return };
+        let Some(story) = self.open_answer() else { return };
+        let index = story.steps().iter().rposition(|step| step.record == selected.record);
+        match index {
+            Some(index) if draft.asked.moment == self.playhead() => self.show_reason(index),
+            // The reader has moved on, and the playhead stays with them.
+            _ => self.selection_mut().why.iter_mut().for_each(|asked| asked.step = index),
+        }
     }
 
     fn open_why(&mut self, side: Side, subject: Subject, moment: Moment) {
@@ -115,11 +122,12 @@ impl Session {
 
     fn explain_request(&mut self, id: RequestId) {
         if let Some(Answer::Story(story)) = self.open_answer()
-            && let Some(card) = story.reasons.iter().find(|card| card.request == Some(id))
+            && let Some(step) = story.steps.iter().find(|step| step.request == Some(id))
+            && let Some(moment) = step.picture.moment
             && let Some(asked) = &mut self.selection_mut().why
         {
             asked.subject = Subject::Request { id, story: Some(story.question.clone()) };
-            self.show_explained(None, card.moment);
+            self.show_explained(None, moment);
         }
     }
 
@@ -133,6 +141,7 @@ impl Session {
         let moment = stops::explanation(&run, &question).unwrap_or(now);
         asked.subject = Subject::Story(question);
         self.show_explained(None, moment);
+        self.show_ending(moment);
     }
 
     /// Closes the explanation. Unless the user has moved the playhead, it returns to where it was,
@@ -161,33 +170,23 @@ impl Session {
 
     fn show_reason(&mut self, index: usize) {
         self.keep_steps();
-        let run = self.pictured_run().clone();
-        let moment = match self.open_answer() {
-            None => return,
-            Some(Answer::Story(story)) => story.reasons.get(index).map(|card| card.moment),
-            Some(Answer::Steps(walkthrough)) => {
-                let record = walkthrough.steps.get(index).and_then(|step| step.record);
-                record.and_then(|id| Some(run.get().trace().get(id)?.moment.max(run.start())))
-            }
-        };
-        self.show_explained(Some(index), moment.unwrap_or(self.playhead()));
+        let Some(answer) = self.open_answer() else { return };
+        let moment = answer.steps().get(index).and_then(|step| step.picture.moment);
+        let start = self.pictured_run().start();
+        self.show_explained(
+            Some(index),
+            moment.map_or(self.playhead(), |moment| moment.max(start)),
+        );
     }
 
-    /// The card or the step that a key leads to. Steps follow their list, even backwards in time.
+    /// The step that a key leads to. Steps follow their list, even backwards in time.
     fn next_reason(&self, way: Way) -> Option<usize> {
-        let (now, step) = (self.playhead(), self.selection.why.as_ref().and_then(|it| it.step));
-        match (self.open_answer(), way) {
-            (None, _) => Some(0),
-            (Some(Answer::Story(story)), Way::Forward) => {
-                story.reasons.iter().position(|card| card.moment > now)
-            }
-            (Some(Answer::Story(story)), Way::Back) => {
-                story.reasons.iter().rposition(|card| card.moment < now)
-            }
-            (Some(Answer::Steps(all)), Way::Forward) => {
-                Some(step.map_or(0, |index| index + 1)).filter(|next| *next < all.steps.len())
-            }
-            (Some(Answer::Steps(all)), Way::Back) => step.unwrap_or(all.steps.len()).checked_sub(1),
+        let Some(answer) = self.open_answer() else { return Some(0) };
+        let count = answer.steps().len();
+        let step = self.selection.why.as_ref().and_then(|asked| asked.step);
+        match way {
+            Way::Forward => Some(step.map_or(0, |index| index + 1)).filter(|next| *next < count),
+            Way::Back => step.unwrap_or(count).checked_sub(1),
         }
     }
 

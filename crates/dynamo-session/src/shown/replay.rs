@@ -9,7 +9,7 @@ use dynamo_sim::View;
 use dynamo_sim::trace::Ended;
 
 use super::sight::{Magnifier, Sight};
-use crate::document::replay::{Verdict, latency, returned};
+use crate::document::replay::{Difference, Replayed, Verdict, latency, returned};
 use crate::selection::{Mode, Selection};
 use crate::session::{Session, VALUES_STAY};
 use crate::trace::flags;
@@ -24,8 +24,10 @@ pub struct Comparison {
     pub label: String,
     /// How the runs differ, in one sentence.
     pub sentence: String,
-    /// What the replay cannot show.
-    pub note: Option<&'static str>,
+    /// What the replay leaves as it was.
+    pub note: Option<String>,
+    /// The request for which the menu offers other settings.
+    pub request: Option<RequestId>,
     /// The user's run, then the replay.
     pub sides: [Side; 2],
     /// Whether a command precedes it, and whether one follows.
@@ -49,29 +51,18 @@ impl Comparison {
         let (replayed, verdict) = open.result.as_ref()?;
         let (turn, count) = (&replayed.turns[open.turn], replayed.turns.len());
         let difference = replayed.difference(turn);
-        let is_opening = verdict.turn() == open.turn;
-        let heading = match verdict {
-            Verdict::Differs(_) if is_opening => "First difference".into(),
-            Verdict::Same(_) if is_opening => "Same results".into(),
-            _ => format!("Step {} of {count}", open.turn + 1),
-        };
-        let sentence = match (&difference, replayed.change_of_latency(turn)) {
-            (Some(difference), _) if is_opening && difference.is_stored => {
-                let change = replayed.change_of_latency(&replayed.turns[replayed.most_changed()]);
-                let change = change.map(|change| format!(", but {change}")).unwrap_or_default();
-                format!("In the replay, {}. No result differs{change}.", difference.clause)
-            }
-            (Some(difference), _) => format!("In the replay, {}.", difference.clause),
-            (None, Some(change)) if is_opening => {
-                format!("Only latencies change. At most, {change}.")
-            }
-            (None, None) if is_opening => "Both runs have the same results and latencies.".into(),
-            (None, Some(change)) => format!("The result is the same. {}.", capital(&change)),
-            (None, None) => "This step ends in the same way in both runs.".into(),
+        let (heading, sentence) = match replayed.asked_turn() {
+            Some(asked) if asked == open.turn => answer(replayed, verdict, asked, &difference),
+            None if verdict.turn() == open.turn => opening(replayed, verdict, &difference),
+            _ => (
+                format!("Step {} of {count}", open.turn + 1),
+                step(replayed, open.turn, &difference),
+            ),
         };
         let key = difference.as_ref().and_then(|it| it.key.clone()).or(turn.key.clone());
         let selection = Selection::of(Mode::Key, key.or(session.selection.focus.clone()));
-        let request = difference.and_then(|it| it.request).or(turn.requests.last().copied());
+        let about = difference.and_then(|it| it.request).or(replayed.request_at(open.turn));
+        let request = about.filter(|id| turn.requests.contains(id));
         let views = replayed.views(turn, selection.focus.as_ref()).map(Rc::new);
         let sides = [0, 1].map(|side| {
             let (run, view) = (&replayed.runs[side], &views[side]);
@@ -87,11 +78,78 @@ impl Comparison {
             heading,
             label: turn.label.clone(),
             sentence,
-            note: replayed.has_stale_values().then_some(VALUES_STAY),
+            note: note(replayed, request),
+            request: about,
             sides,
             neighbours: [open.turn > 0, open.turn + 1 < count],
         })
     }
+}
+
+/// The heading and the sentence for the request that the user has asked about.
+fn answer(
+    replayed: &Replayed,
+    verdict: &Verdict,
+    index: usize,
+    difference: &Option<Difference>,
+) -> (String, String) {
+    let change = match difference {
+        Some(difference) if !difference.is_stored => {
+            return ("Another result".into(), format!("In the replay, {}.", difference.clause));
+        }
+        Some(difference) => Some(difference.clause.clone()),
+        None => replayed.change_of_latency(&replayed.turns[index]),
+    };
+    let change = change.map(|change| format!(", but in the replay {change}")).unwrap_or_default();
+    let mut sentence = format!("The result is the same{change}.");
+    if let Verdict::Differs(first) = *verdict
+        && first != index
+    {
+        sentence +=
+            &format!(" The runs differ at step {}, {}.", first + 1, replayed.turns[first].label);
+    }
+    ("Same result".into(), sentence)
+}
+
+/// The same for the turn at which a replay opens that is about no request.
+fn opening(
+    replayed: &Replayed,
+    verdict: &Verdict,
+    difference: &Option<Difference>,
+) -> (String, String) {
+    let change = || replayed.change_of_latency(&replayed.turns[replayed.most_changed()]);
+    let sentence = match difference {
+        Some(difference) if difference.is_stored => {
+            let change = change().map(|change| format!(", but {change}")).unwrap_or_default();
+            format!("In the replay, {}. No result differs{change}.", difference.clause)
+        }
+        Some(difference) => format!("In the replay, {}.", difference.clause),
+        None => match change() {
+            Some(change) => format!("Only latencies change. At most, {change}."),
+            None => "Both runs have the same results and latencies.".into(),
+        },
+    };
+    let heading = match verdict {
+        Verdict::Differs(_) => "First difference",
+        Verdict::Same(_) => "Same results",
+    };
+    (heading.into(), sentence)
+}
+
+/// The sentence for any other turn.
+fn step(replayed: &Replayed, index: usize, difference: &Option<Difference>) -> String {
+    match (difference, replayed.change_of_latency(&replayed.turns[index])) {
+        (Some(difference), _) => format!("In the replay, {}.", difference.clause),
+        (None, Some(change)) => format!("The result is the same. {}.", capital(&change)),
+        (None, None) => "This step ends in the same way in both runs.".into(),
+    }
+}
+
+fn note(replayed: &Replayed, shown: Option<RequestId>) -> Option<String> {
+    // The replay's script has the options that are left after a lower N.
+    let exception = replayed.premise.exception(replayed.runs[1].get().script(), shown);
+    let values = replayed.has_stale_values().then(|| VALUES_STAY.to_string());
+    [exception, values].into_iter().flatten().reduce(|first, second| format!("{first} {second}"))
 }
 
 fn result(run: &SharedRun, view: &View, id: RequestId) -> Option<(Tone, String)> {

@@ -6,26 +6,29 @@
 //! ```
 //!
 //! It is written from the request's account, and needs no replay. So it reports the faults that the
-//! request ran into, and its answer names only a rule of the algorithm as the cause.
+//! request ran into, and its answer names only a rule of the algorithm as the cause. A [`Story`] has
+//! the same kind of steps, but follows confirmed causes in the order of time.
 
 mod answer;
 mod common;
 mod get;
 mod line;
 mod put;
+mod story;
 
 use std::cell::RefCell;
 
 use dynamo_check::audit::Audit;
 use dynamo_core::{Endpoint, NodeId, RequestId, Timer};
-use dynamo_scene::replicas::Notation;
 use dynamo_scene::stage::{Counted, Quorums};
-use dynamo_sim::account::{Account, Attempt, Claim, End};
+use dynamo_sim::account::{Account, Attempt, Claim, End, Statement};
 use dynamo_sim::trace::Started;
-use dynamo_sim::{EventId, Trace, View};
+use dynamo_sim::{EventId, Moment, Trace, View};
 
 use crate::trace::shared::SharedRun;
+use line::Chips;
 pub use line::{Line, Part};
+pub use story::Story;
 
 /// The steps of one request, up to some moment.
 #[derive(Clone, Debug)]
@@ -42,21 +45,34 @@ pub struct Walkthrough {
     pub quorums: Quorums,
 }
 
-/// One step of the algorithm.
+/// One step of an explanation.
 #[derive(Clone, Debug)]
 pub struct Step {
-    /// What the algorithm does.
+    /// What the algorithm does, or in a story what happens.
     pub title: String,
-    /// How it does that, as a caption.
-    pub rule: &'static str,
-    /// How far this request has come with it.
+    /// How far the request has come with it.
     pub state: State,
     /// What happened.
     pub lines: Vec<Line>,
-    /// The record whose picture shows that.
+    /// The record that it is about.
     pub record: Option<EventId>,
-    /// What that picture highlights.
-    pub highlight: Highlight,
+    /// What the ring shows for it.
+    pub picture: Picture,
+    /// In a story, the request whose own steps it sums up.
+    pub request: Option<RequestId>,
+}
+
+/// What the ring shows for a step.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Picture {
+    /// The moment. A step that has not happened has none.
+    pub moment: Option<Moment>,
+    /// The caption, in place of the run's own.
+    pub caption: Option<String>,
+    /// The request whose messages are drawn.
+    pub request: Option<RequestId>,
+    /// The nodes that are outlined.
+    pub quorums: Quorums,
 }
 
 /// How far a request has come with a step.
@@ -72,49 +88,34 @@ pub enum State {
     Skipped,
 }
 
-/// What the picture of a step highlights.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Highlight {
-    /// The messages of the request.
-    Messages,
-    /// Its messages and the quorums.
-    Quorums,
-    /// What the cluster does long after the request.
-    Aftermath,
-}
-
 impl Walkthrough {
     /// That of a request in a view of a run, unless it has not begun.
     pub fn of(shared: &SharedRun, view: &View, request: RequestId) -> Option<Self> {
-        let (run, audit) = (shared.get(), shared.audit());
+        let run = shared.get();
+        let audit = shared.audit();
         let trace = run.trace();
         let account = &Account::of(trace, view, request)?;
-        let failure = account.failure(trace, view).unwrap_or_default();
-        let writer = Writer {
-            trace,
-            view,
-            audit: &audit,
-            account,
-            attempt: account.decisive(),
-            primaries: account.primaries(trace, view),
-            failure: failure
-                .all
-                .into_iter()
-                .chain(failure.causes)
-                .map(|statement| statement.claim)
-                .collect(),
-            notation: Notation::of(trace, view, &account.started.key),
-            said: RefCell::default(),
-        };
+        let writer = Writer::new(trace, view, &audit, account);
         let own = account.success().and_then(|_| Counted::of(trace, view, request));
-        let (steps, quorums) = if account.is_get() {
-            let quorums = Quorums { write: writer.write_quorum(), read: own };
-            (writer.get(&quorums), quorums)
-        } else {
-            (writer.put(&shared.index().outages), Quorums { write: own, read: None })
+        let quorums = match account.is_get() {
+            true => Quorums { write: writer.write_quorum(), read: own },
+            false => Quorums { write: own, read: None },
         };
-        let (started, result) = (account.started.clone(), writer.result());
-        Some(Walkthrough { started, result, answer: writer.answer(), steps, quorums })
+        let mut steps = match account.is_get() {
+            true => writer.get(&quorums),
+            false => writer.put(&quorums, &shared.index().outages),
+        };
+        for step in &mut steps {
+            step.picture.moment = step.record.and_then(|id| Some(trace.get(id)?.moment));
+        }
+        let started = account.started.clone();
+        Some(Walkthrough {
+            started,
+            result: writer.result(),
+            answer: writer.answer(),
+            steps,
+            quorums,
+        })
     }
 }
 
@@ -141,22 +142,45 @@ struct Writer<'a> {
     primaries: Vec<NodeId>,
     /// What went wrong and the faults behind that, if the request did not succeed.
     failure: Vec<Claim>,
-    notation: Notation<'a>,
+    /// The part of that which led to the client's result.
+    causes: Vec<Statement>,
+    chips: Chips<'a>,
     /// The deviations so far. Each belongs to the first step that runs into it.
     said: RefCell<Vec<String>>,
 }
 
-impl Writer<'_> {
-    /// A step that the request has not reached.
-    fn step(&self, title: &str, rule: &'static str) -> Step {
+impl<'a> Writer<'a> {
+    fn new(trace: &'a Trace, view: &'a View, audit: &'a Audit, account: &'a Account) -> Self {
+        let failure = account.failure(trace, view).unwrap_or_default();
+        let attempt = account.decisive();
+        let mut chips = Chips::of(trace, view, &account.started.key);
+        chips.own = attempt.map(|attempt| (account.started.request, attempt));
+        let statements = failure.all.iter().chain(&failure.causes);
+        Writer {
+            trace,
+            view,
+            audit,
+            account,
+            attempt,
+            primaries: account.primaries(trace, view),
+            failure: statements.map(|statement| statement.claim.clone()).collect(),
+            causes: failure.causes,
+            chips,
+            said: RefCell::default(),
+        }
+    }
+
+    /// A step that the request has not reached. Its caption is the rule of the algorithm.
+    fn step(&self, title: &str, rule: &str) -> Step {
         let goes_on = self.account.ended.is_none() || self.is_active();
+        let request = Some(self.account.started.request);
         Step {
             title: title.into(),
-            rule,
             state: if goes_on { State::Open } else { State::Skipped },
             lines: Vec::new(),
             record: None,
-            highlight: Highlight::Messages,
+            picture: Picture { caption: Some(rule.into()), request, ..Picture::default() },
+            request: None,
         }
     }
 

@@ -169,6 +169,11 @@ pub fn visit<T: Send>(
     walk.results.into_inner().expect("no panic").into_values().collect()
 }
 
+/// Last write wins first shows what it would change, and the user then continues from that replay.
+fn adopted(session: Session) -> Session {
+    if session.replay().is_some() { session.reduce(Replaying::Adopt) } else { session }
+}
+
 /// The position of each click of a sequence among the controls.
 type Positions = Vec<usize>;
 
@@ -197,7 +202,7 @@ impl<T> Walk<'_, T> {
             }
             let case = Case(name(clicks));
             let Some(action) = &click.action(before, &view) else { continue };
-            let session = &after(before, action.clone());
+            let session = &adopted(after(before, action.clone()));
             if let Some(error) = session.notice.as_ref().filter(|notice| notice.is_error) {
                 // In place of such a delete, the page offers to get the key first.
                 let reason = dynamo_sim::transcript::refused(&Refused::NothingSeen);
@@ -206,7 +211,7 @@ impl<T> Walk<'_, T> {
             }
             let press = |(early, millis): (&Session, usize)| {
                 let action = click.action(early, &view_in_turn(early)).expect("an enabled control");
-                waited(&early.reduce(action), millis)
+                waited(&adopted(early.reduce(action)), millis)
             };
             let hasty = &hasty.iter().zip(PACES).map(press).collect_vec();
             if is_mine {

@@ -7,10 +7,8 @@ use dynamo_core::{
     Subject, Versioning, Versions,
 };
 use dynamo_scene::steps::noted;
-use dynamo_session::selection::why::Story;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_session::trace::walkthrough::{Line, Part, State, Step, Walkthrough};
-use dynamo_sim::explain::Question;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::{EventId, Moment, Trace, TraceEvent, View};
 
@@ -328,21 +326,4 @@ fn each_step_has_the_nodes_versions_and_state_that_the_trace_has() {
     }
     println!("{count} walkthroughs, {} states of steps", seen.len());
     assert!(count > 1_000 && seen.len() >= 36);
-}
-
-#[test]
-fn a_story_opens_with_one_sentence_and_its_cards_have_at_most_three() {
-    let (mut count, mut with_cause) = (0, 0);
-    for (name, script) in runs::all(SEEDS) {
-        let run = SharedRun::play(script);
-        let Some(event) = run.audit().flags().first().map(|flag| flag.event) else { continue };
-        let story = Story::of(&run, None, &Question::Event(event));
-        assert!(!story.opening.contains(". "), "{name}");
-        for card in &story.reasons {
-            assert!(card.text.join(" ").split(". ").count() <= 3, "{name}: {card:?}");
-        }
-        count += 1;
-        with_cause += usize::from(story.opening.contains(" because "));
-    }
-    assert!(count > 10 && with_cause + 2 > count, "{with_cause} of {count}");
 }

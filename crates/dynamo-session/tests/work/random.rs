@@ -7,16 +7,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use dynamo_lab::health::variant::Variant;
 use dynamo_lab::risks::Risk;
+use dynamo_session::commands::premise::Premise;
 use dynamo_session::course::lecture::Presenter;
 use dynamo_session::course::study::Reader;
 use dynamo_session::session::{
-    Action, Branching, Explain, Navigate, Playback, Presenting, Session, Touring,
+    Action, Branching, Navigate, Playback, Presenting, Replaying, Session, Touring,
 };
 use dynamo_session::storage::library::{Listed, Status};
 use dynamo_session::storage::workspace::Arrival;
 use dynamo_session::tour::famous::SLOPPY_AGAINST_STRICT;
 use dynamo_session::trace::order::Way;
-use dynamo_session::trace::replay::Replay;
 use dynamo_sim::{Place, Seed};
 
 use super::browser::{Tab, show_me};
@@ -28,14 +28,12 @@ fn is_authored(version: &Version) -> bool {
 
 /// Something that the playground shows by itself.
 fn demonstration(session: &Session, below: &mut dyn FnMut(usize) -> usize) -> Option<Action> {
-    let (risks, span) = (Risk::QUESTIONS.concat(), [session.playhead(); 2]);
+    let risks = Risk::QUESTIONS.concat();
     Some(match below(8) {
-        0 => Action::Explain(Explain::Replay(Replay {
-            setting: String::new(),
-            variant: Variant::Sloppy(false),
-            result: "",
-            span,
-        })),
+        0 => {
+            let script = session.document.run.get().script().clone();
+            Replaying::Open(Premise::of_variant(Variant::Sloppy(false), &script)).into()
+        }
         1 => Action::Navigate(Navigate::PlayExample(SLOPPY_AGAINST_STRICT)),
         2 => Action::Read(Reader::GivesUp),
         _ => show_me(session, risks[below(risks.len())])?,

@@ -1,42 +1,41 @@
-//! The steps of a request, as a list of buttons.
+//! The steps of an explanation, as a list of buttons. Each shows its picture on the ring.
 
 use dynamo_session::session::Explain;
-use dynamo_session::trace::walkthrough::{Line, Part, State, Step, Walkthrough};
+use dynamo_session::trace::walkthrough::{Line, Part, State, Step};
 use yew::prelude::*;
 
 use crate::parts::Chip;
 use crate::state::store::Dispatch;
 
-pub fn list(dispatch: &Dispatch, walkthrough: &Walkthrough, current: Option<usize>) -> Html {
-    let item = |(index, step): (usize, &Step)| {
-        let (class, state) = match step.state {
-            State::Done => ("is-done", "Done"),
-            State::Failed => ("is-failed", "Failed"),
-            State::Open => ("is-open", "Still open"),
-            State::Skipped if step.lines.is_empty() => ("is-skipped", "Not reached"),
-            State::Skipped => ("is-skipped", "Not needed"),
-        };
-        // Beside other lines, the look of the number shows the state.
-        let state = span(if step.lines.is_empty() { "" } else { "hidden" }, state.into());
-        let lines = step.lines.iter().map(line).chain([state]).collect();
-        html! { <li {class}>{ button(dispatch, index, current == Some(index), &step.title, lines) }</li> }
-    };
-    html! { <ol class="plain reasons">{ for walkthrough.steps.iter().enumerate().map(item) }</ol> }
+pub fn list(dispatch: &Dispatch, steps: &[Step], current: Option<usize>) -> Html {
+    let item = |(index, step)| item(dispatch, index, step, current == Some(index));
+    html! { <ol class="plain reasons">{ for steps.iter().enumerate().map(item) }</ol> }
 }
 
-/// A step or a card, which shows its moment on the ring.
-pub fn button(
-    dispatch: &Dispatch,
-    index: usize,
-    is_current: bool,
-    title: &str,
-    text: Html,
-) -> Html {
+fn item(dispatch: &Dispatch, index: usize, step: &Step, is_current: bool) -> Html {
+    let (class, state) = match step.state {
+        State::Done => ("is-done", "Done"),
+        State::Failed => ("is-failed", "Failed"),
+        State::Open => ("is-open", "Still open"),
+        State::Skipped if step.lines.is_empty() => ("is-skipped", "Not reached"),
+        State::Skipped => ("is-skipped", "Not needed"),
+    };
+    // The look of the number shows the state, but a step without lines has to say why.
+    let is_said = step.lines.is_empty() && step.state != State::Done;
+    let state = span(if is_said { "" } else { "hidden" }, state.into());
+    let link = step.request.map(|id| {
+        let onclick = dispatch.callback::<MouseEvent>(Explain::Request(id));
+        html! { <button type="button" class="link" aria-label={format!("Steps: {}", step.title)} {onclick}>{ "Steps ›" }</button> }
+    });
     let onclick = dispatch.callback::<MouseEvent>(Explain::Step(index));
     html! {
-        <button type="button" class="reason" aria-current={is_current.then_some("step")} {onclick}>
-            { span("reason-number", (index + 1).into()) }{ " " }<b>{ title }</b>{ " " }{ text }
-        </button>
+        <li {class}>
+            <button type="button" class="reason" aria-current={is_current.then_some("step")} {onclick}>
+                { span("reason-number", (index + 1).into()) }{ " " }<b>{ &step.title }</b>{ " " }
+                { for step.lines.iter().map(line) }{ state }
+            </button>
+            { link }
+        </li>
     }
 }
 

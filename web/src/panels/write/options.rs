@@ -28,7 +28,7 @@ pub fn use_for_merge(options: PutOptions) {
     };
     use_effect_with(options, {
         let tell = tell.clone();
-        move |options| tell(*options)
+        move |options| tell(options.clone())
     });
     use_effect_with((), move |()| move || tell(PutOptions::default()));
 }

@@ -30,7 +30,7 @@ pub fn of_flag(view: &View, flag: &Flag, grounds: &[Ground]) -> String {
     }
 }
 
-/// The kind of a cause. The cards have its nodes and numbers.
+/// The kind of a cause. The steps have its nodes and numbers.
 fn cause(ground: &Ground) -> Option<&'static str> {
     Some(match ground {
         Ground::Quorums { .. } | Ground::RingChanged => return None,
@@ -55,13 +55,17 @@ fn cause(ground: &Ground) -> Option<&'static str> {
     })
 }
 
+/// The latest of these siblings that was written without another in its context, and that other.
+pub fn rivals(audit: &Audit, puts: &[RequestId]) -> Option<(RequestId, RequestId)> {
+    puts.iter().rev().find_map(|put| {
+        Some((*put, audit.concurrent(*put).iter().rfind(|rival| puts.contains(&rival.with))?.with))
+    })
+}
+
 /// A get that returned the versions of several puts.
 pub fn of_siblings(view: &View, audit: &Audit, puts: &[RequestId]) -> String {
     let name = |put| Naming::new(view, Style::Tombstones).of_put(put);
-    let pair = puts.iter().rev().find_map(|put| {
-        Some((*put, audit.concurrent(*put).iter().rfind(|rival| puts.contains(&rival.with))?.with))
-    });
-    let cause = match pair {
+    let cause = match rivals(audit, puts) {
         Some((put, rival)) => {
             format!("{} wrote {} without {} in its context", put.client, name(put), name(rival))
         }

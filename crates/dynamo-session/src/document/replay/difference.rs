@@ -4,11 +4,11 @@ use dynamo_core::{Duration, Key, NodeId, RequestId, Slot, Store};
 use dynamo_scene::compare::{Aspect, differences};
 use dynamo_scene::steps::naming::{Naming, Style};
 use dynamo_sim::View;
-use dynamo_sim::trace::{Access, Ended};
+use dynamo_sim::trace::Access;
 use dynamo_words as say;
 
+use super::outcomes::{Outcomes, found};
 use super::{Replayed, Turn};
-use crate::trace::walkthrough::Walkthrough;
 
 /// The answer to "What if?".
 #[derive(Clone, Debug, PartialEq)]
@@ -47,6 +47,11 @@ impl Replayed {
         })
     }
 
+    /// The results of both runs after their last commands.
+    pub(crate) fn outcomes(&self) -> Outcomes {
+        Outcomes { runs: self.runs.clone(), views: self.last_views() }
+    }
+
     /// A client's result or a refused command outranks any earlier difference on a disk.
     pub fn verdict(&self) -> Verdict {
         let [own, replay] = &self.last_views();
@@ -67,7 +72,7 @@ impl Replayed {
         (0..self.turns.len()).max_by_key(|index| change(&self.turns[*index])).unwrap_or(0)
     }
 
-    /// How a turn differs, if it does.
+    /// How a turn differs, if it does. If it has the premise's request, no other result counts.
     pub fn difference(&self, turn: &Turn) -> Option<Difference> {
         let clause = match &turn.refusals {
             [None, Some(why)] => format!("“{}” is refused: {why}", turn.label),
@@ -78,23 +83,14 @@ impl Replayed {
     }
 
     fn result(&self, turn: &Turn) -> Option<Difference> {
-        let [own, replay] = &self.views(turn, None);
-        let aspects = differences(own, replay);
-        let id = *turn.requests.iter().find(|id| aspects.contains(&Aspect::Operation(**id)))?;
-        let key = self.runs[0].index().key_of(id)?;
-        let [own, replay] = &self.views(turn, Some(key));
-        let clause = match (returned(own, id), returned(replay, id)) {
-            (Some(own), Some(replay)) => {
-                format!("{}’s get returns {replay} instead of {own}", id.client)
-            }
-            _ => match Walkthrough::of(&self.runs[1], replay, id) {
-                Some(steps) => {
-                    steps.answer.replacen("The ", "the ", 1).trim_end_matches('.').into()
-                }
-                None => "this request is never sent".into(),
-            },
+        let requests = match self.premise.request {
+            Some(id) if turn.requests.contains(&id) => &[id][..],
+            _ => &turn.requests,
         };
-        Some(Difference { clause, key: Some(key.clone()), request: Some(id), is_stored: false })
+        let outcomes = self.outcomes();
+        let (id, clause) = outcomes.first_difference(requests)?;
+        let key = self.runs[0].index().key_of(id).cloned();
+        Some(Difference { clause, key, request: Some(id), is_stored: false })
     }
 
     /// The first replica or hint that differs, one of the turn's own key if possible.
@@ -174,20 +170,6 @@ fn largest_change(turn: &Turn, own: &View, replay: &View) -> Option<Change> {
 /// A latency in whole milliseconds.
 pub fn latency(duration: Duration) -> String {
     say::common::milliseconds((duration.as_micros() + 500) / 1_000)
-}
-
-/// The puts whose versions a get has returned, in a fixed order.
-fn found(view: &View, get: RequestId) -> Option<Vec<RequestId>> {
-    let (_, Ended::Found { siblings }, _) = view.requests.get(&get)?.ended.as_ref()? else {
-        return None;
-    };
-    Some(dynamo_core::collections::sorted(siblings.iter().map(|it| it.request).collect()))
-}
-
-/// The names of the versions that a get has returned.
-pub(crate) fn returned(view: &View, get: RequestId) -> Option<String> {
-    let key = &view.requests.get(&get)?.started.key;
-    Some(Naming::new(view, Style::Tombstones).name(key, &found(view, get)?))
 }
 
 /// The names of the versions in a slot of a node's disk.

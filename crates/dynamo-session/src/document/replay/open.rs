@@ -29,12 +29,22 @@ impl OpenReplay {
         if replayed.turns.is_empty() {
             return Err("There is nothing to replay yet. Put a key first.".into());
         }
+        Ok(OpenReplay::of(replayed))
+    }
+
+    /// Opens a replay at the request that it is about, or else at its first difference.
+    pub(crate) fn of(replayed: Replayed) -> OpenReplay {
         let verdict = replayed.verdict();
-        Ok(OpenReplay {
-            premise: self.premise.clone(),
-            turn: verdict.turn(),
+        OpenReplay {
+            premise: replayed.premise.clone(),
+            turn: replayed.asked_turn().unwrap_or(verdict.turn()),
             result: Some((Rc::new(replayed), verdict)),
-        })
+        }
+    }
+
+    /// What it changes.
+    pub fn premise(&self) -> &Premise {
+        &self.premise
     }
 
     /// Both runs, once they are simulated.

@@ -76,7 +76,7 @@ impl Writer<'_> {
 
     /// Plain vector clocks order two puts of one coordinator, even if they are concurrent.
     fn overwrites(&self, rival: RequestId) -> bool {
-        let clock = |put| self.birth(put).map(|it| self.notation.clock(it.versions, it.dot));
+        let clock = |put| self.birth(put).map(|it| self.chips.notation.clock(it.versions, it.dot));
         self.view.settings.config.versions == Versioning::Clocks
             && clock(self.account.started.request)
                 .zip(clock(rival))
@@ -101,11 +101,18 @@ impl Writer<'_> {
         format!("The get returned {}{reason}.", self.name(&found))
     }
 
+    /// What kept the request from every coordinator, after a colon.
+    fn obstacle(&self) -> String {
+        let words = self.account.words(self.view);
+        let clause = self.causes.iter().find_map(|cause| words.clause(&cause.claim));
+        clause.map(|clause| format!(": {clause}")).unwrap_or_default()
+    }
+
     /// What the request lacked for a success.
     fn lack(&self, ended: &Ended) -> String {
         let client = self.account.started.request.client;
         match (ended, self.attempt.map(|attempt| attempt.end)) {
-            (_, None) => "it reached no coordinator".into(),
+            (_, None) => format!("it reached no coordinator{}", self.obstacle()),
             (Ended::Failed(Refusal::NoAnswer) | Ended::Unknown(Doubt::NoAnswer), _) => {
                 format!("no response reached {client} in time")
             }

@@ -2,11 +2,12 @@
 
 use dynamo_core::MessageKind::{GetReply, PutReply};
 use dynamo_core::{NodeId, Strictness};
+use dynamo_scene::stage::Quorums;
 use dynamo_scene::words::shortened;
 use dynamo_sim::account::{Attempt, Claim, Contact, End, Forwarding, Halt, Obstacle, Skip};
 use dynamo_sim::trace::{Loss, timeouts};
 
-use super::{Highlight, Line, State, Step, Writer};
+use super::{Line, State, Step, Writer};
 
 /// The characters of a key that fit beside its replicas.
 const KEY_SHOWN: usize = 20;
@@ -15,11 +16,12 @@ impl Writer<'_> {
     pub(super) fn hash(&self) -> Step {
         let count = self.primaries.len();
         let mut step = self.step(
-            &format!("Hash the key to N = {count} replica{}", plural(count)),
+            "Hash the key and go clockwise",
             "From the key’s hash, walk clockwise to get its preference list.",
         );
         let key = shortened(self.account.started.key.as_str(), KEY_SHOWN);
-        step.say("{} → {}", &[Line::text(&key), self.nodes(&self.primaries, "")]);
+        let template = format!("{{}} → next N = {count}: {{}}");
+        step.say(&template, &[Line::text(&key), self.nodes(&self.primaries, "")]);
         Step { state: State::Done, record: Some(self.account.began), ..step }
     }
 
@@ -27,9 +29,8 @@ impl Writer<'_> {
     pub(super) fn coordinate(&self, mut step: Step, rest: Line) -> Step {
         self.approach(&mut step);
         let Some(attempt) = self.attempt else {
-            for claim in self.failure.iter().filter(|claim| **claim == Claim::NoRing) {
-                self.note(&mut step, claim);
-            }
+            // The request ends here, so no later step tells how.
+            self.tell_failure(&mut step);
             let state = if self.result().is_some() { State::Failed } else { State::Open };
             return Step { state, record: self.result(), ..step };
         };
@@ -232,8 +233,17 @@ impl Writer<'_> {
     }
 
     /// The responses that counted, and the others. `response` shows one, given whether it counted.
-    pub(super) fn quorum(&self, mut step: Step, response: &dyn Fn(&Contact, bool) -> Line) -> Step {
-        (step.record, step.highlight) = (self.result(), Highlight::Quorums);
+    pub(super) fn quorum(
+        &self,
+        mut step: Step,
+        quorums: &Quorums,
+        response: &dyn Fn(&Contact, bool) -> Line,
+    ) -> Step {
+        if self.attempt.is_none() && self.has_failed() {
+            return Step { state: State::Skipped, ..step };
+        }
+        step.record = self.result();
+        step.picture.quorums = quorums.clone();
         step.state = match &self.account.ended {
             None => State::Open,
             Some(_) if self.has_failed() => State::Failed,
@@ -247,6 +257,15 @@ impl Writer<'_> {
         if let Some(attempt) = self.attempt {
             self.count(&mut step, attempt, response);
         }
+        self.tell_failure(&mut step);
+        if self.was_rejected() && self.has_failed() && step.lines.is_empty() {
+            (step.state, step.record) = (State::Skipped, None);
+        }
+        step
+    }
+
+    /// What else has kept the request from a success, and how its client learned that.
+    fn tell_failure(&self, step: &mut Step) {
         for claim in &self.failure {
             if matches!(
                 claim,
@@ -257,12 +276,13 @@ impl Writer<'_> {
                     | Claim::Altered { .. }
                     | Claim::Stored { .. }
                     | Claim::Unsure(_)
+                    | Claim::NoRing
                     | Claim::GaveUp(_)
             ) {
-                self.note(&mut step, claim);
+                self.note(step, claim);
             } else {
                 // Only another coordinator has run into this fault.
-                self.name_fault(&mut step, "Missing: {}", claim);
+                self.name_fault(step, "Missing: {}", claim);
             }
         }
         if self.has_failed() {
@@ -271,10 +291,6 @@ impl Writer<'_> {
                 step.lines.push(Line::text(&warning));
             }
         }
-        if self.was_rejected() && self.has_failed() && step.lines.is_empty() {
-            (step.state, step.record) = (State::Skipped, None);
-        }
-        step
     }
 
     /// Gives a node's fault a line, unless it has been mentioned.

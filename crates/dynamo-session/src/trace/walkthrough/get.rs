@@ -1,6 +1,6 @@
 //! The steps of a get.
 
-use dynamo_core::{Fact, NodeId, RequestId};
+use dynamo_core::{Fact, NodeId, RequestId, Store};
 use dynamo_scene::stage::{Counted, Quorums};
 use dynamo_scene::steps::explanation::spread;
 use dynamo_scene::steps::noted;
@@ -66,7 +66,7 @@ impl Writer<'_> {
             &format!("Wait for R = {needed} {}", if needed == 1 { "reply" } else { "replies" }),
             "The first R replies are enough, whether or not they agree.",
         );
-        let mut step = self.quorum(step, &|contact, _| match &contact.returned[..] {
+        let mut step = self.quorum(step, quorums, &|contact, _| match &contact.returned[..] {
             [] => self.node(contact.replica.node, " empty"),
             puts => Line::of("{} {}", &[self.node(contact.replica.node, ""), self.versions(puts)]),
         });
@@ -169,6 +169,9 @@ impl Writer<'_> {
             };
         }
         step.state = State::Done;
+        let mut writes = repairs.iter().filter_map(|repair| repair.end.as_ref());
+        let leaves_hint =
+            writes.any(|write| write.fate == Fate::Stored && write.slot.store != Store::Main);
         for Repair { node, record, end } in repairs {
             let (state, template) = match end.as_ref().map(|write| write.fate) {
                 Some(Fate::Stored | Fate::Redundant) => (State::Done, "{} {} → {}"),
@@ -187,6 +190,9 @@ impl Writer<'_> {
             if state != State::Done && step.state != State::Open {
                 step.state = state;
             }
+        }
+        if leaves_hint {
+            step.say("It also repairs fallbacks, which store that as a hint", &[]);
         }
         step
     }

@@ -2,11 +2,12 @@
 
 use std::fmt;
 
-use dynamo_core::{Dot, Endpoint, NodeId, Operation, Outcome, RequestId, Versions};
+use dynamo_core::{Dot, Endpoint, Key, NodeId, Operation, Outcome, RequestId, Versions};
 use dynamo_scene::letters::hue;
+use dynamo_scene::replicas::Notation;
 use dynamo_scene::words::Names;
-use dynamo_sim::account::{Claim, Fault, Words};
-use dynamo_sim::{EventId, TraceEvent};
+use dynamo_sim::account::{Attempt, Claim, Fault, Words};
+use dynamo_sim::{EventId, Trace, TraceEvent, View};
 
 use super::{Step, Writer};
 
@@ -154,6 +155,34 @@ impl Writer<'_> {
         }
     }
 
+    pub(super) fn versions(&self, puts: &[RequestId]) -> Line {
+        self.chips.versions(puts)
+    }
+
+    pub(super) fn clocks(&self, puts: &[RequestId]) -> Line {
+        self.chips.clocks(puts)
+    }
+
+    pub(super) fn birth(&self, put: RequestId) -> Option<Birth<'_>> {
+        self.chips.birth(put)
+    }
+}
+
+/// Writes the versions of one key.
+pub(super) struct Chips<'a> {
+    trace: &'a Trace,
+    view: &'a View,
+    pub key: &'a Key,
+    pub notation: Notation<'a>,
+    /// A put can have several coordinators. For this one, only its decisive attempt counts.
+    pub own: Option<(RequestId, &'a Attempt)>,
+}
+
+impl<'a> Chips<'a> {
+    pub(super) fn of(trace: &'a Trace, view: &'a View, key: &'a Key) -> Self {
+        Chips { trace, view, key, notation: Notation::of(trace, view, key), own: None }
+    }
+
     /// The versions of these puts, oldest first.
     pub(super) fn versions(&self, puts: &[RequestId]) -> Line {
         self.list(puts, false)
@@ -165,14 +194,14 @@ impl Writer<'_> {
     }
 
     fn list(&self, puts: &[RequestId], has_clocks: bool) -> Line {
-        let minted = self.view.minted.get(&self.account.started.key).map_or(&[][..], |puts| puts);
+        let minted = self.view.minted.get(self.key).map_or(&[][..], |puts| puts);
         let mut listed = minted.iter().enumerate().filter(|(_, put)| puts.contains(put));
         let mut line = Line::default();
         for (number, &put) in listed.by_ref().take(MOST_VERSIONS) {
             let name = Names::of(self.view).version(put, number);
             line.push(Line(vec![Part::Version { put, name, hue: hue(number) }]));
-            if has_clocks && let Some(birth) = self.birth(put) {
-                line.push(Line(vec![Part::Clock(self.notation.text(birth.versions, birth.dot))]));
+            if has_clocks && let Some(clock) = self.clock(put) {
+                line.push(Line(vec![Part::Clock(clock)]));
             }
         }
         match listed.count() {
@@ -183,11 +212,19 @@ impl Writer<'_> {
         line
     }
 
-    /// A put can have several coordinators. For the request itself, only the decisive one counts.
+    fn clock(&self, put: RequestId) -> Option<String> {
+        if let Some(birth) = self.birth(put) {
+            return Some(self.notation.text(birth.versions, birth.dot));
+        }
+        let mut records = self.view.dot_events.get(self.key)?.iter();
+        let versions = records.find_map(|id| left_by_crash(self.trace, *id, put))?;
+        Some(self.notation.text(versions, &versions.dot_of(put)?))
+    }
+
     pub(super) fn birth(&self, put: RequestId) -> Option<Birth<'_>> {
-        let own = self.attempt.filter(|_| put == self.account.started.request);
+        let own = self.own.filter(|(request, _)| *request == put).map(|(_, attempt)| attempt);
         let since = own.map_or(self.view.requests.get(&put)?.event, |attempt| attempt.began);
-        let records = self.view.dot_events.get(&self.account.started.key)?;
+        let records = self.view.dot_events.get(self.key)?;
         for &record in records.iter().filter(|record| **record > since) {
             let event = &self.trace.get(record)?.event;
             if let TraceEvent::DiskCompleted { node, asked, outcome } = event
@@ -201,4 +238,10 @@ impl Writer<'_> {
         }
         None
     }
+}
+
+/// What a record leaves on a disk, if it is a write of this put that has survived a crash.
+pub(super) fn left_by_crash(trace: &Trace, id: EventId, put: RequestId) -> Option<&Versions> {
+    let TraceEvent::DiskChanged { slots, .. } = &trace.get(id)?.event else { return None };
+    slots.first()?.1.as_ref().filter(|versions| versions.dot_of(put).is_some())
 }

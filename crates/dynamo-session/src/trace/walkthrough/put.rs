@@ -4,16 +4,17 @@ use std::iter::successors;
 use std::ops::Range;
 
 use dynamo_core::{Endpoint, Fact, NodeId, RequestId, Slot, Store, Versioning, Versions};
+use dynamo_scene::stage::Quorums;
 use dynamo_sim::account::End;
 use dynamo_sim::trace::Access;
 use dynamo_sim::{EventId, TraceEvent};
 
 use super::common::plural;
-use super::{Highlight, Line, State, Step, Writer};
+use super::{Line, State, Step, Writer};
 
 impl Writer<'_> {
     /// `outages` includes the records in which hints were delivered.
-    pub(super) fn put(&self, outages: &[EventId]) -> Vec<Step> {
+    pub(super) fn put(&self, quorums: &Quorums, outages: &[EventId]) -> Vec<Step> {
         let title = match self.attempt.and_then(|attempt| attempt.outsider()) {
             Some(node) if !self.primaries.contains(&node) => "Another node coordinates",
             _ => "One of them coordinates",
@@ -39,7 +40,7 @@ impl Writer<'_> {
             self.fallbacks("If a replica does not respond, the next node stores a hint for it."),
         ];
         let may_hint = steps.last().is_some_and(|fallbacks| fallbacks.state == State::Open);
-        steps.push(self.quorum(quorum, &|contact, counts| {
+        steps.push(self.quorum(quorum, quorums, &|contact, counts| {
             self.node(contact.replica.node, if counts { " ✓" } else { "" })
         }));
         steps.push(self.handoff(outages, may_hint));
@@ -141,7 +142,6 @@ impl Writer<'_> {
             "Hinted handoff: deliver the hints",
             "Once the replica is back, the fallback hands its hint over.",
         );
-        step.highlight = Highlight::Aftermath;
         let (started, view) = (&self.account.started, self.view);
         let (Some(attempt), Some(birth)) = (self.attempt, self.birth(started.request)) else {
             return step;
@@ -188,6 +188,10 @@ impl Writer<'_> {
             };
             let template = if list.is_empty() { "{} → {}" } else { ", {} → {}" };
             list.add(template, &[self.node(holder, ""), self.node(owner, "")]);
+        }
+        // The messages of the put would hide those of its handoff.
+        if step.record.is_some() {
+            step.picture.request = None;
         }
         for (state, template, list) in [
             (State::Done, "Later: {}", delivered),

@@ -1,0 +1,216 @@
+//! The other settings under which a request can be replayed. Listing them simulates nothing.
+
+use dynamo_core::{Change, Quorum, RequestId, Strictness, Versioning};
+use dynamo_lab::health::variant::Variant;
+use dynamo_sim::script::Setting;
+use dynamo_sim::trace::Access;
+use dynamo_sim::trace::loads::has_workload;
+use dynamo_sim::{Command, Moment, Script, View};
+
+use super::{Premise, option_of};
+use crate::trace::shared::SharedRun;
+
+/// Beyond this, a row has only the numbers next to the request's own, a majority, and all.
+const MOST_LISTED: u8 = 7;
+
+/// A setting of the menu.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Row {
+    /// Its name.
+    pub name: &'static str,
+    /// The value that the request had.
+    pub own: String,
+    /// The other values.
+    pub choices: Vec<Choice>,
+}
+
+/// Another value of a setting.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Choice {
+    /// The value.
+    pub value: String,
+    /// What follows "What if": `R had been 3`.
+    pub clause: String,
+    /// What to replay with.
+    pub premise: Premise,
+}
+
+/// A setting with a value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Alternative {
+    R(u8),
+    W(u8),
+    N(u8),
+    Sloppy(bool),
+    LastWriteWins(bool),
+    ReadRepair(bool),
+    Handoff(bool),
+    /// Tombstones wait for every replica. The menu does not list this.
+    NoGrace,
+}
+
+/// The settings that have another possible value for a request of a run.
+pub fn menu(run: &SharedRun, request: RequestId) -> Vec<Row> {
+    let view = run.get().view_at(Moment::end_of(run.known_until()));
+    Conditions::of(run, &view, request).map(|conditions| conditions.rows()).unwrap_or_default()
+}
+
+/// The settings under which a request began.
+pub(crate) struct Conditions {
+    script: Script,
+    request: RequestId,
+    /// The state at its start.
+    view: View,
+    /// N, R and W. The request's own R or W takes the place of the setting.
+    pub(crate) quorum: (u8, u8, u8),
+    strictness: Strictness,
+}
+
+impl Conditions {
+    /// Those of a request of a run, given a view in which it has begun.
+    pub fn of(run: &SharedRun, view: &View, request: RequestId) -> Option<Conditions> {
+        let state = view.requests.get(&request)?;
+        let run = run.get();
+        let view = run.view_at(run.trace().get(state.event)?.moment);
+        let (n, r, w) = view.quorum().into();
+        let quorum = match state.started.access {
+            Access::Get { .. } => (n, state.started.needed, w),
+            Access::Put { .. } => (n, r, state.started.needed),
+        };
+        let strictness = state.started.strictness;
+        Some(Conditions { script: run.script().clone(), request, view, quorum, strictness })
+    }
+
+    fn rows(&self) -> Vec<Row> {
+        use Alternative::{Handoff, LastWriteWins, N, R, ReadRepair, Sloppy, W};
+        let (n, r, w) = self.quorum;
+        let config = &self.view.settings.config;
+        let members = u8::try_from(self.view.ring.members().len()).unwrap_or(u8::MAX);
+        let mode = Setting::Mode(self.strictness).describe().1;
+        let switch = |name, is_on: bool, alternative: fn(bool) -> Alternative| {
+            self.row(name, on_or_off(is_on).into(), vec![alternative(!is_on)])
+        };
+        let mut rows = vec![
+            self.row("R", r.to_string(), numbers(r, n, R)),
+            self.row("W", w.to_string(), numbers(w, n, W)),
+            self.row("N", n.to_string(), numbers(n, members, N)),
+            self.row("Quorum", mode, vec![Sloppy(true), Sloppy(false)]),
+            switch("Last write wins", config.versions == Versioning::Newest, LastWriteWins),
+            switch("Read repair", config.read_repair, ReadRepair),
+            switch("Hinted handoff", config.hinted_handoff, Handoff),
+        ];
+        rows.retain(|row| !row.choices.is_empty());
+        rows
+    }
+
+    fn row(&self, name: &'static str, own: String, alternatives: Vec<Alternative>) -> Row {
+        Row { name, own, choices: alternatives.iter().filter_map(|it| self.choice(*it)).collect() }
+    }
+
+    /// The choice of a value, unless the request has it already, or the run cannot have it.
+    pub(crate) fn choice(&self, alternative: Alternative) -> Option<Choice> {
+        if self.has(alternative) {
+            return None;
+        }
+        let mut premise = self.premise(alternative);
+        premise.request = Some(self.request);
+        let is_possible = match (has_workload(&self.script), premise.variant) {
+            (false, _) => premise.apply(&self.script).is_ok(),
+            // The parser knows which settings exclude each other.
+            (true, Some(variant)) => {
+                variant.apply(&self.script).to_string().parse::<Script>().is_ok()
+            }
+            (true, None) => false,
+        };
+        let (subject, value) = words(alternative);
+        let clause = match (alternative, self.strictness) {
+            // That quorum is sloppy already.
+            (Alternative::Sloppy(true), Strictness::Primaries(_)) => {
+                "the sloppy quorum had required no primaries".into()
+            }
+            _ => format!("{subject} had been {value}"),
+        };
+        is_possible.then_some(Choice { value, clause, premise })
+    }
+
+    fn has(&self, alternative: Alternative) -> bool {
+        let (n, r, w) = self.quorum;
+        let config = &self.view.settings.config;
+        match alternative {
+            Alternative::R(other) => other == r,
+            Alternative::W(other) => other == w,
+            Alternative::N(other) => other == n,
+            Alternative::Sloppy(true) => self.strictness == Strictness::Sloppy,
+            Alternative::Sloppy(false) => self.strictness == Strictness::Strict,
+            Alternative::LastWriteWins(is_on) => is_on == (config.versions == Versioning::Newest),
+            Alternative::ReadRepair(is_on) => is_on == config.read_repair,
+            Alternative::Handoff(is_on) => is_on == config.hinted_handoff,
+            Alternative::NoGrace => config.gc_grace.is_none(),
+        }
+    }
+
+    fn premise(&self, alternative: Alternative) -> Premise {
+        let (_, value) = words(alternative);
+        let (name, variant) = match alternative {
+            Alternative::R(_) => ("r", None),
+            Alternative::W(_) => ("w", None),
+            Alternative::N(_) => ("n", None),
+            Alternative::Sloppy(is_on) => ("mode", Some(Variant::Sloppy(is_on))),
+            Alternative::LastWriteWins(is_on) => ("versions", Some(Variant::LastWriteWins(is_on))),
+            Alternative::ReadRepair(_) => ("read-repair", None),
+            Alternative::Handoff(is_on) => ("hinted-handoff", Some(Variant::Handoff(is_on))),
+            Alternative::NoGrace => ("gc-grace", None),
+        };
+        let premise = Premise::new(vec![(name, value)]);
+        let (_, r, w) = self.view.quorum().into();
+        match (alternative, variant) {
+            _ if option_of(&self.script, self.request, name).is_some() => {
+                Premise { is_option: true, ..premise }
+            }
+            (Alternative::R(r), _) => self.with_room_for(r, premise, (r, w)),
+            (Alternative::W(w), _) => self.with_room_for(w, premise, (r, w)),
+            (_, Some(variant)) => Premise::of_variant(variant, &self.script),
+            (_, None) => premise,
+        }
+    }
+
+    /// Completes the premise of an R or a W. A smaller N at another time would lower that, so the
+    /// request's N then holds from the start.
+    fn with_room_for(&self, needed: u8, mut premise: Premise, (r, w): (u8, u8)) -> Premise {
+        let first = self.script.setup.quorum.n();
+        let lowers_n = |command: &Command| matches!(command, Command::Membership { change: Change::Replicas(n), .. } if *n < needed);
+        if needed > first || self.script.lines.iter().any(|line| lowers_n(&line.command)) {
+            premise.fields.insert(0, ("n", self.quorum.0.to_string()));
+        } else if Quorum::new(first, r, w).is_ok() {
+            premise.variant = Some(Variant::Quorum(r, w));
+        }
+        premise
+    }
+}
+
+/// The values of a row of numbers.
+fn numbers(own: u8, most: u8, alternative: fn(u8) -> Alternative) -> Vec<Alternative> {
+    let is_listed = |number: &u8| {
+        *number <= MOST_LISTED || number.abs_diff(own) == 1 || [most / 2 + 1, most].contains(number)
+    };
+    (1..=most).filter(is_listed).map(alternative).collect()
+}
+
+/// The setting in a sentence, and the value.
+fn words(alternative: Alternative) -> (&'static str, String) {
+    match alternative {
+        Alternative::R(r) => ("R", r.to_string()),
+        Alternative::W(w) => ("W", w.to_string()),
+        Alternative::N(n) => ("N", n.to_string()),
+        Alternative::Sloppy(true) => ("the quorum", "sloppy".into()),
+        Alternative::Sloppy(false) => ("the quorum", "strict".into()),
+        Alternative::LastWriteWins(is_on) => ("last write wins", on_or_off(is_on).into()),
+        Alternative::ReadRepair(is_on) => ("read repair", on_or_off(is_on).into()),
+        Alternative::Handoff(is_on) => ("hinted handoff", on_or_off(is_on).into()),
+        Alternative::NoGrace => ("gc-grace", "off".into()),
+    }
+}
+
+fn on_or_off(is_on: bool) -> &'static str {
+    if is_on { "on" } else { "off" }
+}

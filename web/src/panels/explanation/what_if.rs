@@ -1,0 +1,70 @@
+//! "What if…" below the steps: the setting that changes the result, and a menu of the others.
+
+use dynamo_session::commands::premise::choices::Choice;
+use dynamo_session::session::Replaying;
+use dynamo_session::shown::Shown;
+use dynamo_session::trace::asked;
+use dynamo_sim::explain::Question;
+use gloo_timers::callback::Timeout;
+
+use crate::kit::prelude::*;
+use crate::kit::tag;
+use crate::parts::choices::Choices;
+use crate::state::store::use_dispatch;
+use crate::state::surface::Surface;
+
+/// Replays wait for so many milliseconds, so that the answer is painted first.
+pub const REPLAY_DELAY: u32 = 100;
+
+#[derive(PartialEq, Properties)]
+pub struct WhatIfProps {
+    pub shown: Shown,
+    /// The result of a finished request, or else nothing is offered.
+    pub question: Question,
+    /// Whether the story still waits for its own replays.
+    pub is_draft: bool,
+}
+
+#[component]
+pub fn WhatIf(WhatIfProps { shown, question, is_draft }: &WhatIfProps) -> Html {
+    let dispatch = use_dispatch();
+    let session = dispatch.session();
+    // A comparison would be replaced, and a lesson has its own course.
+    let surface = Surface::of(&session);
+    let may_replay = shown.comparison.is_none() && session.offers().shortcuts && surface.other_runs;
+    let request = if may_replay { asked::request(&shown.run, question) } else { None };
+
+    let suggestion = use_state_eq(|| None::<Choice>);
+    let wanted = (request.is_some() && !is_draft).then(|| (question.clone(), shown.tree.clone()));
+    use_effect_with(wanted, {
+        let setter = suggestion.setter();
+        let dispatch = dispatch.clone();
+        move |wanted| {
+            setter.set(None);
+            let later = wanted.clone().map(|(question, _)| {
+                Timeout::new(REPLAY_DELAY, move || {
+                    setter.set(dispatch.session().find_replay(&question))
+                })
+            });
+            move || drop(later)
+        }
+    });
+
+    let has_menu = surface.commands;
+    let Some(request) = request else { return Html::default() };
+    if !has_menu && suggestion.is_none() {
+        return Html::default();
+    }
+    let button = suggestion.as_ref().map(|choice| {
+        let onclick = dispatch.callback::<MouseEvent>(Replaying::Open(choice.premise.clone()));
+        tag::button("button is-small is-main", &choice.clause, onclick)
+    });
+    html! {
+        <section class="replays" aria-label="What if…">
+            { tag::heading("What if…") }
+            // Each keeps its slot, so that the menu stays open when the suggestion arrives.
+            { button.unwrap_or_default() }
+            if has_menu { <Choices {request} tree={shown.tree.clone()} /> }
+        </section>
+    }
+}
