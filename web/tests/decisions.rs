@@ -12,7 +12,7 @@ use dynamo_session::shown::Shown;
 use dynamo_session::shown::sight::Sight;
 use dynamo_sim::Command;
 use dynamo_web::page::embed::fit::Fit;
-use dynamo_web::page::embed::layout::{self as embed, Choices, Situation, Space};
+use dynamo_web::page::embed::layout::{self as embed, Choices, Situation, Space, Subject};
 use dynamo_web::page::full::layout::{Layout, closable_panels};
 use dynamo_web::page::regions::{Desk, Part, Room};
 use dynamo_web::page::ring::sight::sight;
@@ -56,7 +56,10 @@ fn more_opens_beside_the_ring_or_else_in_its_place() {
     let regions = |query, space| embedded(query, &at(EXAMPLE), space, open).regions;
     assert_eq!(regions("embed&controls=all", COLUMN).side, Some(Part::More));
     assert_eq!(regions("embed&controls=all", PHONE).stage, Part::More);
-    assert!(regions("embed", COLUMN).find(|part| part == Part::More).is_none());
+    // A wrong field asks for More, which these do not have.
+    for query in ["embed", "embed&controls=put,key"] {
+        assert!(regions(query, PHONE).find(|part| part == Part::More).is_none());
+    }
 }
 
 #[test]
@@ -75,7 +78,8 @@ fn a_view_shares_a_wide_stage_and_the_switch_decides_a_narrow_one() {
         embedded("embed", &session, space, Choices { switched, ..Choices::default() }).fit
     };
     assert_eq!(fit(COLUMN, None), Fit::RingAndView);
-    assert_eq!([fit(PHONE, Some(true)), fit(PHONE, Some(false))], [Fit::View, Fit::Ring]);
+    assert_eq!(fit(PHONE, Some(Subject::View)), Fit::View);
+    assert_eq!(fit(PHONE, Some(Subject::Ring)), Fit::Ring);
 }
 
 #[test]

@@ -137,7 +137,7 @@ fn chosen(list: &str) -> Option<String> {
 
 #[test]
 fn a_list_of_controls_ignores_spaces_and_case() {
-    for list in ["put,add-node", " Add-Node , PUT ", "add node,put,", "put add-node"] {
+    for list in ["put,add-node", " Add-Node , PUT ", "add node,put,", "put add node"] {
         assert_eq!(chosen(list).as_deref(), Some("put,add-node"), "{list}");
     }
     assert_eq!(chosen("delete").as_deref(), Some("get,delete"));

@@ -95,6 +95,8 @@ struct User {
     put_options: PutOptions,
     /// Whether they have been told how to interrupt an action.
     has_had_advice: bool,
+    /// Whether nothing leads to another branch, so that a new one is not worth a notice.
+    hides_branches: bool,
     /// How many runs have been opened, and how many notices shown.
     opened: u32,
     notices: u32,

@@ -52,6 +52,22 @@ journey("a widget has no other way to change its run", { hash: "?embed&controls=
   await expect(page.getByRole("tab")).toHaveCount(0);
 });
 
+journey("a widget mentions no branch, and Reset forgets the reader's value", { hash: "?embed&controls=put,key#open=figure-2&t=end", ...PHONE }, async ({ page }) => {
+  const value = page.getByLabel("Value");
+  const proposed = await value.inputValue();
+  await value.fill('{"week":4}');
+  await button(page, "Put").click();
+  await expect(page.locator(".result-line")).toContainText("week");
+  assert.equal(await page.getByText("starts a branch").count(), 0);
+  await button(page, "Reset").click();
+  await expect(value).toHaveValue(proposed);
+
+  await page.getByLabel("Key", { exact: true }).fill("");
+  await button(page, "Put").click();
+  await page.locator(".result-line").getByRole("alert").waitFor();
+  await expect(onRing(page, "B")).toBeVisible();
+});
+
 journey("a widget of All keys stays in that mode, and its views have no command", { hash: "?embed&controls=Add Keys, crash, traffic#free&mode=keys&view=load" }, async ({ page }) => {
   await perform(page, "Add keys");
   await expect(page.locator(".shares")).toContainText("128 tokens");

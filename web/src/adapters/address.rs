@@ -48,9 +48,13 @@ pub fn session() -> (Session, Workspace) {
 /// The session that an embed begins with.
 pub fn embedded() -> Session {
     // Released hosts rely on the results of their commands with this seed.
-    let session = with_options(begun(tour_cluster()), &hash());
+    let mut session = with_options(begun(tour_cluster()), &hash());
+    let surface = Surface::of(&session);
+    if !surface.other_runs {
+        session = session.without_branches();
+    }
     // Whoever acts or steps must see the state from which they start.
-    let is_operated = parameter("clicker").is_some() || Surface::of(&session).action_bar;
+    let is_operated = parameter("clicker").is_some() || surface.action_bar;
     if is_operated { session } else { figure::with_poster(session, &hash()) }
 }
 

@@ -41,7 +41,7 @@ pub struct Options {
     pub mode: String,
     /// The value of `controls=`, or [`Options::CHOSEN`].
     pub controls: String,
-    /// The chosen controls, unless they are the mode's first ones.
+    /// The chosen controls. `None` stands for the mode's default ones.
     pub chosen: Option<ControlSet>,
     /// Whether the view is shown, once the author has said so.
     pub shows_view: Option<bool>,
@@ -72,13 +72,13 @@ impl Options {
 
     /// The controls of a widget.
     pub fn chosen(&self) -> ControlSet {
-        let first: &[Control] = match self.topic() {
+        let default: &[Control] = match self.topic() {
             Topic::OneKey => &[Control::Put, Control::Get, Control::Crash],
             Topic::AllKeys => &[Control::Tokens],
             Topic::Merkle => &[Control::Merkle],
             Topic::Gossip => &[Control::AddNode],
         };
-        self.chosen.unwrap_or(ControlSet::of(first))
+        self.chosen.unwrap_or(ControlSet::of(default))
     }
 
     /// The part of the query that selects the controls. Playback is the default.
@@ -187,58 +187,74 @@ impl Embedding {
 
     /// The URL of the embed. Fails if the options make it too long.
     pub fn url(&self, options: &Options) -> Result<String, String> {
-        let mut parts: Vec<String> = self.fragment.split('&').map(String::from).collect();
-        let mut set = |name: &str, value: &str| {
-            parts.retain(|part| part.split('=').next() != Some(name));
-            if !value.is_empty() {
-                parts.push(format!("{name}={}", String::from(js_sys::encode_uri_component(value))));
-            }
-        };
-        match self.kind {
-            _ if options.start() != Options::BEGINNING => {}
-            Kind::Run(_) if self.fragment.contains("&chapter=") => {
-                ["run", "t", "key", "pick", "eyes", "by", "view"]
-                    .into_iter()
-                    .for_each(|name| set(name, ""))
-            }
-            // What is selected now may not exist yet, and a lesson selects its own views.
-            Kind::Run(beginning) => {
-                set("t", &Moment::at(beginning).to_string());
-                set("pick", "");
-                set("eyes", "");
-            }
-            _ => ["step", "view", "mode"].into_iter().for_each(|name| set(name, "")),
+        let mut parts = Parts(self.fragment.split('&').map(String::from).collect());
+        if options.start() == Options::BEGINNING {
+            self.rewind(&mut parts);
         }
         if options.mode != self.defaults.mode {
             // The view belongs to the other mode, and would select it again.
-            set("view", "");
-            set("mode", &options.mode);
+            parts.remove(&["view"]);
+            parts.set("mode", &options.mode);
         }
         match self.view(options) {
-            Some((view, true)) => set("view", &view.name()),
+            Some((view, true)) => parts.set("view", &view.name()),
             // The run may remember the view that its author has selected.
             Some(_) if self.visible.is_some_and(|visible| visible.is_selected) => {
-                set("view", "none")
+                parts.set("view", "none");
             }
             _ => {}
         }
         if self.title(options) != self.defaults.title {
-            set("heading", self.title(options));
+            parts.set("heading", self.title(options));
         }
         // A lesson shows its own description.
         if self.kind != Kind::Lesson || options.description.trim() != self.defaults.description {
-            set("description", options.description.trim());
+            parts.set("description", options.description.trim());
         }
-        let fragment = parts.join("&");
+        let fragment = parts.0.join("&");
         if fragment.len() > MAX_CHARACTERS.max(self.fragment.len()) {
             return Err("The embed's URL is too long. Shorten the title or the description.".into());
         }
         Ok(format!("{}?embed{}#{fragment}", base(), options.query()))
     }
 
+    /// Makes the fragment open at the beginning.
+    fn rewind(&self, parts: &mut Parts) {
+        match self.kind {
+            // A chapter begins with a run of its own.
+            Kind::Run(_) if self.fragment.contains("&chapter=") => {
+                parts.remove(&["run", "t", "key", "pick", "eyes", "by", "view"]);
+            }
+            Kind::Run(beginning) => {
+                parts.set("t", &Moment::at(beginning).to_string());
+                // What is selected now may not exist yet.
+                parts.remove(&["pick", "eyes"]);
+            }
+            // Their steps select their own views.
+            Kind::Lesson | Kind::Practice => parts.remove(&["step", "view", "mode"]),
+        }
+    }
+
     /// The line of HTML.
     pub fn code(&self, options: &Options) -> Result<String, String> {
         Ok(iframe(&self.url(options)?, self.title(options)))
+    }
+}
+
+/// The parts of a fragment, such as `t=2s`.
+struct Parts(Vec<String>);
+
+impl Parts {
+    fn remove(&mut self, names: &[&str]) {
+        self.0.retain(|part| part.split('=').next().is_none_or(|name| !names.contains(&name)));
+    }
+
+    /// Replaces a part. An empty value is the default, and needs none.
+    fn set(&mut self, name: &str, value: &str) {
+        self.remove(&[name]);
+        if !value.is_empty() {
+            self.0.push(format!("{name}={}", String::from(js_sys::encode_uri_component(value))));
+        }
     }
 }
 

@@ -21,7 +21,7 @@ use dynamo_session::host::figure::is_unplayed;
 use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
 pub use host::let_go;
-use layout::{Choices, Layout, Situation, Space};
+use layout::{Choices, Layout, Situation, Space, Subject};
 use parts::Drawing;
 use remote::Remote;
 
@@ -155,10 +155,10 @@ fn use_space(stage: &NodeRef) -> Space {
     }
 }
 
-/// Whether the reader has switched to the view or to the ring. That holds until the next step of a
+/// What the reader has given the stage to. That holds until the next step of a
 /// lesson, or the next action.
 #[hook]
-fn use_stage_switch(session: &Session, shown: &Shown) -> UseStateHandle<Option<bool>> {
+fn use_stage_switch(session: &Session, shown: &Shown) -> UseStateHandle<Option<Subject>> {
     let switched = use_state_eq(|| None);
     let step = session.document.study().map(|study| study.step);
     let reset = switched.setter();

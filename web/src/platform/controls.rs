@@ -30,15 +30,14 @@ impl Controls {
     fn parse_list(text: &str) -> (Option<Controls>, Vec<String>) {
         let mut chosen = ControlSet::default();
         let mut warnings = Vec::new();
-        for item in text.split(',') {
-            // A space is a part of a name such as "add node", or else it separates two names.
-            let is_name = Control::named(item).is_some();
-            let names = if is_name { vec![item] } else { item.split_whitespace().collect() };
-            for name in names {
-                match Control::named(name) {
-                    Some(control) => chosen = chosen.with(control, true),
-                    None => warnings.push(unknown(name)),
-                }
+        let mut words = text.split(',').flat_map(str::split_whitespace);
+        while let Some(word) = words.next() {
+            // Any space separates two names, except the one in "add node" or "add keys".
+            let second = if word.eq_ignore_ascii_case("add") { words.next() } else { None };
+            let name = second.map_or(word.into(), |second| format!("{word}-{second}"));
+            match Control::named(&name) {
+                Some(control) => chosen = chosen.with(control, true),
+                None => warnings.push(unknown(&name)),
             }
         }
         ((!chosen.is_empty()).then_some(Controls::Chosen(chosen)), warnings)
@@ -47,7 +46,7 @@ impl Controls {
 
 fn unknown(name: &str) -> String {
     let valid = Control::ALL.map(Control::name).join(", ");
-    format!("controls={name} was ignored. Use all, time or none, or a list of these: {valid}.")
+    format!("“{name}” in controls was ignored. A list can have {valid}. Use all, time or none by itself.")
 }
 
 /// A control of free play that an embed can have by itself.
@@ -75,7 +74,7 @@ pub enum Control {
 }
 
 impl Control {
-    /// All controls, in the order of an embed's row.
+    /// All controls. An embed's row has the request form first, and then the others in this order.
     pub const ALL: [Control; 18] = {
         use Control::*;
         [
@@ -117,9 +116,8 @@ impl Control {
         }
     }
 
-    fn named(text: &str) -> Option<Control> {
-        let name = text.split_whitespace().join("-");
-        Control::ALL.into_iter().find(|control| control.name().eq_ignore_ascii_case(&name))
+    fn named(name: &str) -> Option<Control> {
+        Control::ALL.into_iter().find(|control| control.name().eq_ignore_ascii_case(name))
     }
 
     fn bit(self) -> u32 {
@@ -142,7 +140,7 @@ impl ControlSet {
         ControlSet(if is_included { self.0 | control.bit() } else { self.0 & !control.bit() })
     }
 
-    /// The same with the controls that these need.
+    /// The same with the controls that these need, and without one that another includes.
     pub fn completed(self) -> ControlSet {
         // A client can delete only what it has read.
         let has_get = self.has(Control::Get) || self.has(Control::Delete);
@@ -171,7 +169,7 @@ impl ControlSet {
         self.has(Control::Get) || self.has(Control::Conflict)
     }
 
-    /// Its controls, in the order of an embed's row.
+    /// Its controls, in the order of [`Control::ALL`].
     pub fn iter(self) -> impl Iterator<Item = Control> {
         Control::ALL.into_iter().filter(move |control| self.has(*control))
     }

@@ -1,16 +1,20 @@
 //! What each surface offers: the page, an embed or a printout. `session/offers.rs` in
 //! `dynamo-session` has the same for each activity.
 //!
+//! The first row that applies decides. A figure's commands are the power buttons if the address has
+//! `power`, and Merge if it has `merge`.
+//!
 //! | surface | commands | time bar | tools | pencil | stores |
 //! |---|---|---|---|---|---|
-//! | page | yes | yes | yes | outside lessons and the tour | yes |
-//! | page, presenting | on the ring | yes | no | no | yes |
-//! | embed, `controls=all` | yes | yes | yes | in a run without its author's text | no |
-//! | embed with a list of `controls` | those, `power`, `merge` | yes | no | no | no |
-//! | embed of `#free` without that option | yes | yes | yes | no | no |
-//! | embed of a lesson, any `controls` | the exercise's | unless `none` | yes | no | no |
-//! | embed, `time` or `none` | `power`, `merge` | with `time` | no | no | no |
 //! | print | no | no | no | no | no |
+//! | page, presenting | on the ring | yes | no | no | yes |
+//! | page | yes | yes | yes | outside lessons and the tour | yes |
+//! | embed of a lesson, any `controls` | the exercise's | unless `none` | yes | no | no |
+//! | embed, `controls=all` | yes | yes | yes | in a run without its author's text | no |
+//! | embed of `#free` without `controls` | yes | yes | yes | no | no |
+//! | embed of a chapter, `time` or a list | the tour's Next, and a figure's | yes | no | no | no |
+//! | embed with a list of `controls` | the listed ones, and a figure's | yes | no | no | no |
+//! | embed, `time` or `none` | a figure's | with `time` | no | no | no |
 
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Session;
@@ -50,7 +54,8 @@ pub struct Surface {
     pub time_bar: bool,
     /// The choice of a speed in the time bar.
     pub speed: bool,
-    /// The tools, and the offers that lead away from the picture.
+    /// The buttons that lead away from the picture, to a tool or an inspector. A presentation has
+    /// none, although it keeps an open tool.
     pub tools: bool,
     /// The button that edits the steps.
     pub pencil: bool,
@@ -77,7 +82,7 @@ impl Surface {
         let is_free_play = session.offers().controls;
         surface.modes &= is_free_play;
         surface.free_views &= is_free_play;
-        // A lesson offers faults only in its exercises, and has its own editor.
+        // On every surface, a lesson has power buttons only in its exercises, and its own editor.
         if let Some(study) = session.document.followed_lesson() {
             surface.power = study.is_at_exercise();
             surface.pencil = false;
@@ -105,7 +110,7 @@ impl Surface {
     }
 
     fn embed(query: &Query, session: &Session) -> Surface {
-        // Free play has nothing to watch.
+        // The user's own run starts empty, so there is nothing to watch.
         let default = if session.is_own() { Controls::All } else { Controls::Time };
         let controls = query.controls.unwrap_or(default);
         let has_all = controls == Controls::All;
@@ -133,17 +138,17 @@ impl Surface {
         };
         match controls {
             // A lesson and the tour bring their own controls.
-            Controls::Chosen(chosen) if !is_guided => embed.with_only(chosen.completed()),
+            Controls::Chosen(chosen) if !is_guided => embed.into_widget(chosen.completed()),
             _ => embed,
         }
     }
 
-    fn with_only(self, chosen: ControlSet) -> Surface {
+    fn into_widget(self, chosen: ControlSet) -> Surface {
         Surface {
             action_bar: true,
             chosen: Some(chosen),
             power: self.power || chosen.has(Control::Crash),
-            // Otherwise the row has Merge.
+            // A widget that can read has Merge in its line for the result.
             merge: self.merge && !chosen.can_read(),
             other_runs: false,
             free_views: true,

@@ -32,7 +32,7 @@ pub struct TimeBarProps {
     pub session: Rc<Session>,
     /// What the user may do here.
     pub surface: Surface,
-    /// The end of the health chart's axis. The chart takes the place of the steps.
+    /// The end of the health chart's axis. While there is traffic, it takes the place of the steps.
     pub chart_end: Option<Time>,
 }
 
@@ -42,7 +42,7 @@ pub fn TimeBar(TimeBarProps { session, surface, chart_end }: &TimeBarProps) -> H
     let dispatch = use_dispatch();
     let scale = Scale::of(session, *chart_end);
     let scrubber = use_scrubber(session, scale, &dispatch);
-    let (class, shows_steps) = match scale {
+    let (class, can_edit_steps) = match scale {
         Scale::Chart(_) => {
             (Some("is-axis"), !session.pictured_run().index().steps.all().is_empty())
         }
@@ -58,7 +58,7 @@ pub fn TimeBar(TimeBarProps { session, surface, chart_end }: &TimeBarProps) -> H
                 <Transport playing={session.player.is_playing()} {is_first} />
                 if surface.speed { <SpeedChoice speed={session.speed()} /> }
                 { scrubber }
-                if surface.pencil && shows_steps { { list::opener(&dispatch, is_editing) } }
+                if surface.pencil && can_edit_steps { { list::opener(&dispatch, is_editing) } }
                 <span class="clock">{ clock(session) }</span>
             </section>
             { list::adding_bar(session, &dispatch).unwrap_or_default() }
@@ -88,7 +88,7 @@ fn use_scrubber(session: &Session, scale: Scale, dispatch: &Dispatch) -> Html {
     let run = session.pictured_run();
     let steps = &run.index().steps;
     let current = steps.current(session.playhead());
-    let (axis, labelled) = match scale {
+    let (axis, label_count) = match scale {
         Scale::Chart(end) | Scale::Time(end) => (Axis::Linear(end, room), 0),
         Scale::Steps => {
             let anchor = press.map_or(current.unwrap_or(0), |press| press.step);
@@ -104,18 +104,19 @@ fn use_scrubber(session: &Session, scale: Scale, dispatch: &Dispatch) -> Html {
         }
         Axis::Steps(..) => (room.max(1.0), position.round()),
     };
-    let onclick = on_pointer(press, &axis, current.unwrap_or(0), dispatch);
-    let onpress = onclick.reform(|event: PointerEvent| event.into());
+    let onpointerdown = on_press(press.setter(), current.unwrap_or(0));
+    let onpointercancel = press.setter().to_callback().reform(|_| None);
+    let onclick = on_click(press, &axis, dispatch);
     html! {
         <div class="scrubber" ref={node}>
             if !matches!(scale, Scale::Chart(_)) {
-                <Incidents run={run.clone()} axis={axis.clone()} labels={labels.clone()} known={known.min(labelled)} {current} />
+                <Incidents run={run.clone()} axis={axis.clone()} labels={labels.clone()} known={known.min(label_count)} {current} />
             }
             { track(&axis, position) }
             <input type="range" class="range" min="0" max={max.to_string()} step="any"
                 value={value.to_string()} aria-label={say::time::PLACE_IN_TIME}
                 aria-valuetext={spoken(session, &labels, current, known)} oninput={on_drag(session, &axis, dispatch)}
-                onpointerdown={onpress.clone()} onpointercancel={onpress} {onclick} />
+                {onpointerdown} {onpointercancel} {onclick} />
         </div>
     }
 }
@@ -124,8 +125,8 @@ fn use_scrubber(session: &Session, scale: Scale, dispatch: &Dispatch) -> Html {
 #[hook]
 fn use_labels(session: &Session, scale: Scale) -> Rc<Vec<Label>> {
     let focus = if session.mode() == Mode::Key { session.selection.focus.clone() } else { None };
-    let labelled = (scale == Scale::Steps).then(|| (session.pictured_run().clone(), focus));
-    use_memo(labelled, |labelled| match labelled {
+    let inputs = (scale == Scale::Steps).then(|| (session.pictured_run().clone(), focus));
+    use_memo(inputs, |inputs| match inputs {
         Some((run, focus)) => labels::of(run, focus.as_ref()),
         None => Vec::new(),
     })
@@ -166,28 +167,27 @@ fn on_drag(session: &Session, axis: &Rc<Axis>, dispatch: &Dispatch) -> Callback<
     })
 }
 
-/// Handles `pointerdown`, `pointercancel` and `click`. A click goes to the end of a step, and only a
-/// drag to a time within it.
-fn on_pointer(
+fn on_press(press: UseStateSetter<Option<Press>>, step: usize) -> Callback<PointerEvent> {
+    Callback::from(move |event: PointerEvent| {
+        // Only the main button ends in a click, which releases the press.
+        if event.button() == 0 {
+            press.set(Some(Press { x: event.client_x(), step }));
+        }
+    })
+}
+
+/// A click goes to the end of a step, and only a drag to a time within it.
+fn on_click(
     press: UseStateHandle<Option<Press>>,
     axis: &Rc<Axis>,
-    current: usize,
     dispatch: &Dispatch,
 ) -> Callback<MouseEvent> {
     let axis = axis.clone();
     let dispatch = dispatch.clone();
     Callback::from(move |event: MouseEvent| {
-        let x = event.client_x();
-        if event.type_() == "pointerdown" {
-            return press.set(Some(Press { x, step: current }));
-        }
-        let has_stayed = press.is_some_and(|press| press.x.abs_diff(x) < CLICK);
-        let step = axis.step_at(f64::from(event.offset_x()) - THUMB / 2.0);
+        let has_stayed = press.is_some_and(|press| press.x.abs_diff(event.client_x()) < CLICK);
         press.set(None);
-        if let Some(step) = step
-            && has_stayed
-            && event.type_() == "click"
-        {
+        if has_stayed && let Some(step) = axis.step_at(f64::from(event.offset_x()) - THUMB / 2.0) {
             dispatch.dispatch(Playback::GoTo(step));
         }
     })

@@ -78,11 +78,18 @@ impl Session {
         outcome.map(|()| next)
     }
 
+    /// The session for a surface that has no way to another branch.
+    pub fn without_branches(mut self) -> Session {
+        self.user.hides_branches = true;
+        self
+    }
+
     pub(super) fn give(&mut self, input: Input) -> Result<(), String> {
         let branches = self.document.tree.branches().len();
         self.enter_input(input)?;
         let has_branched = self.document.tree.branches().len() > branches;
-        if has_branched && self.offers().status && self.notice.is_none() {
+        let is_worth_saying = self.offers().status && !self.user.hides_branches;
+        if has_branched && is_worth_saying && self.notice.is_none() {
             self.say_briefly("This starts a branch. The original run is kept.".into());
         }
         Ok(())

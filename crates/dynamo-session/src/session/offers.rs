@@ -4,10 +4,10 @@
 //! | activity | spoilers | shortcuts | controls | status | remedies | extras |
 //! |---|---|---|---|---|---|---|
 //! | own run, example, link, copy of a slide | yes | yes | yes | yes | yes | yes |
-//! | the same as a lecture | yes | yes | yes | no | no | yes |
+//! | any of those, while it is presented | yes | yes | yes | no | no | yes |
 //! | tour | yes | yes | no | no | no | yes |
-//! | lesson put aside | yes | yes | yes | unless a lecture | unless a lecture | no |
-//! | the same at an open exercise | yes | no | yes | unless a lecture | no | no |
+//! | lesson put aside (`Sandbox`) | yes | yes | yes | unless presented | unless presented | no |
+//! | the same at an exercise that has no result yet | yes | no | yes | unless presented | no | no |
 //! | lesson, practice set, term, their slides | no | no | no | no | no | no |
 
 use super::Session;

@@ -64,7 +64,8 @@ pub fn actions(situation: Situation<'_>, layout: &Layout, row: Row, dispatch: &D
     let Situation { session, shown, surface, .. } = situation;
     if let Some(controls) = surface.chosen {
         let faults = html! { <ChosenControls shown={shown.in_turn()} {controls} /> };
-        return html! { <Write shown={shown.clone()} {row} chosen={controls} {faults} /> };
+        // With the key, Reset also forgets what the reader has typed.
+        return html! { <Write key={session.document.opened} shown={shown.clone()} {row} chosen={controls} {faults} /> };
     }
     if surface.action_bar {
         return free_play(situation, row, dispatch);

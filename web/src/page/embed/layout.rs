@@ -14,6 +14,8 @@ use crate::panels::bar::{Bar, Width};
 use crate::parts::enlarge::Size;
 use crate::state::surface::Surface;
 
+const WIDE_AND_LOW: (f64, f64) = (f64::MAX, 0.0);
+
 /// The room that the iframe has.
 #[derive(Clone, Copy)]
 pub struct Space {
@@ -39,8 +41,15 @@ pub struct Choices {
     /// Whether the embed waits for a presenter's clicker.
     pub has_clicker: bool,
     pub is_more_open: bool,
-    /// Whether the reader has switched to the view, or else to the ring.
-    pub switched: Option<bool>,
+    /// What the reader has given the stage to, if they have used the switch.
+    pub switched: Option<Subject>,
+}
+
+/// What has the stage.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Subject {
+    Ring,
+    View,
 }
 
 /// All that a layout depends on.
@@ -118,12 +127,13 @@ impl Situation<'_> {
 
     fn fit(self, view: Option<Tab>) -> Fit {
         let Situation { session, shown, surface, space, choices } = self;
-        // Present has a layout of its own.
-        let size = if surface.is_presenting { (f64::MAX, 0.0) } else { space.stage };
-        // Such a view is the point of the embed, so it stays while something plays.
-        let is_subject = surface.is_figure() || choices.has_view && !surface.commands;
+        // A presentation always has the ring and the view side by side.
+        let size = if surface.is_presenting { WIDE_AND_LOW } else { space.stage };
+        // A view that is the point of the embed is pinned: it stays while something plays.
+        let is_authors_view = surface.is_figure() || choices.has_view && !surface.commands;
         let is_mode = surface.free_views && view == Some(Tab::Merkle);
-        Fit::of(session, shown, view, size, choices.switched, is_subject || is_mode)
+        let wants_view = choices.switched.map(|subject| subject == Subject::View);
+        Fit::of(session, shown, view, size, wants_view, is_authors_view || is_mode)
     }
 
     fn bar(self) -> Bar {
@@ -144,7 +154,7 @@ impl Situation<'_> {
         Wanted {
             desk: has_text.then(|| Desk::of(session)),
             is_text_only: session.is_text_only(),
-            // These share the region of the ring.
+            // An embed has its view inside the region of the ring; see `Layout::view`.
             view: None,
             has_totals: false,
             is_staged: false,
@@ -157,7 +167,8 @@ impl Situation<'_> {
     }
 
     fn more(self) -> More {
-        if !self.choices.is_more_open || !self.surface.action_bar {
+        let has_more = self.surface.action_bar && self.surface.chosen.is_none();
+        if !has_more || !self.choices.is_more_open {
             More::Closed
         } else if self.space.width >= Width::Fields {
             More::BesideRing
@@ -176,7 +187,10 @@ impl Situation<'_> {
     fn has_actions(self, regions: &Regions) -> bool {
         let is_covered = !regions.is_timed() || regions.stage == Part::Card || self.is_merging();
         let is_plain_slide = self.surface.is_presenting && !self.session.is_solvable_slide();
-        !is_covered && !is_plain_slide
+        // As on a phone's page, an explanation takes the room of a narrow widget's controls.
+        let is_narrow_widget = self.surface.chosen.is_some() && self.space.is_narrow;
+        let is_explaining = is_narrow_widget && regions.side == Some(Part::Card);
+        !is_covered && !is_plain_slide && !is_explaining
     }
 
     /// In a small iframe, the chart gives way to the controls, or to a text with its view.

@@ -10,7 +10,7 @@ use super::actions::{quiet_button, reset};
 use super::figure;
 use super::fit::Fit;
 use super::head::{self, Authored};
-use super::layout::{Layout, Situation};
+use super::layout::{Layout, Situation, Subject};
 use super::open_link::OpenLink;
 use super::remote::Remote;
 use crate::kit::prelude::*;
@@ -42,7 +42,7 @@ pub struct Drawing<'a> {
 }
 
 impl Drawing<'_> {
-    pub fn header(&self, authored: &Authored, switch: UseStateSetter<Option<bool>>) -> Html {
+    pub fn header(&self, authored: &Authored, switch: UseStateSetter<Option<Subject>>) -> Html {
         let Situation { session, surface, .. } = self.situation;
         let buttons = surface.time_bar.then(|| {
             html! {
@@ -63,13 +63,14 @@ impl Drawing<'_> {
     }
 
     /// The button that exchanges the ring and the view, unless both have room.
-    fn stage_switch(&self, switch: UseStateSetter<Option<bool>>) -> Html {
+    fn stage_switch(&self, switch: UseStateSetter<Option<Subject>>) -> Html {
         let Layout { view: Some(view), fit, .. } = *self.layout else { return Html::default() };
         if fit.is_wide() && self.situation.choices.switched.is_none() {
             return Html::default();
         }
-        let other = if fit.is_staged() { "Ring" } else { view.label() };
-        let onclick = move |_| switch.set(Some(!fit.is_staged()));
+        let (subject, other) =
+            if fit.is_staged() { (Subject::Ring, "Ring") } else { (Subject::View, view.label()) };
+        let onclick = move |_| switch.set(Some(subject));
         html! { <button type="button" class="button is-small stage-switch" aria-label={format!("Show {other}")} {onclick}>{ other }</button> }
     }
 

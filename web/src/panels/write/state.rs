@@ -94,8 +94,8 @@ fn use_client(shown: &Shown, turn: &Shown) -> UseStateHandle<ClientId> {
     let session = dispatch.session();
     let client = use_state_eq(|| ClientId(1));
     // All keys shows what the form's client can reach.
-    let is_news = shown.mode == Mode::Keys && shown.client != Some(*client);
-    use_effect_with(is_news.then_some(*client), move |client| {
+    let ring_has_other_client = shown.mode == Mode::Keys && shown.client != Some(*client);
+    use_effect_with(ring_has_other_client.then_some(*client), move |client| {
         if let Some(client) = client {
             dispatch.dispatch(Select::Client(*client));
         }
@@ -115,8 +115,8 @@ fn use_client(shown: &Shown, turn: &Shown) -> UseStateHandle<ClientId> {
 /// through the requests of traffic or of somebody else's story.
 fn follows_last_client(session: &Session, shown: &Shown) -> bool {
     let is_settled = shown.rest.is_some() || !session.player.has_stages();
-    let is_clicked = session.is_own() && shown.report.is_none();
-    is_settled && (is_clicked || session.chapter().is_some())
+    let is_own_without_traffic = session.is_own() && shown.report.is_none();
+    is_settled && (is_own_without_traffic || session.chapter().is_some())
 }
 
 /// The fields other than the client and the value. They follow the key that the ring shows.
