@@ -189,7 +189,7 @@ impl Session {
         // Leaving "Add steps" gives the remaining commands, which changes the run and the playhead.
         self.follow_adding();
 
-        // What the user looks at follows those two.
+        // What the user looks at follows the run and the playhead.
         self.follow_replay(before);
         self.follow_step(before);
         self.follow_listed_step(before);
@@ -197,7 +197,7 @@ impl Session {
 
         // Reminders belong to a document's handle, which leaving a lesson's text may renew.
         self.separate_lesson(before);
-        self.follow_answers(before);
+        self.follow_reminders(before);
 
         // The grade and the second run are for the moment that the action has led to. Loading comes
         // after them, because it rewinds a playhead that is ahead of the simulation.

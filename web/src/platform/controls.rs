@@ -46,7 +46,9 @@ impl Controls {
 
 fn unknown(name: &str) -> String {
     let valid = Control::ALL.map(Control::name).join(", ");
-    format!("“{name}” in controls was ignored. A list can have {valid}. Use all, time or none by itself.")
+    format!(
+        "“{name}” in controls was ignored. A list can have {valid}. Use all, time or none by itself."
+    )
 }
 
 /// A control of free play that an embed can have by itself.

@@ -15,7 +15,7 @@ pub struct Reading<'a> {
 }
 
 impl Reading<'_> {
-    /// Whether the event of the step has happened, or its goal is reached.
+    /// Whether the event of the step has happened, or its goal is reached. A step with neither is over.
     pub fn is_step_over(self) -> bool {
         self.document.study().is_some_and(|study| study.is_over(&self.document.run, self.now))
     }
@@ -29,7 +29,7 @@ impl Reading<'_> {
         asks && study.prediction.is_none() && !is_shown
     }
 
-    /// Whether a practice problem is open and unanswered. Its run is not loaded until then.
+    /// Whether a practice problem is open and unanswered. Its run is loaded once it is answered.
     pub fn is_asking(self) -> bool {
         self.document.study().is_some_and(|study| self.grades.is_problem_open(study))
     }

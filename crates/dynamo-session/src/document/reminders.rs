@@ -44,8 +44,8 @@ impl Reminders {
         !changed.is_empty()
     }
 
-    /// Keeps answers `unchecked` although their questions were reworded. Unless that `continues` the
-    /// last change, Undo can return to the old wording.
+    /// Moves each reminder to its reworded question. It also keeps the old one for Undo, unless this
+    /// edit `continues` the last.
     pub fn follow_rewording(
         &mut self,
         document: &Document,
@@ -75,14 +75,14 @@ impl Reminders {
         self.noted(document).map(|old| format!("{} {}", old.question, old.result)).join("\n")
     }
 
-    /// Adds those of such a text.
+    /// Adds the reminders from a stored text.
     pub fn restore(&mut self, document: &Document, text: &str) {
         for outcome in outcomes(text) {
             self.note(document, outcome);
         }
     }
 
-    /// Adds those of version 0.2.2, which hashed captions, where the result has certainly changed.
+    /// Adds the reminders of version 0.2.2, which hashed captions, where the result has certainly changed.
     pub fn import(&mut self, document: &Document, text: &str) {
         for new in Predicted::all(&document.run) {
             if let Some(result) = new.caption_hash

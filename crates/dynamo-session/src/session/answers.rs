@@ -20,7 +20,7 @@ impl Session {
     }
 
     /// After an edit that has changed such a result, adds the request to the edit's own notice.
-    pub(super) fn follow_answers(&mut self, before: &Session) {
+    pub(super) fn follow_reminders(&mut self, before: &Session) {
         if !self.reminders.follow_edit(&before.document, &self.document) {
             return;
         }

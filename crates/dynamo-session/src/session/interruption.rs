@@ -65,6 +65,6 @@ impl Session {
         let Some(left) = self.presentation.left_slide().cloned() else { return };
         self.presentation.end();
         self.revisit(left.lecture.before.handle());
-        self.selection_mut().tool = left.lecture.origin;
+        self.selection_mut().tool = left.lecture.from_tool;
     }
 }

@@ -71,7 +71,7 @@ impl Session {
         let mut next = self.reduce(show).reduce(Playback::Rewind);
         next.begin_lecture(Presenter::Teacher);
         let before = self.reduce(Select::Tool(None)).snapshot();
-        next.presentation.return_to_work(before, self.trail.clone());
+        next.presentation.set_return_to_work(before, self.trail.clone());
         next.finish(self)
     }
 
@@ -87,11 +87,11 @@ impl Session {
         let branch =
             branch.filter(|_| !self.document.is_lesson()).map(|branch| branch.name.clone());
         // A tool has the place of the views.
-        let origin = self.selection_mut().tool.take().filter(|tool| *tool == Tool::Steps);
+        let from_tool = self.selection_mut().tool.take().filter(|tool| *tool == Tool::Steps);
         let (before, trail, notice) = (self.snapshot(), self.trail.clone(), self.notice.clone());
         let is_teacher = presenter == Presenter::Teacher;
         // Outside the editor, the end of a run is only where its author has stopped.
-        let has_selection = is_teacher && (origin.is_some() || self.has_step(Way::Forward));
+        let has_selection = is_teacher && (from_tool.is_some() || self.has_step(Way::Forward));
         let start = self.open_questions(self.current_step().filter(|_| has_selection));
         if !self.document.is_lesson() {
             if !is_teacher || !self.document.has_own_text() {
@@ -104,7 +104,7 @@ impl Session {
         }
         let document = self.document.clone();
         let lecture =
-            Lecture { presenter, before, trail, origin, branch, solution: Vec::new(), document };
+            Lecture { presenter, before, trail, from_tool, branch, solution: Vec::new(), document };
         self.presentation.show(lecture);
         if let Some(study) = self.document.followed_lesson() {
             self.open_slide(
@@ -143,7 +143,7 @@ impl Session {
         self.restore(&lecture.before);
         (self.trail, self.notice) = (lecture.trail.clone(), None);
         self.presentation.end();
-        let own = self.document.followed_lesson().filter(|_| lecture.origin != Some(Tool::Work));
+        let own = self.document.followed_lesson().filter(|_| lecture.from_tool != Some(Tool::Work));
         if let Some(step) = own.and_then(|it| lecture::continuation(it, step)) {
             self.turn_to(step);
             self.document_mut().change_study(&|it| it.is_skipped_to = true);

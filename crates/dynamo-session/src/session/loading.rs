@@ -23,7 +23,7 @@ struct Job {
     /// The number of the notice that shows the progress.
     notice: u32,
     /// Where the playhead waits. It goes to the bookmark unless the user has moved it.
-    from: Moment,
+    parked_at: Moment,
     bookmark: Option<Moment>,
     recorded: Option<Recorded>,
     /// The commands that were given meanwhile, and are meant for the bookmark.
@@ -40,7 +40,7 @@ impl PartialEq for Job {
 impl Loading {
     /// The moment that a playhead at `now` goes to as soon as the run has been simulated that far.
     pub fn awaited(&self, run: &SharedRun, now: Moment) -> Option<Moment> {
-        self.bookmark(now).filter(|bookmark| run.is_unloaded(*bookmark))
+        self.target(now).filter(|bookmark| run.is_unloaded(*bookmark))
     }
 
     /// Lets a command wait for that moment.
@@ -55,13 +55,14 @@ impl Loading {
         self.0.take_if(|job| job.notice == notice);
     }
 
-    fn bookmark(&self, now: Moment) -> Option<Moment> {
-        self.0.as_ref().filter(|job| job.from == now)?.bookmark
+    /// The bookmark, unless the user has moved the playhead.
+    fn target(&self, now: Moment) -> Option<Moment> {
+        self.0.as_ref().filter(|job| job.parked_at == now)?.bookmark
     }
 
     /// Once the bookmark has been simulated, returns it with the commands that have waited for it.
     fn take_due(&mut self, run: &SharedRun, now: Moment) -> Option<(Moment, Vec<Action>)> {
-        let bookmark = self.bookmark(now).filter(|bookmark| !run.is_unloaded(*bookmark))?;
+        let bookmark = self.target(now).filter(|bookmark| !run.is_unloaded(*bookmark))?;
         let job = Rc::make_mut(self.0.as_mut()?);
         job.bookmark = None;
         Some((bookmark, std::mem::take(&mut job.waiting)))
@@ -95,7 +96,7 @@ impl Session {
         self.pending.loading = Loading(Some(Rc::new(Job {
             run: self.document.run.clone(),
             notice: self.user.notices,
-            from: self.playhead(),
+            parked_at: self.playhead(),
             bookmark,
             recorded,
             waiting: Vec::new(),
@@ -116,7 +117,7 @@ impl Session {
         self.begin_loading(Some(moment), self.pending.loading.recorded());
     }
 
-    /// After an action, loads the run that is shown now. Other notices go before its progress.
+    /// After an action, loads the run that is shown now. Its progress replaces no other notice.
     pub(super) fn follow_loading(&mut self, before: &Session) {
         let run = self.document.run.clone();
         self.pending.loading.0.take_if(|job| !job.run.is_same_run(&run));

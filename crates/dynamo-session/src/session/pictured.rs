@@ -1,7 +1,7 @@
 //! The run that is pictured. That is the user's, unless "Why?" explains a request of its variant.
 //!
 //! Whatever draws a run or looks up an `EventId` asks here. Whatever changes, stores or grades a run
-//! uses `document.run`, which is always the user's.
+//! uses `document.run`, which is always the user's. A link is an exception: it opens what is on screen.
 
 use dynamo_lab::health::variant::Variant;
 
@@ -40,7 +40,7 @@ impl Session {
         }
     }
 
-    /// Simulates both compared runs up to the current moment.
+    /// Simulates the run that is not pictured up to the playhead.
     pub(super) fn sync_comparison(&mut self) {
         let now = self.playhead().time;
         // Playback has simulated only the pictured run.

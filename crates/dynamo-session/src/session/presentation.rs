@@ -16,9 +16,9 @@ use crate::selection::tool::Tool;
 pub enum Presenting {
     /// Begins to present the open document.
     Begin(Presenter),
-    /// Returns to the state before that.
+    /// Ends that. A lesson stays at the step that was presented last.
     End,
-    /// Stops presenting. On the full page, a copy of the slide stays open.
+    /// Stops presenting. On the full page, a copy of the slide stays open, except in a practice set.
     LeaveSlide,
     /// Returns to that slide.
     Resume,
@@ -67,7 +67,7 @@ impl Presentation {
     /// The presentation that can be resumed.
     pub fn interruption(&self) -> Option<Interruption> {
         let left = self.left_slide()?;
-        let origin = match (left.lecture.origin, &left.lecture.before.document.activity) {
+        let origin = match (left.lecture.from_tool, &left.lecture.before.document.activity) {
             (Some(Tool::Work), _) => Origin::YourWork,
             (_, Activity::Lesson(_)) => Origin::Lesson,
             _ => Origin::Editor,
@@ -113,12 +113,12 @@ impl Presentation {
     }
 
     /// Lets the lecture end in Your work, and not in the document that was opened only to present it.
-    pub(super) fn return_to_work(&mut self, before: Snapshot, trail: Trail) {
+    pub(super) fn set_return_to_work(&mut self, before: Snapshot, trail: Trail) {
         if let State::Showing(lecture) = &mut self.0 {
             let lecture = Rc::make_mut(lecture);
             lecture.before = before;
             lecture.trail = trail;
-            lecture.origin = Some(Tool::Work);
+            lecture.from_tool = Some(Tool::Work);
         }
     }
 
@@ -144,12 +144,12 @@ pub(super) struct Lecture {
     pub before: Snapshot,
     pub trail: Trail,
     /// The list from which it was started: that of its steps, or Your work.
-    pub origin: Option<Tool>,
+    pub from_tool: Option<Tool>,
     /// The name of the branch that is presented in place of the original.
     pub branch: Option<String>,
     /// Where each step of the revealed solution ends.
     pub solution: Vec<Moment>,
-    /// The lesson, from which each slide starts.
+    /// The lesson or the run, from which each slide starts.
     pub document: Rc<Document>,
 }
 

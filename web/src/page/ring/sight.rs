@@ -49,7 +49,10 @@ fn lit(session: &Session, shown: &Shown) -> Option<Pick> {
         let lit = session.selection.lit.clone().filter(|_| shown.mode == Mode::Keys);
         return lit.or_else(|| shown.pick.clone());
     }
-    let event = session.document.lesson().and_then(|study| study.event(session.playhead()));
+    // The events of a lesson are those of the user's run, and mean nothing in its variant.
+    let lesson =
+        if session.pictured_variant().is_none() { session.document.lesson() } else { None };
+    let event = lesson.and_then(|study| study.event(session.playhead()));
     let event = || event.and_then(|event| session.document.run.row_of(event)?.pick);
     if let Some(reason) = shown.reason() {
         return reason.request.map(Pick::Request);
