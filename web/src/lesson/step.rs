@@ -50,8 +50,16 @@ pub struct StepProps {
 /// The step beside the ring.
 #[component]
 pub fn LessonStep(props: &StepProps) -> Html {
-    let StepProps { study, is_aside, results, is_over, is_playing, credit, children, after } =
-        props;
+    let StepProps {
+        study,
+        is_aside,
+        results,
+        is_over: is_step_over,
+        is_playing,
+        credit,
+        children,
+        after,
+    } = props;
     let dispatch = use_dispatch();
     let lesson = &study.lesson;
     let page = study.pages.number(study.step);
@@ -59,8 +67,9 @@ pub fn LessonStep(props: &StepProps) -> Html {
     let interlude = study.pages.interlude(study.step);
     // The steps of an interlude are one text, which is neither announced nor scrolled again.
     let first = interlude.as_ref().map_or(study.step, |steps| steps.start);
-    let unplayed = study.step + usize::from(*is_over);
-    let is_over = &(unplayed == study.pages.next(study.step));
+    let first_unplayed = study.step + usize::from(*is_step_over);
+    // An interlude is over only when all of its steps are.
+    let is_over = first_unplayed == study.pages.step_after(study.step);
     let is_done = study.is_at_review() && results.is_complete(study);
     use_effect_with((study.name.clone(), study.step, is_done), |(name, step, is_done)| {
         if let Some(name) = name {
@@ -82,7 +91,7 @@ pub fn LessonStep(props: &StepProps) -> Html {
         &text,
         (
             (study.id.clone(), first, response.is_some()),
-            *is_over,
+            is_over,
             study.prediction.is_some(),
             study.hints,
         ),
@@ -158,8 +167,8 @@ pub fn LessonStep(props: &StepProps) -> Html {
             (0, true) => "What happens first",
             _ => "What happens next",
         });
-        let captions = interlude::captions(study, steps, unplayed);
-        let next = on(&dispatch, step, study, *is_over, *is_playing);
+        let captions = interlude::captions(study, steps, first_unplayed);
+        let next = main_button(&dispatch, step, study, is_over, *is_playing);
         return framed(
             html! { <>{ title }{ introduction }{ captions }</> },
             html! { <>{ back.unwrap_or_default() }{ Html::default() }{ next }</> },
@@ -177,7 +186,7 @@ pub fn LessonStep(props: &StepProps) -> Html {
         let is_right = results.right.contains(&(study.step + 1));
         let result = problem::result(problem, response.map_or("", |it| it), is_right, points);
         let replay = tag::button("button", "Replay", reader(Reader::GoesOn));
-        let next = on(&dispatch, step, study, true, false);
+        let next = main_button(&dispatch, step, study, true, false);
         return framed(
             html! { <>{ title }{ result }</> },
             html! { <>{ back }{ replay }{ next }</> },
@@ -186,7 +195,7 @@ pub fn LessonStep(props: &StepProps) -> Html {
     }
     // A finished attempt is not stored, so an exercise that has its result is open again after a return.
     let is_goal = matches!(step.act, Act::Goal(_));
-    let is_passed = *is_over || is_goal && results.is_graded(study.step + 1);
+    let is_passed = is_over || is_goal && results.is_graded(study.step + 1);
     let is_solved = is_goal && results.right.contains(&(study.step + 1));
     let lead_in = study.pages.lead_in(study.step);
     let opening = if lead_in.is_empty() {
@@ -201,20 +210,20 @@ pub fn LessonStep(props: &StepProps) -> Html {
         <>
             { opening }
             // Keyed, so that an opened `<details>` does not stay open in the next step.
-            if *is_over || !study.has_automatic_text(study.step) {
+            if is_over || !study.has_automatic_text(study.step) {
                 <Text key={study.step} blocks={step.text.clone()} />
             }
-            { prediction(&dispatch, step, study, *is_over, has_points) }
+            { prediction(&dispatch, step, study, is_over, has_points) }
             if is_solved && !is_over { <p class="lesson-reached">{ "You have already solved this exercise." }</p> }
             if is_open { { goal(&dispatch, step, study, children.clone(), html! { <>{ help() }{ points.clone() }</> }) } }
-            if *is_over {
+            if is_over {
                 if is_goal { <p class="lesson-reached">{ say::lesson::REACHED }</p>{ points } }
                 <Text blocks={step.after.clone()} />
             }
         </>
     };
     let to_help = (is_open && !is_passed).then(help::pointer);
-    let next = on(&dispatch, step, study, is_passed, *is_playing);
+    let next = main_button(&dispatch, step, study, is_passed, *is_playing);
     framed(
         body,
         html! { <>{ back.unwrap_or_default() }{ to_help.unwrap_or_default() }{ next }</> },
@@ -223,7 +232,13 @@ pub fn LessonStep(props: &StepProps) -> Html {
 }
 
 /// The button that leads on: to the event of the step, or to the next step.
-fn on(dispatch: &Dispatch, step: &Step, study: &Study, is_over: bool, is_playing: bool) -> Html {
+fn main_button(
+    dispatch: &Dispatch,
+    step: &Step,
+    study: &Study,
+    is_over: bool,
+    is_playing: bool,
+) -> Html {
     let has_to_predict = !is_over && !step.prediction.is_empty() && study.prediction.is_none();
     let (name, reader) = match &step.act {
         _ if is_over => (say::lesson::NEXT, Reader::Continues),
@@ -260,8 +275,9 @@ fn prediction(
         return html! {};
     }
     let is_judged = is_over || !matches!(step.act, Act::Until(_));
-    let is_shown = is_over && step.act != Act::Read;
-    let submitted = study.prediction.clone().or(is_shown.then(Vec::new));
+    // Once the run has shown the answer, the options close even if none was chosen.
+    let is_revealed = is_over && step.act != Act::Read;
+    let submitted = study.prediction.clone().or(is_revealed.then(Vec::new));
     let dispatch = dispatch.clone();
     let on_submit = move |options| dispatch.dispatch(Action::Read(Reader::Predicts(options)));
     html! {

@@ -23,13 +23,13 @@ impl Pages {
 
     /// How many there are.
     pub fn count(&self) -> usize {
-        self.of_steps() + usize::from(self.has_review)
+        self.step_page_count() + usize::from(self.has_review)
     }
 
     /// The number, from 1, of the page that has a step.
     pub fn number(&self, step: usize) -> usize {
         if step < self.is_generated.len() {
-            (self.written_before(step) + 1).min(self.of_steps())
+            (self.count_written_before(step) + 1).min(self.step_page_count())
         } else {
             self.count()
         }
@@ -46,39 +46,39 @@ impl Pages {
 
     /// The generated steps just before a step. There may be none.
     pub fn lead_in(&self, step: usize) -> Range<usize> {
-        self.written_step_before(step).map_or(0, |written| written + 1)..step
+        self.last_written_before(step).map_or(0, |written| written + 1)..step
     }
 
     /// The step that follows a step, or the whole of its interlude.
-    pub fn next(&self, step: usize) -> usize {
+    pub fn step_after(&self, step: usize) -> usize {
         self.interlude(step).map_or(step + 1, |interlude| interlude.end)
     }
 
-    /// Where Back leads: to the last written step, or else to the introduction.
+    /// Where Back leads: to the nearest earlier written step, or else to the introduction.
     pub fn previous(&self, step: usize) -> Option<usize> {
         let first = self.interlude(step).map_or(step, |interlude| interlude.start);
-        (first > 0).then(|| self.written_step_before(first).unwrap_or(0))
+        (first > 0).then(|| self.last_written_before(first).unwrap_or(0))
     }
 
     /// Whether the introduction is shown with a step: up to the first one that is written.
     pub fn has_introduction(&self, step: usize) -> bool {
-        self.written_step_before(step).is_none()
+        self.last_written_before(step).is_none()
     }
 
     fn is_generated(&self, step: usize) -> bool {
         self.is_generated.get(step) == Some(&true)
     }
 
-    fn written_step_before(&self, step: usize) -> Option<usize> {
+    fn last_written_before(&self, step: usize) -> Option<usize> {
         (0..step).rfind(|earlier| !self.is_generated(*earlier))
     }
 
-    fn written_before(&self, step: usize) -> usize {
+    fn count_written_before(&self, step: usize) -> usize {
         (0..step).filter(|earlier| !self.is_generated(*earlier)).count()
     }
 
     /// The pages before the review. Steps that are all generated share that of the introduction.
-    fn of_steps(&self) -> usize {
-        self.written_before(self.is_generated.len()).max(1)
+    fn step_page_count(&self) -> usize {
+        self.count_written_before(self.is_generated.len()).max(1)
     }
 }

@@ -29,32 +29,34 @@ pub enum Phase {
 }
 
 impl Phase {
-    /// How a step opens on the way forward: it plays at once, unless it asks something.
+    /// How a step opens on the way forward: a run to watch plays at once.
     pub(super) fn entering(study: &Study, step: usize) -> Phase {
         if study.is_watched(step) { Phase::Playing } else { Phase::Start }
     }
 }
 
-fn next(study: &Study) -> Turn {
-    let step = study.pages.next(study.step);
+/// Where Play and PageDown lead at the end of a step.
+fn play_next(study: &Study) -> Turn {
+    let step = study.pages.step_after(study.step);
     Turn { step: Some(step), phase: Phase::entering(study, step) }
 }
 
 /// The button Next opens a step at its text. An interlude has none, and so plays at once.
-pub fn onward(study: &Study) -> Turn {
-    let step = study.pages.next(study.step);
+pub fn next_button(study: &Study) -> Turn {
+    let step = study.pages.step_after(study.step);
     let is_interlude = study.pages.interlude(step).is_some();
     Turn { step: Some(step), phase: if is_interlude { Phase::Playing } else { Phase::Start } }
 }
 
-/// The step that takes the place of the open one, if that is part of an interlude: the one that the
-/// playhead is in, or the written one to which the interlude has led while it `was_playing`.
+/// In an interlude, the step to switch to, if any: the one under the playhead, or the next written
+/// one once playback has reached the end.
 pub fn follow(study: &Study, now: Moment, was_playing: bool) -> Option<usize> {
     let interlude = study.pages.interlude(study.step)?;
     let last = interlude.end - 1;
     let step = if was_playing && now >= study.ends(last) {
-        // The end of the lesson has no picture, so the reader first gets to see this one.
-        interlude.end.min(study.lesson.steps.len() - 1)
+        // The end of the lesson has no picture, so a closing interlude stays on its last one.
+        let is_closing = interlude.end == study.lesson.steps.len();
+        if is_closing { last } else { interlude.end }
     } else if (study.begins(study.step)..=study.ends(study.step)).contains(&now) {
         study.step
     } else {
@@ -64,16 +66,16 @@ pub fn follow(study: &Study, now: Moment, was_playing: bool) -> Option<usize> {
 }
 
 /// Play goes to the end of the step, and then on to the next one. It is an ordinary Play in an
-/// exercise, or if the reader has left the step.
+/// exercise, or if the playhead is past the step.
 pub fn play(study: &Study, now: Moment) -> Option<Turn> {
     match (&study.lesson.steps.get(study.step)?.act, now.cmp(&study.rest())) {
         (Act::Until(_), Ordering::Less) => Some(Turn { step: None, phase: Phase::Playing }),
-        (Act::Until(_) | Act::Read, Ordering::Equal) => Some(next(study)),
+        (Act::Until(_) | Act::Read, Ordering::Equal) => Some(play_next(study)),
         _ => None,
     }
 }
 
-/// PageDown plays the step, and then turns to the next. It passes over exercises, because showing a
+/// PageDown plays the step, and then turns to the next. It leaves an exercise unsolved, because showing a
 /// solution would cost their points.
 pub fn page(study: &Study, way: Way, now: Moment, is_playing: bool) -> Turn {
     match way {
@@ -86,6 +88,6 @@ pub fn page(study: &Study, way: Way, now: Moment, is_playing: bool) -> Turn {
         Way::Forward if study.plays(study.step) && now < study.rest() => {
             Turn { step: None, phase: if is_playing { Phase::End } else { Phase::Playing } }
         }
-        Way::Forward => next(study),
+        Way::Forward => play_next(study),
     }
 }

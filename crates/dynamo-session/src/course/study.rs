@@ -202,7 +202,7 @@ impl Study {
 
     /// Where playback rests for a reader of the open step: at its end, or at that of its interlude.
     pub fn rest(&self) -> Moment {
-        self.ends(self.pages.next(self.step) - 1)
+        self.ends(self.pages.step_after(self.step) - 1)
     }
 
     /// The key of a step: that of the last request before its time, of the first one in its

@@ -193,7 +193,7 @@ impl Session {
             }
             Reader::GoesOn if study.practice.is_some() => self.play_problem(),
             Reader::Continues if self.is_lecture() => self.read(Reader::Turns(step + 1)),
-            Reader::Continues => self.turn(&study, paging::onward(&study)),
+            Reader::Continues => self.turn(&study, paging::next_button(&study)),
             Reader::Turns(step) if self.is_lecture() => {
                 self.open_slide(lecture::position(&study, step), Phase::Start)
             }

@@ -8,7 +8,7 @@ use crate::course::exercise::Exercise;
 use crate::course::study::Study;
 use crate::session::{Action, Input, Navigate, Session};
 
-/// A request may reach another coordinator each time, so it is sent up to this often.
+/// Each request may reach another coordinator, and a put has another value. So it is sent this often.
 const MOST_PRESSES: usize = 10;
 /// In a run of more records, repeating a request would hold up the author's typing.
 const MOST_RECORDS: usize = 20_000;
@@ -78,7 +78,7 @@ impl LazyStudent {
     /// Presses one button once. False if all had been tried already.
     pub fn advance(&mut self) -> bool {
         let Some(Attempt { session, button, presses }) = self.open.pop() else { return false };
-        // A press can take its own button away, as Crash does.
+        // The button is looked up again, because its defaults follow the run.
         let offered = buttons(&session).into_iter().find(|(label, _)| *label == button);
         let Some((_, action)) = offered else { return true };
         let is_request = matches!(action, Action::InTurn(Input::Request(_)));
