@@ -99,7 +99,7 @@ fn brief_card(shown: &Shown, last: &RequestView, client: ClientId, dispatch: &Di
     let text = card(shown, last, client, &|control| match control {
         Control::Node(id) => shown.view.name(id).into(),
         Control::Why(event, about) => {
-            question.replace(why(dispatch, Question::Event(event), about));
+            *question.borrow_mut() = why(dispatch, Question::Event(event), about);
             Html::default()
         }
         Control::StaleRead | Control::Edit(..) => Html::default(),
