@@ -81,18 +81,24 @@ journey("any result is replayed with another setting, and Back returns to its st
   await expect(card(page).locator(".reason").last()).toHaveAttribute("aria-current", "step");
 });
 
-for (const [controls, menus] of [["time", 0], ["all", 1]]) {
-  journey(`an embed with controls=${controls} ${menus ? "also has" : "has one replay, but not"} the menu of settings`, { hash: `?embed&controls=${controls}#open=the-read-that-missed` }, async ({ page }) => {
-    await page.evaluate(() => dynamo.seek(1_030_000));
-    await onRing(page, "c2").click();
-    await card(page).getByRole("button", { name: /^Get / }).first().click();
-    await button(page, "the quorum had been strict").waitFor();
-    await expect(button(page, "Another setting")).toHaveCount(menus);
-    await button(page, "the quorum had been strict").click();
-    await button(page, "Previous").waitFor();
-    await expect(button(page, "Another setting")).toHaveCount(menus);
-  });
-}
+journey("an embed with all controls has the menu of settings", { hash: "?embed&controls=all#open=the-read-that-missed" }, async ({ page }) => {
+  await page.evaluate(() => dynamo.seek(1_030_000));
+  await onRing(page, "c2").click();
+  await card(page).getByRole("button", { name: /^Get / }).first().click();
+  await button(page, "Another setting").waitFor();
+  await button(page, "the quorum had been strict").click();
+  await expect(button(replay(page), "Another setting")).toBeVisible();
+});
+
+journey("an embed that is only watched has the one replay, and no menu", { hash: "?embed&controls=time#free&view=traffic", viewport: { width: 1100, height: 640 } }, async ({ page }) => {
+  await openAt(page, "setup textbook mode=strict\nat 0s crash n2 n3\nat 10ms workload rate=20 reads=0 length=2s", 3_000_000);
+  await button(page, "More about the chart").click();
+  await page.getByRole("button", { name: /why\?$/ }).first().click();
+  await button(page, "the quorum had been sloppy").waitFor();
+  await expect(button(page, "Another setting")).toHaveCount(0);
+  await button(page, "the quorum had been sloppy").click();
+  await expect(page.locator(".twin-rings")).toBeVisible();
+});
 
 journey("a phone shows one ring, with a switch", PHONE, async ({ page }) => {
   await askAboutStrict(page);
