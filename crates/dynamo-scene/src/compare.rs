@@ -281,7 +281,7 @@ fn became(view: &RequestView, letters: &Letters, names: Names<'_>) -> String {
                 spelled_out(found, &view.started.key, letters, names)
             )
         }
-        Some(ended) => tone(ended).name().into(),
+        Some(ended) => crate::phrases::setback(ended).unwrap_or(tone(ended).name()).into(),
     }
 }
 

@@ -6,6 +6,7 @@
 //! ```
 //!
 //! The ring and the nodes depend only on the size and the membership, and with a lens on its key.
+//! Clients that have [`Seats`] keep them wherever a partition lets them.
 //! A smaller picture shows less detail, and its text keeps its size.
 
 pub(crate) mod area;
@@ -17,6 +18,7 @@ mod nodes;
 pub(crate) mod plan;
 pub(crate) mod regions;
 mod route;
+mod seats;
 pub(crate) mod way;
 
 use alloc::format;
@@ -32,6 +34,8 @@ use crate::overview::Mode;
 use crate::shape::{Point, number, place};
 use area::Area;
 pub(crate) use detail::Detail;
+#[doc(hidden)]
+pub use seats::Seats;
 pub use way::Way;
 
 #[allow(deprecated, reason = "released paths")]
@@ -60,6 +64,8 @@ pub struct Size {
     pub mode: Mode,
     /// The key whose nodes get the room, if there is too little for all.
     pub lens: Option<Lens>,
+    /// The places that clients keep. Without them, each state of the network places them anew.
+    pub seats: Seats,
 }
 
 /// What decides the seats of a magnified ring.
@@ -84,7 +90,7 @@ pub fn small_nodes(view: &View, size: Size) -> Vec<NodeId> {
 impl Size {
     /// A picture of one key.
     pub const fn new(width: f64, height: f64) -> Self {
-        Size { width, height, mode: Mode::Key, lens: None }
+        Size { width, height, mode: Mode::Key, lens: None, seats: Seats::NONE }
     }
 
     /// The SVG attribute `viewBox`.

@@ -25,6 +25,8 @@ pub use messages::{KindWords, kind, loss};
 pub use names::Names;
 
 #[doc(hidden)]
+pub use ends::{setback, setback_predicate};
+#[doc(hidden)]
 pub use messages::label;
 pub use text::{instant, length};
 #[doc(hidden)]

@@ -10,6 +10,7 @@ pub mod pair;
 pub mod phrase;
 pub mod replay;
 pub mod rings;
+mod seats;
 pub mod sight;
 pub mod trees;
 pub mod watch;

@@ -164,20 +164,28 @@ impl Status {
         self.problems.iter().all(|problem| problem.concern == Concern::Leftover)
     }
 
-    /// The most important sentence, and the next one, which may be empty.
-    pub fn summary(&self) -> [&str; 2] {
-        let health = if self.is_converged {
-            "All nodes are up, and replicas agree."
-        } else {
-            "All nodes are up."
-        };
-        match &self.problems[..] {
-            [] => [health, ""],
-            [only] if self.is_healthy() => [&only.headline, ""],
-            [first, second, ..] if second.concern < Concern::Leftover || self.is_healthy() => {
-                [&first.headline, &second.headline]
+    /// What it says, the most important first. A view shows as many of them as fit.
+    pub fn sentences(&self) -> Vec<&str> {
+        match self.urgent() {
+            [] if self.is_converged => vec!["All nodes are up, and replicas agree."],
+            [] => vec!["All nodes are up."],
+            [only] if !self.is_healthy() && !only.detail.is_empty() => {
+                vec![&only.headline, &only.detail]
             }
-            [first, ..] => [&first.headline, &first.detail],
+            all => all.iter().map(|problem| problem.headline.as_str()).collect(),
+        }
+    }
+
+    /// How many problems are left out by a view that shows so many sentences.
+    pub fn unsaid(&self, sentences: usize) -> usize {
+        self.problems.len() - self.urgent().len().min(sentences)
+    }
+
+    /// The problems that get a sentence. Leftovers wait until the cluster is healthy.
+    fn urgent(&self) -> &[Problem] {
+        match self.problems.partition_point(|problem| problem.concern < Concern::Leftover) {
+            0 => &self.problems,
+            count => &self.problems[..count],
         }
     }
 }

@@ -7,6 +7,7 @@ pub mod flags;
 pub mod hold;
 pub mod index;
 pub mod order;
+pub mod partitions;
 pub mod problems;
 pub mod rerouted;
 pub mod search;

@@ -95,10 +95,10 @@ fn a_put_whose_fallbacks_are_down_ends_without_a_hint() {
 #[test]
 fn a_rejected_forward_is_not_called_a_timeout_but_keeps_its_stored_label() {
     let session = case("a-rejected-forwarded-put-has-failed");
-    assert_says(&explanation(&session, "c1.3"), "The put is unconfirmed");
+    assert_says(&explanation(&session, "c1.3"), "The put was not confirmed");
     let run = &session.document.run;
     let step = run.index().steps.all().last().expect("a step");
-    assert_eq!((step.name(run.get().trace()), &*step.label), ("put unconfirmed", "put timeout"));
+    assert_eq!((step.name(run.get().trace()), &*step.label), ("put not confirmed", "put timeout"));
 }
 
 #[test]

@@ -169,3 +169,12 @@ fn a_key_that_is_typed_during_a_conflict_keeps_the_focus() {
     let typed = playing.reduce(Select::Type(dynamo_core::Key::new("pet").unwrap()));
     assert_eq!(waited(&typed, 15_000).selection.focus, typed.selection.focus);
 }
+
+#[test]
+fn a_new_cluster_has_the_chosen_size_and_is_undone() {
+    let used = played(&["c1 put basket milk"], Topic::Gossip);
+    let new = used.reduce(Navigate::NewCluster(9));
+    assert_eq!(new.document.run.get().script().setup.nodes, 9);
+    assert_eq!(new.selection.topic(), Topic::Gossip);
+    assert!(new.reduce(Action::Undo).document.tree == used.document.tree);
+}

@@ -25,6 +25,7 @@ mod labels;
 mod magnified;
 mod outage;
 mod overview;
+mod seats;
 mod steps;
 mod values;
 

@@ -119,13 +119,13 @@ fn a_replay_opens_at_the_first_result_that_differs() {
     let session = offered(&clicked(&lines));
     let text = opening(&session);
     assert!(
-        text.starts_with("First difference: put B. In the replay, the put is unconf"),
+        text.starts_with("First difference: put B. In the replay, the put timed out"),
         "{text}"
     );
     let Comparison { sides: [own, replay], neighbours, .. } = Comparison::of(&session).unwrap();
     assert_eq!([own.title, replay.title], ["Your run: sloppy", "Replay: strict"]);
     assert!(own.result.unwrap().1.starts_with("Succeeded"));
-    assert!(replay.result.unwrap().1.starts_with("Unconfirmed"));
+    assert!(replay.result.unwrap().1.starts_with("Timed out"));
     assert_eq!(neighbours, [true, true]);
     let earlier = session.reduce(Playback::Step(Way::Back));
     assert!(opening(&earlier).starts_with("Step 3 of 5: crash n2"), "{}", opening(&earlier));

@@ -31,7 +31,7 @@ pub fn status(session: &Session) -> Rc<Status> {
 }
 
 pub fn summary(session: &Session) -> String {
-    status(session).summary().join(" ").trim().into()
+    status(session).sentences().into_iter().take(2).collect::<Vec<_>>().join(" ")
 }
 
 /// Put, Partition, Put, a put of c2, Heal.
@@ -69,7 +69,7 @@ fn every_fault_is_named_as_soon_as_it_is_pressed_and_its_remedy_ends_it() {
     }
     assert_eq!(summary(&clicked(&["remove n3", "pause n3"])), "n3 is paused.");
     let held = clicked(&["delay write c1.1 n1 n3 by 3600s", "c1 put basket milk via n1"]);
-    assert_eq!(status(&held).summary()[0], "A message is held.");
+    assert_eq!(status(&held).sentences()[0], "A message is held.");
     assert_eq!(summary(&after(&held, RECOVER)), HEALTHY);
 }
 
@@ -99,11 +99,11 @@ fn the_status_changes_once_for_a_request_and_a_write_in_flight_is_no_damage() {
     let (mut session, mut watch) =
         (clicked(&[PUT, "crash n3"]).reduce(command(PUT)), Watch::default());
     while session.player.is_playing() {
-        assert_eq!(watch.status(&session, &view(&session)).unwrap().summary(), ["n3 is down.", ""]);
+        assert_eq!(watch.status(&session, &view(&session)).unwrap().sentences(), ["n3 is down."]);
         session = session.reduce(Clock::Tick(100.0));
     }
     let at_rest = watch.status(&session, &view(&session)).unwrap();
-    assert_eq!(at_rest.summary(), ["n3 is down.", "A hint for n3 waits on n4."]);
+    assert_eq!(at_rest.sentences(), ["n3 is down.", "A hint for n3 waits on n4."]);
     assert!(!at_rest.offers_recovery);
 
     let mut session = clicked(&["set w=1", PUT]).reduce(command(PUT));
@@ -120,13 +120,13 @@ fn an_early_restart_does_not_claim_that_replicas_agree_before_the_handoff() {
     session = waited(&session.reduce(command(PUT)), 500).reduce(command("restart n3"));
     let mut has_named_hint = false;
     while session.player.is_playing() {
-        let text = watch.status(&session, &view(&session)).unwrap().summary().join(" ");
+        let text = watch.status(&session, &view(&session)).unwrap().sentences().join(" ");
         assert!(!text.contains("agree"), "{text}");
         has_named_hint |= text.contains("hint");
         session = session.reduce(Clock::Tick(100.0));
     }
     assert!(has_named_hint);
-    assert_eq!(watch.status(&session, &view(&session)).unwrap().summary(), [HEALTHY, ""]);
+    assert_eq!(watch.status(&session, &view(&session)).unwrap().sentences(), [HEALTHY]);
 }
 
 #[test]
@@ -172,7 +172,7 @@ fn recover_all_at_an_earlier_step_makes_one_branch() {
 
 #[test]
 fn recover_all_names_what_is_left() {
-    let left = |session: &Session| status(&after(session, RECOVER)).summary()[0].to_string();
+    let left = |session: &Session| status(&after(session, RECOVER)).sentences()[0].to_string();
     assert_eq!(left(&healed()), "Replicas hold siblings of “basket”.");
     assert_eq!(left(&clicked(&[PUT, "wipe n1", "wipe n2", "wipe n3"])), "The write A is lost.");
     assert_eq!(
@@ -220,4 +220,13 @@ fn lessons_and_the_tour_have_no_status_and_an_open_exercise_has_no_shortcuts() {
     assert_eq!(script(&broken.reduce(RECOVER)), script(&broken));
     let crash = Action::on_ring("crash n1".parse().expect("a command"));
     assert_eq!(broken.reduce(command(PUT)).reduce(crash).race_offer(), None);
+}
+
+#[test]
+fn the_problems_whose_sentences_do_not_fit_are_counted() {
+    let session = clicked(&[PUT, "crash n3", "c1 put basket tea", "pause n2", "fill n5"]);
+    let status = status(&session);
+    let all = ["n3 is down.", "n2 is paused.", "n5 has a full disk.", "A hint for n3 waits on n4."];
+    assert_eq!(status.sentences(), all);
+    assert_eq!([1, 2, 3, 4].map(|shown| status.unsaid(shown)), [3, 2, 1, 0]);
 }

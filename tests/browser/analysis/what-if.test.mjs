@@ -22,7 +22,7 @@ async function askAboutStrict(page) {
 
 journey("a change of the quorum leads to its first difference, and back", FREE, async ({ page }) => {
   const own = await askAboutStrict(page);
-  await expect(replay(page).getByRole("heading", { level: 3 })).toHaveText([/^Your run: sloppy Succeeded/, /^Replay: strict Unconfirmed/]);
+  await expect(replay(page).getByRole("heading", { level: 3 })).toHaveText([/^Your run: sloppy Succeeded/, /^Replay: strict Timed out/]);
   await expect(rings(page).first()).toContainText("hint for n3");
   await expect(rings(page).last()).not.toContainText("hint for");
   await cleanInBothThemes(page);

@@ -26,7 +26,7 @@ hostJourney("the manual's whole figure works on another site, and styles nothing
     await expect(button(page, "crash n3")).toHaveCSS("background-color", "rgb(24, 32, 48)");
     await page.getByLabel("W =").selectOption("3");
     for (const name of ["crash n3", "write"]) await button(page, name).click();
-    await expect(drawing).toContainText("The put failed: 2 of W = 3");
+    await expect(drawing).toContainText("The put timed out: 2 of W = 3");
     await button(page, "Reset").click();
     await expect(drawing).toContainText("W = 2 confirmed the put");
     await expect(page.getByLabel("W =")).toHaveValue("2");

@@ -16,7 +16,11 @@ for (const [name, screen] of [["a laptop", LAPTOP], ["a phone", PHONE]]) {
     for (const action of ["Put", "Crash a replica", "Put"]) await perform(page, action);
     await expect(status(page)).toContainText("n3 is down. A hint for n3 waits on n4.");
     await page.evaluate(() => ["pause n2", "fill n5"].forEach((line) => dynamo.act(line)));
-    await button(page, "Status details, +2").press("Enter");
+    // Each of the four problems has its whole sentence, or is counted.
+    const toggle = status(page).getByRole("button", { name: /^Status details/ });
+    await expect(status(page).locator(".status-text")).toContainText("n2 is paused.");
+    await expect.poll(async () => await status(page).locator(".status-text > p").count() + Number(await toggle.textContent())).toBe(4);
+    await toggle.press("Enter");
     await expect(status(page).getByRole("listitem")).toHaveText([/Restart n3/, /Resume n2/, /Free up n5/, /A hint/]);
     assert.deepEqual(await status(page).boundingBox(), place);
     await cleanInBothThemes(page, "the open status", { part: ".status" });
@@ -24,6 +28,8 @@ for (const [name, screen] of [["a laptop", LAPTOP], ["a phone", PHONE]]) {
     await expect(status(page).getByRole("list")).toHaveCount(0);
     for (const name of ["All keys", "Merkle", "Gossip"]) {
       await mode(page, name);
+      // A phone has them in the opened status.
+      if (screen === PHONE && await toggle.getAttribute("aria-expanded") === "false") await toggle.click();
       for (const remedy of ["Restart n3", "Recover all"]) await expect(button(status(page), remedy)).toBeInViewport({ ratio: 1 });
     }
     await perform(page, "Recover all");

@@ -103,8 +103,8 @@ pub fn drawing(shown: &Shown, has_verdict: bool) -> Html {
 fn label(side: &Side, name: char, needed: u8, verb: &str, responded: &str) -> String {
     match (side.request, side.nodes.len()) {
         (None, _) => format!("Worst case: a {verb} waits for {name} = {needed}"),
-        (_, count) if side.has_failed => {
-            format!("The {verb} failed: {count} of {name} = {needed} counted")
+        (_, count) if let Some(setback) = side.setback => {
+            format!("The {verb} {setback}: {count} of {name} = {needed} counted")
         }
         (_, count) if count == usize::from(needed) => {
             format!("{name} = {needed} {responded} the {verb}")

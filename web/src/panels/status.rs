@@ -1,11 +1,14 @@
 //! The cluster's status: what matters most with its remedy, and a list of everything on request.
 
+mod fit;
+
 use std::rc::Rc;
 
 use dynamo_session::session::{Action, Input};
 use dynamo_session::status::{Concern, Problem, Remedy, Status};
-use web_sys::Element;
+use fit::use_fitting;
 
+use crate::kit::fields::is_within;
 use crate::kit::hooks::{use_media, use_window_event};
 use crate::kit::icons::Icon;
 use crate::kit::prelude::*;
@@ -37,49 +40,40 @@ pub struct StatusProps {
     pub place: Place,
 }
 
-/// The status, if this is its place. Its size does not depend on what it says.
+/// The status, if this is its place.
 #[component]
 pub fn ClusterStatus(StatusProps { status, place }: &StatusProps) -> Html {
-    let (dispatch, open) = (use_dispatch(), use_state_eq(|| false));
     let unused = if use_media(HAS_COLUMN) { Place::Stage } else { Place::Column };
+    html! { if status.is_some() && *place != unused { <Summary status={status.clone()} place={*place} /> } }
+}
+
+/// As many whole sentences as fit. The room that it takes does not depend on what it says.
+#[component]
+fn Summary(StatusProps { status, place }: &StatusProps) -> Html {
+    let open = use_state_eq(|| false);
     // The list covers other controls, so it closes when the user turns to them.
     let close_outside = {
         let open = open.setter();
         move |event: &Event| {
-            let target = event.target_dyn_into::<Element>();
-            if target.and_then(|it| it.closest(".status").ok()?).is_none() {
+            if !is_within(event, ".status") {
                 open.set(false);
             }
         }
     };
     use_window_event("pointerdown", close_outside.clone());
     use_window_event("focusin", close_outside);
-    let Some(status) = status.as_ref().filter(|_| *place != unused) else { return html! {} };
+    let dispatch = use_dispatch();
+    let sentences = status.as_ref().map(|status| status.sentences()).unwrap_or_default();
+    let (fitting, ruler) = use_fitting(&sentences);
+    let Some(status) = status else { return html! {} };
 
-    let (problems, set_open) = (&status.problems, open.setter().to_callback());
+    let problems = &status.problems;
     let is_open = *open && !problems.is_empty();
-    let give = |action: Action| {
-        let dispatch = dispatch.clone();
-        set_open.reform(move |_: MouseEvent| {
-            dispatch.dispatch(action.clone());
-            false
-        })
-    };
-    let button = |remedy: &Remedy| {
-        let Remedy { name, label, .. } = remedy.clone();
-        html! {
-            <button type="button" class="link" aria-label={name.clone()} title={name.clone()}
-                onclick={give(Action::of_remedy(remedy))}>{ if is_open { name.clone() } else { label } }</button>
-        }
-    };
-    let entry = |problem: &Problem| {
-        html! {
-            <li class={tone(problem)}>
-                <p><b>{ &problem.headline }</b>{ " " }{ &problem.detail }</p>
-                <div class="status-remedies">{ for problem.remedies.iter().map(button) }</div>
-            </li>
-        }
-    };
+    let set_open = open.setter().to_callback();
+    let give = set_open.reform(move |action| {
+        dispatch.dispatch(action);
+        false
+    });
     let onkeydown = set_open.reform(move |event: KeyboardEvent| {
         let closes = is_open && event.key() == "Escape";
         if closes {
@@ -87,28 +81,75 @@ pub fn ClusterStatus(StatusProps { status, place }: &StatusProps) -> Html {
         }
         is_open && !closes
     });
-    let [headline, sequel] = status.summary();
-    let more =
-        problems.len().checked_sub(2).filter(|more| *more > 0).map(|more| format!("+{more}"));
+    let recover = status.offers_recovery.then(|| recover_button(&give));
+    let sentence =
+        |(index, text): (usize, &&str)| html! { <>if index > 0 { { " " } }<p>{ *text }</p></> };
+    let shape = if *place == Place::Stage { "is-line" } else { "is-card" };
+    let class = classes!(
+        "status",
+        shape,
+        problems.first().map_or("is-healthy", tone),
+        is_open.then_some("is-open")
+    );
+    html! {
+        <div {class} role="group" aria-label="Status" {onkeydown}>
+            <div class="status-bar">
+                <div class="status-text" data-say="text">{ for sentences.iter().take(fitting).enumerate().map(sentence) }</div>
+                { ruler }
+                <div class="status-remedies">
+                    { for first_remedies(problems).map(|remedy| remedy_button(remedy, &remedy.label, &give)) }
+                    { recover.clone() }
+                </div>
+                if !problems.is_empty() { { toggle(status.unsaid(fitting), is_open, &set_open) } }
+                if is_open { { list(problems, recover, &give) } }
+            </div>
+        </div>
+    }
+}
+
+/// The button that opens the list. It counts the problems that have no sentence.
+fn toggle(unsaid: usize, is_open: bool, set_open: &Callback<bool>) -> Html {
+    let more = (unsaid > 0).then(|| format!("+{unsaid}"));
     let name =
         more.as_ref().map_or("Status details".into(), |more| format!("Status details, {more}"));
-    let shape = if *place == Place::Stage { "is-line" } else { "is-card" };
     html! {
-        <div class={classes!("status", shape, problems.first().map_or("is-healthy", tone))} role="group" aria-label="Status" {onkeydown}>
-            <div class="status-text" data-say="text"><p>{ headline }</p>{ " " }<p>{ sequel }</p></div>
-            <div class="status-remedies">
-                if !is_open { { for first_remedies(problems).map(button) } }
-                if status.offers_recovery {
-                    <button type="button" class="link is-main" onclick={give(Action::InTurn(Input::Recover))}
-                        title="End every fault, let hints arrive, then repair what still differs">{ "Recover all" }</button>
-                }
-            </div>
-            if !problems.is_empty() {
-                <button type="button" class="link status-toggle" aria-label={name} aria-expanded={is_open.to_string()}
-                    onclick={set_open.reform(move |_| !is_open)}>{ more }{ Icon::Unfold.html() }</button>
-            }
-            if is_open { <ul class="status-list" tabindex="0" aria-label="Problems">{ for problems.iter().map(entry) }</ul> }
+        <button type="button" class="link status-toggle" aria-label={name} aria-expanded={is_open.to_string()}
+            onclick={set_open.reform(move |_| !is_open)}>{ more }{ Icon::Unfold.html() }</button>
+    }
+}
+
+/// Every problem with all of its remedies. "Recover all" is shown here if the bar has no room for it.
+fn list(problems: &[Problem], recover: Option<Html>, give: &Callback<Action>) -> Html {
+    let entry = |problem: &Problem| {
+        let remedies =
+            problem.remedies.iter().map(|remedy| remedy_button(remedy, &remedy.name, give));
+        html! {
+            <li class={tone(problem)}>
+                <p><b>{ &problem.headline }</b>{ " " }{ &problem.detail }</p>
+                <div class="status-remedies">{ for remedies }</div>
+            </li>
+        }
+    };
+    html! {
+        <div class="status-list" role="group" tabindex="0" aria-label="Problems">
+            <ul class="plain">{ for problems.iter().map(entry) }</ul>
+            <div class="status-remedies">{ recover }</div>
         </div>
+    }
+}
+
+fn remedy_button(remedy: &Remedy, text: &str, give: &Callback<Action>) -> Html {
+    let action = Action::of_remedy(remedy);
+    html! {
+        <button type="button" class={classes!("link", remedy.opens_merge.then_some("is-merge"))} aria-label={remedy.name.clone()}
+            title={remedy.name.clone()} onclick={give.reform(move |_| action.clone())}>{ text }</button>
+    }
+}
+
+fn recover_button(give: &Callback<Action>) -> Html {
+    html! {
+        <button type="button" class="link is-main" onclick={give.reform(|_| Action::InTurn(Input::Recover))}
+            title="End every fault, let hints arrive, then repair what still differs">{ "Recover all" }</button>
     }
 }
 

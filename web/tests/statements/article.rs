@@ -34,7 +34,7 @@ fn the_quorums_drawing_agrees_with_the_read_for_every_r_and_w() {
         let script = script.replace("r=2 w=2", &format!("r={r} w={w}"));
         let mut session = with_options(opened(&script), "#t=end");
         let promise = match (r, w) {
-            (_, 3) => "> 3, but the put was not confirmed",
+            (_, 3) => "> 3, but the put timed out",
             _ if r + w > 3 => "> 3, so the two always meet",
             _ => "≤ 3, so the get can miss the put",
         };
@@ -54,7 +54,7 @@ fn the_quorums_drawing_agrees_with_the_read_for_every_r_and_w() {
         };
         assert_eq!(result.values, expected, "{after}");
         assert_eq!(after.contains("The get failed"), result.outcome != "ok", "{after}");
-        assert_eq!(after.contains("The put failed: 2 of W = 3"), w == 3, "{after}");
+        assert_eq!(after.contains("The put timed out: 2 of W = 3"), w == 3, "{after}");
         assert_eq!(after.contains("n3A→B"), r < 3 || !is_n1_down, "{after}");
         let has_met = after.contains("the two met in");
         assert!(!has_met || result.values == ["milk, tea"], "{after}");

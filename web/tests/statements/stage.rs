@@ -139,8 +139,12 @@ fn judge_client(text: &str, id: RequestId, facts: &Facts<'_>, verdicts: &mut Ver
     } else if text.contains("failed") {
         let has_failed = matches!(facts.ended(id), Some(Ended::Failed(_)));
         judge("client: failed", has_failed && !facts.was_stored(id));
-    } else if text.contains("unknown") {
-        judge("client: unknown", matches!(facts.ended(id), Some(Ended::Unknown(_))));
+    } else if text.contains("timed out") || text.contains("not confirmed") {
+        let is_true = matches!(
+            facts.ended(id),
+            Some(Ended::Unknown(_) | Ended::Failed(dynamo_core::Refusal::NoAnswer))
+        );
+        judge("client: unknown", is_true);
     }
     if let Some([missed]) = parts(text, "missed *") {
         let put = facts.version(&missed[..1]);

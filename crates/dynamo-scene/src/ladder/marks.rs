@@ -142,9 +142,10 @@ impl<'a> Painter<'a> {
             other_key.or(name(started.request)).map_or(verb.into(), |it| format!("{verb} {it}"));
         let (mut class, mut found, mut result) = ("", String::new(), String::new());
         if let Some(TraceEvent::OperationEnded { ended, .. }) = self.record(last) {
+            let setback = crate::phrases::setback(ended).unwrap_or_default();
             (class, result) = match (ended, (context.flag)(started.request)) {
-                (Ended::Failed(_), _) => (" fault", " ✗ failed".into()),
-                (Ended::Unknown(_), _) => (" unequal", " ? unknown".into()),
+                (Ended::Failed(_), _) => (" fault", format!(" ✗ {setback}")),
+                (Ended::Unknown(_), _) => (" unequal", format!(" ? {setback}")),
                 (_, Some(flag)) => (" unequal", format!(" ⚠\u{fe0e} {flag}")),
                 _ => ("", format!(" ✓ {}", length(self.events[last].time.since(it.time)))),
             };

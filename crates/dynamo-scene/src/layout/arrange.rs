@@ -6,13 +6,21 @@ use dynamo_core::collections::{Map, map};
 use dynamo_sim::View;
 
 use super::plan::Plan;
-use super::{Detail, Size, Spot, around, clients, lens, nodes, regions};
+use super::{Detail, Seats, Size, Spot, around, clients, lens, nodes, regions};
 use crate::network::Sides;
 use crate::overview::Mode;
 
 /// With more messages in flight or more nodes than this, ways do not go around tiles.
 const MOST_ROUTED: usize = 40;
 const MOST_NODES: usize = 24;
+
+impl Seats {
+    /// Where the clients are in the picture of a view. Those that have seats in `size` are still
+    /// there, unless the view has a partition whose boundaries cannot bend around them.
+    pub fn of(view: &View, size: Size) -> Seats {
+        Seats::taken(&Plan::of(view, size).clients)
+    }
+}
 
 impl Plan {
     pub fn of(view: &View, size: Size) -> Self {
@@ -45,9 +53,13 @@ impl Plan {
             drawn: Default::default(),
             ways: Default::default(),
         };
+        if size.mode == Mode::Key && plan.keep_seats(view) {
+            return plan;
+        }
         // Clients show only their names rather than stand on a wrong side.
         for most in [Detail::Large, Detail::Name] {
             if size.mode == Mode::Key {
+                plan.clients = Map::new();
                 clients::place(view, &mut plan, most);
             }
             if plan.divide(view) {
@@ -55,6 +67,21 @@ impl Plan {
             }
         }
         plan
+    }
+
+    /// Places the clients that have seats, then the others and the regions. Tells whether each
+    /// client is on its own side, without one of the former having moved.
+    fn keep_seats(&mut self, view: &View) -> bool {
+        if !clients::take_seats(view, self) {
+            return false;
+        }
+        clients::place(view, self, Detail::Large);
+        let seats = self.size.seats;
+        self.divide(view)
+            && self
+                .clients
+                .iter()
+                .all(|(id, place)| seats.get(*id).is_none_or(|seat| seat == *place))
     }
 
     /// Places the regions, and tells whether each client has room on its own side.

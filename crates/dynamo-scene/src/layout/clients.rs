@@ -4,7 +4,6 @@
 
 use alloc::vec::Vec;
 
-use dynamo_core::collections::Map;
 use dynamo_core::{ClientId, NodeId};
 use dynamo_sim::View;
 
@@ -13,6 +12,7 @@ use super::detail::Detail::{self, Compact, Large, Letters, Mini, Name, Number, S
 use super::nodes::{inset, margin};
 use super::plan::{Lane, Place, Plan};
 use super::regions::side_of;
+use super::seats::FEW;
 use super::{MARGIN, turn};
 use crate::network;
 
@@ -20,13 +20,25 @@ use crate::network;
 const GAP: f64 = 5.0;
 /// A client is near a node within this angle of the node's sector, which then bends to include it.
 const NEAR: f64 = 0.3;
-/// With more clients than this, they show no values and have no lanes.
-const FEW: usize = 4;
 const LEVELS: [Detail; 8] = [Large, Small, Compact, Letters, Mini, Tiny, Name, Number];
 
-/// Places all clients anew, in at most some detail.
+/// Places the clients that have seats, and tells whether there are any.
+pub(super) fn take_seats(view: &View, plan: &mut Plan) -> bool {
+    let clients = network::clients(view);
+    if clients.len() > FEW {
+        return false;
+    }
+    for client in clients {
+        // A node's local view may have another ring than the one that the seats were made for.
+        if let Some(seat) = plan.size.seats.get(client).filter(|seat| is_free(plan, &seat.area)) {
+            plan.clients.insert(client, seat);
+        }
+    }
+    !plan.clients.is_empty()
+}
+
+/// Places the clients that have no place yet, in at most some detail.
 pub(super) fn place(view: &View, plan: &mut Plan, limit: Detail) {
-    plan.clients = Map::new();
     let clients = network::clients(view);
     let most = match clients.len() {
         ..=FEW if plan.detail <= Compact => plan.detail,
@@ -40,6 +52,9 @@ pub(super) fn place(view: &View, plan: &mut Plan, limit: Detail) {
     let mut levels = LEVELS.into_iter().filter(|it| *it >= most.max(limit));
     let mut free: Vec<Place> = Vec::new();
     for client in clients {
+        if plan.clients.contains_key(&client) {
+            continue;
+        }
         let wanted = neighbours(view, plan, client);
         // The first client keeps the upper right corner, if it can show a value there.
         let keeps_corner = wanted.is_empty() && plan.clients.is_empty() && has_lanes;

@@ -18,7 +18,7 @@ pub(crate) enum Detail {
     /// The same for twelve nodes on a phone.
     Tiny,
     Name,
-    /// The name without its `n`.
+    /// The name in a circle, from `n10` on without its `n`.
     Number,
     Dot,
 }

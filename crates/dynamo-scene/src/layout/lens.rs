@@ -17,7 +17,7 @@ use super::detail::Detail::{
     self, Compact, Dot, Large, Letters, Mini, Name, Narrow, Number, Small, Tiny,
 };
 use super::nodes::{self, Form, Nodes, Seat, attempt};
-use super::{Size, angle_of, around, clockwise};
+use super::{Seats, Size, angle_of, around, clockwise};
 use crate::network;
 use crate::overview::Mode;
 use crate::phrases::members::standing;
@@ -26,7 +26,7 @@ use crate::phrases::members::standing;
 const LEVELS: [Detail; 9] = [Large, Small, Compact, Narrow, Letters, Mini, Tiny, Name, Number];
 /// The length of arc that a name needs, with room for an arrow beside it.
 const NAME_PITCH: f64 = 43.0;
-/// The length of arc that a name without its `n` needs.
+/// The same for a name of two characters, which fits into a circle.
 const NUMBER_PITCH: f64 = 38.0;
 /// The length of arc that a dot takes inside the ring, and its greatest diameter.
 const DOT: f64 = 9.0;
@@ -42,6 +42,8 @@ pub(crate) struct Emphasis {
     pub small: Vec<NodeId>,
     /// The length of arc that each of them has.
     pitch: f64,
+    /// Whether each of their names fits into a circle. A bare number would pass for a rank.
+    has_short_names: bool,
     /// The angle that a tile has to itself.
     pub sector: f64,
     /// True and drawn angles for a whole turn from the key, ascending. Empty if they are equal.
@@ -60,7 +62,7 @@ impl Emphasis {
         let dot = (self.pitch * 0.75).min(DOT);
         let look = match self.pitch {
             NAME_PITCH.. => (Name, Name.size()),
-            NUMBER_PITCH.. => (Number, Number.size()),
+            NUMBER_PITCH.. if self.has_short_names => (Number, Number.size()),
             _ => (Dot, (dot, dot)),
         };
         self.small.contains(&node).then_some(look)
@@ -90,7 +92,8 @@ struct Seating<'a> {
 }
 
 pub(super) fn place(view: &View, size: Size) -> (Nodes, Emphasis) {
-    let (lens, size) = (size.lens, Size { lens: None, ..size });
+    let lens = size.lens;
+    let size = Size { lens: None, seats: Seats::NONE, ..size };
     let alike =
         |is_declined| (nodes::place(view, size), Emphasis { is_declined, ..Emphasis::default() });
     let Some(lens) = lens.filter(|_| size.mode == Mode::Key && !are_positions_the_point(view))
@@ -110,11 +113,13 @@ pub(super) fn place(view: &View, size: Size) -> (Nodes, Emphasis) {
     }
     // In a smaller picture than the room, the same seats show less.
     let fitted = LEVELS.into_iter().find_map(|detail| fit(seating.sector, size, detail, form));
-    match (fitted, form) {
+    let (ring, mut emphasis) = match (fitted, form) {
         (None, _) => alike(false),
         (Some(ring), Form::Virtual) => seat_inside(view, &seating, ring),
         (Some(ring), _) => seat_on_ring(view, &seating, ring, angle_of(lens.key)),
-    }
+    };
+    emphasis.has_short_names = emphasis.small.iter().all(|node| view.name(*node).len() <= 2);
+    (ring, emphasis)
 }
 
 fn are_positions_the_point(view: &View) -> bool {
@@ -268,7 +273,8 @@ fn seat_on_ring(
     }
     knots.push((key + TAU, marker + TAU));
     let small = small.into_iter().map(|(_, node)| node).collect();
-    let emphasis = Emphasis { small, pitch: step * ring.band, sector, knots, is_declined: false };
+    let emphasis =
+        Emphasis { small, pitch: step * ring.band, sector, knots, ..Emphasis::default() };
     (ring, emphasis)
 }
 

@@ -51,7 +51,7 @@ pub(crate) struct Drawn {
 }
 
 /// The room of a client. It fills it from the top.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Place {
     pub area: Area,
     pub detail: Detail,
@@ -77,7 +77,7 @@ impl Place {
 }
 
 /// The line from a client to the middle between two nodes, which no seat may cover.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Lane {
     pub from: Point,
     pub nodes: [Point; 2],

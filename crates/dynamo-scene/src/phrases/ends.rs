@@ -54,6 +54,23 @@ pub(crate) fn is_unconfirmed(ended: &Ended) -> bool {
     matches!(ended, Ended::Unknown(Doubt::TooFewAcks { answers: 0, .. }))
 }
 
+/// The one term for a request that has not succeeded, wherever it is shown.
+#[doc(hidden)]
+pub fn setback(ended: &Ended) -> Option<&'static str> {
+    match ended {
+        Ended::Stored | Ended::Found { .. } => None,
+        _ if is_unconfirmed(ended) => Some("not confirmed"),
+        Ended::Unknown(_) | Ended::Failed(Refusal::NoAnswer) => Some(say::ring_label::TIMED_OUT),
+        Ended::Failed(_) => Some(say::card::FAILED),
+    }
+}
+
+/// The same as the predicate of a sentence about the request.
+#[doc(hidden)]
+pub fn setback_predicate(ended: &Ended) -> Option<&'static str> {
+    if is_unconfirmed(ended) { Some("was not confirmed") } else { setback(ended) }
+}
+
 /// How an operation ended. If nobody answered, the node that was asked is named.
 pub fn ended_after_named(ended: &Ended, asked: Option<NodeId>, names: Names<'_>) -> String {
     let silence = || match asked {

@@ -56,22 +56,19 @@ pub(super) fn paint_coordinator(
     if tile.shows_role() || tile.content.is_client() || has_tag {
         return;
     }
-    let size = |text: &str| (text_width(text, SMALLEST * 0.95) + 8.0, 17.0);
+    let text = say::card::COORDINATOR;
+    let size = (text_width(text, SMALLEST * 0.95) + 8.0, 17.0);
     let (x, y) = (tile.area.at.x - scene.plan.centre.x, tile.area.at.y - scene.plan.centre.y);
-    let words = [say::card::COORDINATOR, "coord."];
-    let near = words.into_iter().find_map(|text| {
-        let [below, above, right, left] = beside(tile.area, size(text), 2.5);
-        let [outer, inner] = if x > 0.0 { [right, left] } else { [left, right] };
-        let [far, near] = if y > 0.0 { [below, above] } else { [above, below] };
-        // Flush with one side of the tile, it may pass a neighbour.
-        let flush = (far.width - tile.area.width).copysign(x) / 2.0;
-        let shifted = [(far, flush), (near, flush), (near, 0.0), (far, -flush), (near, -flush)]
-            .map(|(it, by)| Area::new(it.at.shifted(by, 0.0), size(text)));
-        Some((text.into(), room.take([outer, far].into_iter().chain(shifted).chain([inner]))?))
-    });
-    if let Some((text, area)) = near {
+    let [below, above, right, left] = beside(tile.area, size, 2.5);
+    let [outer, inner] = if x > 0.0 { [right, left] } else { [left, right] };
+    let [far, near] = if y > 0.0 { [below, above] } else { [above, below] };
+    // Flush with one side of the tile, it may pass a neighbour.
+    let flush = (far.width - tile.area.width).copysign(x) / 2.0;
+    let shifted = [(far, flush), (near, flush), (near, 0.0), (far, -flush), (near, -flush)]
+        .map(|(it, by)| Area::new(it.at.shifted(by, 0.0), size));
+    if let Some(area) = room.take([outer, far].into_iter().chain(shifted).chain([inner])) {
         items.push(Item::new("coordinator", "gather tag", area.shape(6.0)));
-        items.push(Item::new("coordinator.word", "ack", centred(area.at, text, SMALLEST)));
+        items.push(Item::new("coordinator.word", "ack", centred(area.at, text.into(), SMALLEST)));
     }
 }
 
@@ -86,12 +83,11 @@ pub(super) fn paint_coordinator_note(
     if is_named || tile.content.is_client() {
         return;
     }
-    let name = &tile.content.name;
-    let mut texts = [format!("{name} coordinates"), format!("{name} coord.")].into_iter();
-    items.extend(texts.find_map(|text| {
-        let area = room.take(edges(scene.plan, Font::Plain.size(&text)))?;
-        Some(Font::Plain.item("coordinator".into(), text, area))
-    }));
+    let text = format!("{} coordinates", tile.content.name);
+    let places = || edges(scene.plan, Font::Plain.size(&text));
+    if let Some(area) = room.take_clear(places()).or_else(|| room.take(places())) {
+        items.push(Font::Plain.item("coordinator".into(), text, area));
+    }
 }
 
 /// Writes "down" or "hint" beside each tile that is too small for the word.

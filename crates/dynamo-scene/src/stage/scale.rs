@@ -199,16 +199,30 @@ pub(super) fn paint_tags(
     let ordered =
         parts.flat_map(|wanted| tags.iter().filter(move |(_, (part, _))| *part == wanted));
     for (tile, (part, text)) in ordered.take(MOST_TAGS) {
-        let (from, size) = (tile.area.at, (text_width(text, SMALLEST * 0.95) + 8.0, 18.0));
-        let Some(area) =
-            room.take_in_sight(from, size).or_else(|| room.take(inward(plan, from, size)))
-        else {
-            continue;
-        };
+        let from = tile.area.at;
         let own = format!("tag.{}", tile.content.id);
+        let mut place = |text: &str| {
+            let size = (text_width(text, SMALLEST * 0.95) + 8.0, 18.0);
+            room.take_in_sight(from, size).or_else(|| room.take(inward(plan, from, size)))
+        };
+        // A dot's name alone is enough for a note at the edge to say that it coordinates.
+        let (area, text, is_whole) = match place(text) {
+            Some(area) => (area, text, true),
+            None if tile.detail == Detail::Dot
+                && *part == Part::Coordinator
+                && let Some(area) = place(&tile.content.name) =>
+            {
+                (area, &tile.content.name, false)
+            }
+            None => continue,
+        };
         let (id, plate, word) =
             match (part, tile.content.groups.first().and_then(|group| group.chips.first())) {
-                (Part::Coordinator, _) => ("coordinator", "gather tag".into(), "ack".into()),
+                (Part::Coordinator, _) => (
+                    if is_whole { "coordinator" } else { &*own },
+                    "gather tag".into(),
+                    "ack".into(),
+                ),
                 (_, Some(chip)) => (&*own, chip.class("chip tag"), chip.class("chip-letter")),
                 (Part::Faulty, _) => (&*own, "count tag".into(), "count-number down-word".into()),
                 _ => (&*own, "count tag".into(), "count-number".into()),

@@ -88,7 +88,7 @@ impl Step {
             Some(TraceEvent::OperationEnded { ended, .. })
                 if self.subject == Subject::PutTimedOut && is_unconfirmed(ended) =>
             {
-                "put unconfirmed"
+                "put not confirmed"
             }
             // Dynamo cannot know whether a put merges the siblings that it replaces.
             _ if self.subject == Subject::Merge => "put",

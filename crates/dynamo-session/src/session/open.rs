@@ -42,6 +42,8 @@ pub enum Navigate {
     NewRun(Box<Setup>),
     /// Starts a new document with the default cluster.
     Reset,
+    /// The same with so many nodes.
+    NewCluster(u16),
     /// Returns to the user's own run.
     FreePlay,
     /// Returns to a run that was open earlier.
@@ -88,18 +90,8 @@ impl Session {
             Navigate::PlayExample(example) => self.play_example(example)?,
             Navigate::Study(study, step) => self.open_lesson(*study, step),
             Navigate::NewRun(setup) => self.begin(*setup),
-            Navigate::Reset => {
-                let topic = self.selection.topic();
-                let before = self.document.tree.clone();
-                self.reset();
-                self.show_topic(topic);
-                // Otherwise the button would seem to be dead.
-                if self.document.tree == before && self.notice.is_none() {
-                    self.say_briefly(
-                        "This cluster is new. Settings has its number of nodes.".into(),
-                    );
-                }
-            }
+            Navigate::Reset => self.new_cluster(free_play().nodes),
+            Navigate::NewCluster(nodes) => self.new_cluster(nodes),
             Navigate::FreePlay => self.return_to_own(),
             Navigate::Revisit(handle) => self.revisit(handle),
             Navigate::EndTrial => self.end_trial(),
@@ -166,13 +158,25 @@ impl Session {
         self.selection.focus.clone().or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok())
     }
 
+    /// Starts again with so many nodes, in the same mode.
+    fn new_cluster(&mut self, nodes: u16) {
+        let topic = self.selection.topic();
+        let before = self.document.tree.clone();
+        self.reset(Setup { nodes, ..free_play() });
+        self.show_topic(topic);
+        // Otherwise the button would seem to be dead.
+        if self.document.tree == before && self.notice.is_none() {
+            self.say_briefly("This cluster is already new.".into());
+        }
+    }
+
     /// Starts a new document. Free play turns to it only if free play is open, or empty.
-    pub(super) fn reset(&mut self) {
+    fn reset(&mut self, setup: Setup) {
         if !self.has_run_aside() {
-            return self.reset_own();
+            return self.open(fresh(setup), Activity::Own);
         }
         let slide = self.document.identity.slide;
-        self.open(fresh(free_play()), Activity::Opened);
+        self.open(fresh(setup), Activity::Opened);
         self.document_mut().identity_mut().slide = slide;
         self.say("This is a new cluster. Your own run is still in Free play.".into(), false);
     }

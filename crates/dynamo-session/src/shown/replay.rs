@@ -4,9 +4,10 @@ use std::rc::Rc;
 
 use dynamo_core::RequestId;
 use dynamo_scene::Pick;
-use dynamo_scene::words::{Tone, tone};
+use dynamo_scene::words::{Tone, setback, tone};
 use dynamo_sim::View;
 use dynamo_sim::trace::Ended;
+use dynamo_words::capitalized;
 
 use super::sight::{Magnifier, Sight};
 use crate::document::replay::{Difference, Replayed, Verdict, latency, returned};
@@ -160,8 +161,7 @@ fn result(run: &SharedRun, view: &View, id: RequestId) -> Option<(Tone, String)>
     let text = match (ended, returned(view, id)) {
         (_, Some(versions)) => format!("Returned {versions} in {took}"),
         (Ended::Stored, _) => format!("Succeeded in {took}"),
-        (Ended::Failed(_), _) => format!("Failed after {took}"),
-        _ => format!("Unconfirmed after {took}"),
+        _ => format!("{} after {took}", capitalized(setback(ended)?.into())),
     };
     Some(match flag {
         Some(anomaly) => (Tone::Unknown, format!("{}. {text}", flags::title(anomaly))),

@@ -3,16 +3,18 @@
 use std::rc::Rc;
 
 use dynamo_core::{Key, MessageName, NodeId, RequestId};
-use dynamo_scene::layout::{Lens, Size};
+use dynamo_scene::layout::{Lens, Seats, Size};
 use dynamo_scene::stage::{Drawing, Geometry, POWER, Quorums, Trail};
 use dynamo_scene::steps::Kind;
 use dynamo_scene::{Item, LAYERS, Layer, Pick, Touch};
 use dynamo_sim::{EventId, Moment, View};
 
+use super::seats;
 use crate::selection::{Mode, Selection};
 use crate::session::Session;
 use crate::tour::chapter::Chapter;
 use crate::trace::flags;
+use crate::trace::index::FIRST_WORKLOAD_KEY;
 use crate::trace::shared::{SharedRun, Viewer};
 
 /// A view of the run, and how it is drawn.
@@ -54,7 +56,7 @@ pub struct Sight {
     pub marked: Vec<NodeId>,
     /// The nodes that have no tile, because they have left.
     pub hidden: Vec<NodeId>,
-    /// How the ring may be magnified. Without this, all nodes are alike.
+    /// How the ring may be magnified. Without this, all nodes are alike, and clients have no seats.
     pub magnifier: Option<Magnifier>,
     /// Whether its words can be pressed, as on the page.
     pub has_links: bool,
@@ -67,7 +69,7 @@ pub struct Sight {
 /// What decides whether a ring is magnified, and where.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Magnifier {
-    /// The key whose nodes have the tiles, while the focused one is still being typed.
+    /// The key that decides the seats, while the focused one is still being typed.
     pub key: Option<Key>,
     /// The size of the stage that decides the seats, unless it is that of the picture.
     pub room: Option<(f64, f64)>,
@@ -155,14 +157,20 @@ impl Sight {
 
     /// The size of a picture, with all else that its layout depends on.
     pub fn layout(&self, size: Size) -> Size {
-        let lens = self.magnifier.as_ref().and_then(|magnifier| {
-            Some(Lens {
-                key: self.view.ring.position(magnifier.key.as_ref().or(self.focus.as_ref())?),
-                room: magnifier.room.unwrap_or((size.width, size.height)),
-                is_to_scale: magnifier.is_to_scale,
-            })
+        let mut size = Size { mode: self.mode, lens: None, seats: Seats::NONE, ..size };
+        let Some(magnifier) = &self.magnifier else { return size };
+        let key = magnifier.key.as_ref().or(self.focus.as_ref());
+        size.lens = key.map(|key| Lens {
+            key: self.view.ring.position(key),
+            room: magnifier.room.unwrap_or((size.width, size.height)),
+            is_to_scale: magnifier.is_to_scale,
         });
-        Size { mode: self.mode, lens, ..size }
+        // Without a key in focus, the buttons apply to the one that the form starts with.
+        let key = key.cloned().or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok());
+        if let (Mode::Key, Some(key)) = (self.mode, key) {
+            size.seats = seats::of(&self.run, &self.drawn(), self.events, &key, size);
+        }
+        size
     }
 
     /// The view that is laid out: without the hidden nodes and their messages.

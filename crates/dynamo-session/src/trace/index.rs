@@ -4,6 +4,7 @@
 
 mod keys;
 
+use super::partitions::Partitions;
 use crate::sort::InOrder;
 use dynamo_core::collections::sorted;
 use dynamo_core::{ClientId, Endpoint, Fact, Key, NodeId, Operation, Outcome, RequestId};
@@ -40,6 +41,8 @@ pub struct RunIndex {
     damaged: Vec<NodeId>,
     /// The requests that the script names, in order. Requests of a workload get no captions.
     own: Vec<RequestId>,
+    /// The partitions that have ended.
+    pub partitions: Partitions,
     /// When workloads run.
     pub loads: Loads,
     /// Short names of all dots.
@@ -156,6 +159,7 @@ impl RunIndex {
     fn read_part(&mut self, trace: &Trace, names: Names<'_>, count: usize) {
         for (id, record) in trace.iter_from(self.read).take(count) {
             self.loads.see(record);
+            self.partitions.see(id, &record.event);
             if let TraceEvent::OperationStarted(started) = &record.event {
                 self.learn(started.request, &started.key);
             }

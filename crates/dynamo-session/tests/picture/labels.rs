@@ -103,7 +103,8 @@ fn a_phone_shows_the_value_and_names_a_coordinator_that_is_no_replica() {
         for tile in ["node.n1", "node.n2", "node.n3", "client.c1"] {
             assert_eq!(text(&format!("{tile}.value0.value")), Some("milk"), "{size:?}");
         }
-        assert_eq!(text("node.n4.role"), Some("coord."));
+        let word = text("coordinator.word").or(text("coordinator"));
+        assert!(matches!(word, Some("coordinator" | "n4 coordinates")), "{word:?} at {size:?}");
         for node in 1..=5 {
             let power = picture.find(&format!("power.n{node}")).expect("a power button");
             assert!(!has(power, "corner"), "n{node} hides its power button at {size:?}");

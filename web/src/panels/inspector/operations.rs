@@ -77,8 +77,8 @@ pub fn outcome(shown: &Shown, dispatch: &Dispatch, view: &RequestView) -> Html {
     let flag = shown.run.audit().flag(view.started.request, shown.events).map(|flag| flag.anomaly);
     let (look, verdict) = match tone(ended) {
         Tone::Good => ("is-ok", "Succeeded in"),
-        Tone::Bad => ("is-failed", "Failed after"),
-        Tone::Unknown => ("is-unknown", "Unknown after"),
+        Tone::Bad => ("is-failed", "Ended after"),
+        Tone::Unknown => ("is-unknown", "Ended after"),
     };
     let name = Phrase::default().request(shown, view.started.request).to_string();
     html! {

@@ -2,7 +2,8 @@
 
 use dynamo_core::{Change, Key, NodeId, Replica, RequestId, Role};
 use dynamo_lab::risks::{Answers, Staleness};
-use dynamo_scene::replicas::{latest_request, rows};
+use dynamo_scene::replicas::{Version, latest_request, rows};
+use dynamo_scene::words::setback_predicate;
 use dynamo_sim::account::Account;
 use dynamo_sim::script::{Setting, Trigger};
 use dynamo_sim::trace::{Access, Ended};
@@ -20,8 +21,8 @@ pub struct Side {
     pub request: Option<RequestId>,
     /// Those that counted toward its quorum.
     pub nodes: Vec<NodeId>,
-    /// Whether its client got no result.
-    pub has_failed: bool,
+    /// What became of it if its client got no result, such as `timed out`.
+    pub setback: Option<&'static str>,
 }
 
 /// A write quorum and a later read quorum.
@@ -46,7 +47,7 @@ impl Meeting {
         let request = |id: &RequestId| view.requests.get(id).map(|it| &**it);
         let is_get = |it: &&RequestView| matches!(it.started.access, Access::Get { .. });
         // A failed request leaves neither a version nor a result by which to find it.
-        let failed = latest_request(view, key).filter(|it| has_failed(it));
+        let failed = latest_request(view, key).filter(|it| setback(it).is_some());
         let puts = view.minted.get(key).into_iter().flat_map(|it| it.iter().rev());
         let stored = puts.take(MOST_SEARCHED).filter_map(request).find(|it| it.ended.is_some());
         let put = failed.filter(|it| !is_get(it)).or(stored).filter(|it| is_current(it, w));
@@ -75,17 +76,17 @@ impl Meeting {
             Side {
                 request: Some(request.started.request),
                 nodes: counted,
-                has_failed: has_failed(request),
+                setback: setback(request),
             }
         };
         let first = || replicas.iter().copied().take(w.into()).collect();
-        let put = put
-            .map_or_else(|| Side { request: None, nodes: first(), has_failed: false }, &mut side);
+        let put =
+            put.map_or_else(|| Side { request: None, nodes: first(), setback: None }, &mut side);
         let get = get.map(side).unwrap_or_else(|| {
             let (shared, others): (Vec<NodeId>, _) =
                 replicas.iter().rev().partition(|it| put.has(**it));
             let nodes = others.into_iter().chain(shared).take(r.into()).collect();
-            Side { request: None, nodes, has_failed: false }
+            Side { request: None, nodes, setback: None }
         });
         Meeting { nodes, put, get }
     }
@@ -110,15 +111,19 @@ impl Meeting {
         let readers_with_put =
             names(&|it| self.get.has(it.node) && holders.iter().any(|row| row.node == it.node));
         let rest = match (r + w > n, shared.is_empty()) {
-            _ if self.get.has_failed => " but the get failed, so it returned nothing.".into(),
-_ if self.put.has_failed && is_stored => " but the put was not confirmed. It is not rolled back, so a get may or may not see it.".into(),
-_ if self.put.has_failed => " but the put failed, and no disk has it.".into(),
-(_, false) if self.has_missed(view, key) => {
-    let has_others = self.get.nodes.iter().any(|it| !self.put.has(*it));
-    let others = if has_others { " The others did not have it when they replied." } else { "" };
-    let fate = if is_stored { "was no longer there" } else { "is on no disk" };
-    format!(" and the two met in {shared}, but the write {fate}.{others}")
-}
+            _ if let Some(setback) = self.get.setback => {
+                format!(" but the get {setback}, so it returned nothing.")
+            }
+            _ if let Some(setback) = self.put.setback => {
+                format!(" but the put {setback}{}", self.remains(view, key))
+            }
+            (_, false) if self.has_missed(view, key) => {
+                let has_others = self.get.nodes.iter().any(|it| !self.put.has(*it));
+                let others =
+                    if has_others { " The others did not have it when they replied." } else { "" };
+                let fate = if is_stored { "was no longer there" } else { "is on no disk" };
+                format!(" and the two met in {shared}, but the write {fate}.{others}")
+            }
             (false, false) => {
                 format!(" so the get can miss the put. This time the two met in {shared}.")
             }
@@ -139,6 +144,26 @@ _ if self.put.has_failed => " but the put failed, and no disk has it.".into(),
         (format!("{w} + {r} {} {n},", if r + w > n { '>' } else { '≤' }), rest)
     }
 
+    /// Where a put is now that its client has no acknowledgement for.
+    fn remains(&self, view: &View, key: &Key) -> &'static str {
+        let rows = rows(view, key);
+        let is_put = |version: &Version| Some(version.put) == self.put.request;
+        let has_replica = |node: &&NodeId| {
+            let mut versions =
+                rows.iter().filter(|row| row.node == **node).flat_map(|row| &row.versions);
+            versions.any(|version| is_put(version) && version.hint_for.is_none())
+        };
+        let primaries = view.primaries(key);
+        match primaries.len() - primaries.iter().filter(has_replica).count() {
+            _ if !rows.iter().flat_map(|row| &row.versions).any(is_put) => ", and no disk has it.",
+            0 => ". It was not rolled back, and every replica has it now.",
+            lacking if lacking < view.quorum().r().into() => {
+                ". It was not rolled back, and any R replicas include one that has it."
+            }
+            _ => ". It is not rolled back, so a get may or may not see it.",
+        }
+    }
+
     /// Whether the get returned neither the put nor a later version.
     fn has_missed(&self, view: &View, key: &Key) -> bool {
         let ended = self.get.request.and_then(|it| view.requests.get(&it)?.ended.as_ref());
@@ -155,8 +180,8 @@ impl Side {
     }
 }
 
-fn has_failed(request: &RequestView) -> bool {
-    matches!(request.ended, Some((_, Ended::Failed(_) | Ended::Unknown(_), _)))
+fn setback(request: &RequestView) -> Option<&'static str> {
+    setback_predicate(&request.ended.as_ref()?.1)
 }
 
 /// When N, R, W or the kind of quorum last changed.
@@ -211,6 +236,21 @@ mod tests {
         assert_eq!(at(3), "n1 n3 | n1 n3 | 2 + 2 > 3, and the two met in n1, n3.");
         assert_eq!(at(4), at(2), "the get came before this put");
         assert_eq!(at(5), "(n1 n2) | (n3) | 2 + 1 ≤ 3, so the get can miss the put.");
+    }
+
+    #[test]
+    fn a_put_that_timed_out_is_described_as_it_is_now() {
+        let run = run(
+            "mode=strict exchange-every=never",
+            "at 1s crash n2; at 1s crash n3; at 2s c1 put basket milk via n1; at 4s restart n2; \
+             at 5s repair n2; at 8s restart n3; at 9s repair n3; at 12s crash n5",
+        );
+        let at = |seconds: u64| told(&run, Moment::at(Time(seconds * 1_000_000)));
+        for (seconds, now) in [(3, "may or may not"), (7, "any R replicas"), (11, "every replica")]
+        {
+            assert!(at(seconds).contains("the put timed out."), "{}", at(seconds));
+            assert!(at(seconds).contains(now), "{}", at(seconds));
+        }
     }
 
     #[test]

@@ -27,7 +27,7 @@ pub(in crate::stage) fn height(lines: usize) -> f64 {
 fn broken(mut text: &str, size: f64, width: f64, most: usize) -> Option<Vec<&str>> {
     let mut lines = Vec::new();
     while lines.len() + 1 < most && !text.is_empty() {
-        let (line, rest) = wrapped(text, size, width);
+        let (line, rest) = wrapped(text, size, width)?;
         lines.push(line);
         text = rest;
     }

@@ -49,20 +49,31 @@ pub fn fitted(text: &str, size: f64, width: f64) -> String {
     line
 }
 
-/// A text as a first line that fits a width, broken between words if possible, and the rest.
-pub(in crate::stage) fn wrapped(text: &str, size: f64, width: f64) -> (&str, &str) {
-    let (mut left, mut word) = (width / size, 0);
+/// A text as a first line that fits a width, and the rest. It is broken between words, or else
+/// after a sign that joins two. None if it would have to break inside a word.
+pub(in crate::stage) fn wrapped(text: &str, size: f64, width: f64) -> Option<(&str, &str)> {
+    let mut left = width / size;
+    let mut word = None;
+    let mut joint = None;
     for (at, c) in text.char_indices() {
         left -= advance(c);
         if left < 0.0 && c != ' ' {
-            let (first, rest) = text.split_at(if word > 0 { word } else { at });
-            return (first.trim_end(), rest.trim_start());
+            let splits_word = text[..at].ends_with(is_in_word) && (is_in_word(c) || c == '…');
+            let (first, rest) = text.split_at(word.or(joint).or((!splits_word).then_some(at))?);
+            return Some((first.trim_end(), rest.trim_start()));
         }
-        if matches!(c, ' ' | ',') || word == 0 && c == ':' && text[..at].ends_with('"') {
-            word = at + 1;
+        if matches!(c, ' ' | ',') || word.is_none() && c == ':' && text[..at].ends_with('"') {
+            word = Some(at + 1);
+        } else if "+-/_.:;=&|@".contains(c) {
+            joint = Some(at + 1);
         }
     }
-    (text, "")
+    Some((text, ""))
+}
+
+/// Chinese and Japanese, whose characters begin at U+2E80, break anywhere.
+fn is_in_word(c: char) -> bool {
+    c < '\u{2e80}' && c.is_alphanumeric()
 }
 
 /// A name within a width. Where `n12` or `c12` is too long it becomes `12`.
@@ -100,9 +111,11 @@ mod tests {
     }
 
     #[test]
-    fn a_line_breaks_between_words_if_it_can() {
-        assert_eq!(wrapped("milk, tea", 10.0, 70.0), ("milk, tea", ""));
-        assert_eq!(wrapped("milk, tea, jam, ham", 10.0, 70.0), ("milk, tea,", "jam, ham"));
-        assert_eq!(wrapped("unpronounceable", 10.0, 40.0), ("unpron", "ounceable"));
+    fn a_line_never_breaks_inside_a_word() {
+        assert_eq!(wrapped("milk, tea", 10.0, 70.0), Some(("milk, tea", "")));
+        assert_eq!(wrapped("milk, tea, jam, ham", 10.0, 70.0), Some(("milk, tea,", "jam, ham")));
+        assert_eq!(wrapped("pizza+sushi", 10.0, 70.0), Some(("pizza+", "sushi")));
+        assert_eq!(wrapped("牛奶和鸡蛋", 10.0, 40.0), Some(("牛奶和", "鸡蛋")));
+        assert_eq!(wrapped("unpronounceable", 10.0, 40.0), None);
     }
 }

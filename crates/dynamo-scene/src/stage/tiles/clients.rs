@@ -34,9 +34,9 @@ pub(in crate::stage) fn content(scene: &Scene<'_>, trail: &Trail, client: Client
         // Once the ring shows something later, only a word still marks an earlier failure.
         if is_past && result == Some(Tone::Bad) {
             tone = "new";
-            tile.roles = Vec::from([Note::new("action", Style::Fault, "failed earlier")
-                .or("failed")
-                .or("✗")]);
+            let word = setback(request);
+            let note = Note::new("action", Style::Fault, format!("{word} earlier"));
+            tile.roles = Vec::from([note.or(word).or("✗")]);
         }
     } else {
         tile.roles.push(Note::new("action", Style::Role, say::card::CLIENT));
@@ -72,6 +72,10 @@ pub(in crate::stage) fn content(scene: &Scene<'_>, trail: &Trail, client: Client
     tile
 }
 
+fn setback(request: &RequestView) -> &'static str {
+    request.ended.as_ref().and_then(|(_, ended, _)| phrases::setback(ended)).unwrap_or_default()
+}
+
 /// Says what a request did, and shows the versions that it wrote or read.
 fn describe(scene: &Scene<'_>, request: &RequestView, is_flagged: bool, tile: &mut Content) {
     let (id, key) = (request.started.request, &request.started.key);
@@ -86,6 +90,12 @@ fn describe(scene: &Scene<'_>, request: &RequestView, is_flagged: bool, tile: &m
         _ => (Vec::new(), ["reading", "read"]),
     };
     let action = |style, text: &str| Note::new("action", style, text);
+    let term = setback(request);
+    let without_success = |style, sign: &str| match term {
+        // A phone has room for the noun.
+        say::ring_label::TIMED_OUT => action(style, term).or("timeout").or(sign),
+        _ => action(style, term).or(sign),
+    };
     tile.roles.push(match ended.map(phrases::tone) {
         None => action(Style::Role, doing).or("…"),
         Some(Tone::Good) if chips.len() > 1 => {
@@ -96,8 +106,8 @@ fn describe(scene: &Scene<'_>, request: &RequestView, is_flagged: bool, tile: &m
             action(Style::Role, &format!("{done} ✓")).or("✓")
         }
         Some(Tone::Good) => action(Style::Role, done).or("✓"),
-        Some(Tone::Bad) => action(Style::Fault, say::card::FAILED).or("✗"),
-        Some(Tone::Unknown) => action(Style::Warning, say::card::UNKNOWN).or("no ack").or("?"),
+        Some(Tone::Bad) => without_success(Style::Fault, "✗"),
+        Some(Tone::Unknown) => without_success(Style::Warning, "?"),
     });
     if let Some((at, ..)) = &request.ended {
         let latency = phrases::length(at.since(request.at));

@@ -48,10 +48,10 @@ pub(in crate::stage) fn footer(
             match context {
                 ContextChoice::Forged => ("sent", &["forged context", "forged"], chips),
                 _ if chips.is_empty() => ("sent", &["with no context", "no context"], chips),
-                _ => ("sent", &["with context", "with ctx", "context", "ctx"], chips),
+                _ => ("sent", &["with context", "context"], chips),
             }
         }
-        _ => ("held", &["context", "ctx"], held(scene, client).filter(|it| !it.is_empty())?),
+        _ => ("held", &["context"], held(scene, client).filter(|it| !it.is_empty())?),
     };
     Some(Footer::Context(format!("context.{client}.{name}"), wordings, chips))
 }

@@ -48,7 +48,7 @@ pub(in crate::stage) fn add_history(
     let is_forwarded =
         |it: &Hop| it.name.from == node.into() && matches!(*it.message, Message::Put(_));
     if tile.roles.iter().all(|it| it.name != "role") && trail.hops.iter().any(is_forwarded) {
-        tile.roles.insert(0, Note::new("role", Style::Role, "forwarder").or("fwd."));
+        tile.roles.insert(0, Note::new("role", Style::Role, "forwarder"));
     }
     if trail.wiped.contains(&node) && scene.view.nodes[&node].disk.is_empty() {
         tile.notes.insert(0, Note::new("wiped", Style::Fault, "disk wiped").or("wiped"));
@@ -163,7 +163,7 @@ fn role(
         return Some(Note::new("role", Style::Fault, say::common::DOWN));
     }
     if is_coordinator {
-        return Some(note(say::card::COORDINATOR).or("coord."));
+        return Some(note(say::card::COORDINATOR));
     }
     let step = scene.walk.as_ref().and_then(|walk| walk.step(node));
     let is_next_owner = || {

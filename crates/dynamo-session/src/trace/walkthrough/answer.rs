@@ -4,7 +4,7 @@ use dynamo_check::audit::{Discard, Flag};
 use dynamo_core::{Refusal, RequestId, Versioning};
 use dynamo_scene::steps::explanation::opening;
 use dynamo_scene::steps::naming::{Naming, Style};
-use dynamo_scene::words::refusal;
+use dynamo_scene::words::{refusal, setback_predicate};
 use dynamo_sim::account::End;
 use dynamo_sim::trace::{Doubt, Ended};
 
@@ -17,8 +17,10 @@ impl Writer<'_> {
             None => "is still in flight".into(),
             Some((_, Ended::Stored)) => self.stored(),
             Some((_, Ended::Found { .. })) => return self.returned(),
-            Some((_, ended @ Ended::Failed(_))) => format!("failed because {}", self.lack(ended)),
-            Some((_, ended)) => format!("is unconfirmed because {}", self.lack(ended)),
+            Some((_, ended)) => {
+                let setback = setback_predicate(ended).unwrap_or_default();
+                format!("{setback} because {}", self.lack(ended))
+            }
         };
         format!("The {} {rest}.", self.verb())
     }

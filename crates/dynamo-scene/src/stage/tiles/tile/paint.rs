@@ -47,6 +47,9 @@ impl Tile {
         let class = format!("name{}{colour}", if is_down { down } else { "" });
         let name = match self.detail {
             Detail::Dot => return,
+            Detail::Number if text_width(&self.content.name, SMALLEST) <= area.width - 3.0 => {
+                centred(area.at, self.content.name.clone(), SMALLEST)
+            }
             Detail::Name | Detail::Number => centred(
                 area.at,
                 fitted_name(&self.content.name, SMALLEST, area.width - 3.0),
