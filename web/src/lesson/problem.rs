@@ -1,8 +1,10 @@
 //! A practice problem: its statement and form, and after submission its result.
 
+pub mod figure;
+
 use std::rc::Rc;
 
-use dynamo_lessons::practice::{Figure, Input, Part, Problem};
+use dynamo_lessons::practice::{Input, Part, Problem};
 use dynamo_session::course::study::Reader;
 use dynamo_session::course::task::{Practice, SEPARATOR};
 use dynamo_session::session::Action;
@@ -20,41 +22,8 @@ pub fn statement(problem: &Problem) -> Html {
     html! {
         <div class="problem-statement">
             <Text blocks={problem.statement_blocks()} />
-            { for problem.figure.as_ref().map(figure) }
+            { for problem.figure.as_ref().map(figure::question) }
         </div>
-    }
-}
-
-/// Only what the statement gives: unlike the stage, it marks no range and no replica.
-fn figure(figure: &Figure) -> Html {
-    // The parts are rotated about the centre, and then upright again.
-    let at = |position: usize, radius: u32| {
-        let angle = position as f64 * 3.6;
-        format!("rotate({angle:.1}) translate(0 -{radius}) rotate(-{angle:.1})")
-    };
-    let number = |position: usize| html! { <text class="is-position" transform={at(position, 142)}>{ position }</text> };
-    let (marked, word) = figure.marked;
-    html! {
-        <svg class="problem-ring" viewBox="-155 -155 310 310" role="img" aria-label="The tokens and keys of the statement on a ring">
-            <circle r="116" />
-            <text class="is-position" y="-12">{ "clockwise ↻" }</text>
-            <text y="12">{ format!("{marked} {word}") }</text>
-            { for figure.tokens.iter().map(|(position, node)| html! {
-                <>
-                    <g class={classes!("is-token", (*node == marked).then_some("is-marked"))} transform={at(*position, 116)}>
-                        <circle r="13" /><text>{ node.to_string() }</text>
-                    </g>
-                    { number(*position) }
-                </>
-            }) }
-            { for figure.keys.iter().map(|(position, key)| html! {
-                <g class="is-key">
-                    <path d="M0 -7 7 0 0 7 -7 0Z" transform={at(*position, 116)} />
-                    <text transform={at(*position, 92)}>{ key }</text>
-                    { number(*position) }
-                </g>
-            }) }
-        </svg>
     }
 }
 

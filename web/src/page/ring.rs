@@ -16,6 +16,7 @@ use dynamo_words as say;
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
 use crate::kit::prelude::*;
 use crate::kit::tag;
+use crate::lesson::problem::figure::use_answered;
 use crate::platform::skip;
 use crate::stage::Stage;
 use crate::stage::captions::Captions;
@@ -63,6 +64,7 @@ pub fn RingArea(props: &RingProps) -> Html {
     let dispatch = use_dispatch();
     let is_still = use_media(REDUCED_MOTION);
     let entrance = use_entrance(session, shown, is_still);
+    let answered = use_answered(session);
     let class = classes!(
         "stage-room",
         session.selection.cutting.then_some("is-cutting"),
@@ -73,6 +75,7 @@ pub fn RingArea(props: &RingProps) -> Html {
         <section {class} aria-label={say::room::STAGE}>
             { entrance }
             <Ring ..props.clone() />
+            { answered }
             { captions(session, shown, is_still) }
             { corner.clone() }
             <div class="stage-notes"><Notes shown={shown.clone()} />{ notes.clone() }{ aside(session, *surface, &dispatch) }</div>

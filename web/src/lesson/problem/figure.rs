@@ -1,0 +1,141 @@
+//! The ring of a practice problem: as it is asked, and with its answer marked on it.
+
+use dynamo_core::NodeId;
+use dynamo_lessons::practice::{Figure, Kind, Part};
+use dynamo_session::course::study::Study;
+use dynamo_session::session::Session;
+
+use crate::kit::prelude::*;
+
+/// The radius of the ring, in the units of the picture.
+const RADIUS: u32 = 116;
+
+/// What is marked on a ring.
+#[derive(Default)]
+struct Answer {
+    /// The positions of the tokens and keys that belong to it.
+    positions: Vec<usize>,
+    /// The position of a fallback's token.
+    fallback: Option<usize>,
+    /// The position at which a walk begins, and its length.
+    walk: Option<(usize, usize)>,
+    /// The lines in the middle.
+    lines: Vec<String>,
+}
+
+/// Only what the statement gives: unlike the stage, it marks no range and no replica.
+pub(super) fn question(figure: &Figure) -> Html {
+    ring(figure, &Answer::default(), "The tokens and keys of the statement on a ring".into())
+}
+
+/// The same with the answer, once that is given. A small stage shows it in place of the run, whose
+/// nodes, ranks and positions would all look alike there, unless the student replays that.
+#[hook]
+pub fn use_answered(session: &Session) -> Option<Html> {
+    let now = session.playhead().time;
+    let step = session.document.lesson().map(|study| study.step);
+    // The run first plays by itself, and goes back only when the student asks for it.
+    let furthest = use_mut_ref(|| (step, now));
+    if furthest.borrow().0 != step || furthest.borrow().1 < now {
+        furthest.replace((step, now));
+    }
+    let is_replayed = now < furthest.borrow().1;
+    if is_replayed || session.reading().is_asking() || session.is_lecture() {
+        return None;
+    }
+    answered(session.document.lesson()?)
+}
+
+fn answered(study: &Study) -> Option<Html> {
+    let (kind, problem) = study.practice.as_ref()?.problems.get(study.step)?;
+    let figure = problem.figure.as_ref()?;
+    let answer = match (kind, &problem.parts[..]) {
+        (Kind::PreferenceList, [primaries, holders]) => {
+            walk(figure, &primaries.answer, &holders.answer)
+        }
+        (_, parts) => moves(figure, parts),
+    };
+    let label = format!("The ring of the problem with its answer: {}", answer.lines.join("; "));
+    Some(html! { <div class="problem-answered">{ ring(figure, &answer, label) }</div> })
+}
+
+/// The walk from the key to the first token of each primary and of the fallback.
+fn walk(figure: &Figure, primaries: &str, holders: &str) -> Answer {
+    let start = figure.keys.first().map_or(0, |(position, _)| *position);
+    let distance = |position: &usize| (position + 100 - start) % 100;
+    let first_token = |name: &str| {
+        let own = figure.tokens.iter().filter(|(_, node)| node.to_string() == name);
+        own.map(|(position, _)| *position).min_by_key(distance)
+    };
+    let positions: Vec<usize> = primaries.split(", ").filter_map(first_token).collect();
+    let holder = holders.split(", ").find(|name| primaries.split(", ").all(|other| other != *name));
+    let fallback = holder.and_then(first_token);
+    let length = positions.iter().chain(&fallback).map(distance).max().unwrap_or(0);
+    let mut lines = vec![primaries.to_string()];
+    lines.extend(holder.map(|name| format!("hint on {name}")));
+    Answer { positions, fallback, walk: Some((start, length)), lines }
+}
+
+/// The keys that a membership change moves. Each has a part, whose first option says that it stays.
+fn moves(figure: &Figure, parts: &[Part]) -> Answer {
+    let mut answer = Answer::default();
+    for ((position, _), part) in figure.keys.iter().zip(parts) {
+        if part.options.first() != Some(&part.answer) {
+            answer.positions.push(*position);
+            answer.lines.push(format!("{} {}", part.label.replace(" moves", ""), part.answer));
+        }
+    }
+    answer
+}
+
+fn ring(figure: &Figure, answer: &Answer, label: String) -> Html {
+    // The parts are rotated about the centre, and then upright again.
+    let at = |position: usize, radius: u32| {
+        let angle = position as f64 * 3.6;
+        format!("rotate({angle:.1}) translate(0 -{radius}) rotate(-{angle:.1})")
+    };
+    let number = |position: usize| html! { <text class="is-position" transform={at(position, 142)}>{ position }</text> };
+    let role = |position: usize| match answer.positions.contains(&position) {
+        true => Some("is-answer"),
+        false => (answer.fallback == Some(position)).then_some("is-fallback"),
+    };
+    let (marked, word) = figure.marked;
+    let token = |&(position, node): &(usize, NodeId)| {
+        html! {
+            <>
+                <g class={classes!("is-token", (node == marked).then_some("is-marked"), role(position))} transform={at(position, RADIUS)}>
+                    <circle r="13" /><text>{ node.to_string() }</text>
+                </g>
+                { number(position) }
+            </>
+        }
+    };
+    let key = |(position, key): &(usize, String)| {
+        html! {
+            <g class={classes!("is-key", role(*position))}>
+                <path d="M0 -7 7 0 0 7 -7 0Z" transform={at(*position, RADIUS)} />
+                <text transform={at(*position, 90)}>{ key }</text>
+                { number(*position) }
+            </g>
+        }
+    };
+    let line = |(index, text): (usize, &String)| html! { <text y={(12 + 20 * index).to_string()}>{ text }</text> };
+    let lines: Vec<String> =
+        std::iter::once(format!("{marked} {word}")).chain(answer.lines.iter().cloned()).collect();
+    html! {
+        <svg class="problem-ring" viewBox="-155 -155 310 310" role="img" aria-label={label}>
+            <circle r={RADIUS.to_string()} />
+            if let Some((start, length)) = answer.walk {
+                // A circle begins at three o'clock.
+                <circle class="is-walk" r={RADIUS.to_string()} pathLength="100" stroke-dasharray={format!("{length} 100")}
+                    transform={format!("rotate({:.1})", start as f64 * 3.6 - 90.0)} />
+            }
+            <g transform={format!("translate(0 -{})", 10 * answer.lines.len())}>
+                <text class="is-position" y="-12">{ "clockwise ↻" }</text>
+                { for lines.iter().enumerate().map(line) }
+            </g>
+            { for figure.tokens.iter().map(token) }
+            { for figure.keys.iter().map(key) }
+        </svg>
+    }
+}
