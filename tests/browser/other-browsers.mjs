@@ -95,7 +95,7 @@ function describeBrowser([name, [[program, ...args], capabilities]]) {
     const sharedLine = async (fragment) => {
       await visit(fragment);
       // Free play resumes the run of an earlier test.
-      if (fragment === "#free") await click("New cluster");
+      for (const name of fragment === "#free" ? ["New cluster", "5 nodes"] : []) await click(name);
       await click("Share");
       return (await find(By.id("share-embed"))).getProperty("value");
     };

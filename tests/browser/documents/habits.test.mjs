@@ -1,7 +1,7 @@
 // The page behaves like other web pages, keeps what the user has made, and fits real windows.
 import assert from "node:assert/strict";
 import { journey } from "../helpers/journey.mjs";
-import { ask, button, card, fits, menu, rested, settled, text, tool } from "../helpers/page.mjs";
+import { ask, button, card, fits, menu, newCluster, rested, settled, text, tool } from "../helpers/page.mjs";
 import { eachSeed, randomIntegers } from "../helpers/seeds.mjs";
 import { begun } from "../helpers/support.mjs";
 import { openLatest } from "../helpers/work.mjs";
@@ -68,10 +68,10 @@ journey("Back and Forward lead between free play, galleries, lessons and the lab
 journey("New cluster is undone, and after a reload the run is still in Your work", FREE, async ({ page }) => {
   await ask(page, "Put", { value: "Alice" });
   const own = await text(page);
-  await button(page, "New cluster").click();
+  await newCluster(page);
   await button(page, "Undo").click();
   assert.equal(await text(page), own);
-  await button(page, "New cluster").click();
+  await newCluster(page);
   await reload(page);
   assert.doesNotMatch(await text(page), /Alice/);
   await openLatest(page);

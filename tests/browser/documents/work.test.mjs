@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { ask, branches, button, clean, notice, settled, text } from "../helpers/page.mjs";
+import { ask, branches, button, clean, newCluster, notice, settled, text } from "../helpers/page.mjs";
 import { eachSeed, randomIntegers } from "../helpers/seeds.mjs";
 import { field, list, row } from "../helpers/step-list.mjs";
 import { begun, opened } from "../helpers/support.mjs";
@@ -143,7 +143,7 @@ journey("after New cluster, a put is not sent to a node that is gone", FREE, asy
   await perform(page, "Add node");
   await page.getByText("More options").click();
   await page.getByLabel("Send to", { exact: true }).selectOption("n6");
-  await button(page, "New cluster").click();
+  await newCluster(page);
   await perform(page, "Put");
   assert.match(await text(page), /put basket/);
 });
@@ -153,7 +153,7 @@ eachSeed(import.meta, 2, (seed) => {
     const random = randomIntegers(seed);
     let other;
     const detours = {
-      reset: () => button(page, "New cluster").click(),
+      reset: () => newCluster(page),
       free: () => button(page, "Free play").click(),
       example: () => page.evaluate(() => { location.hash = "open=the-write-that-survives"; }),
       link: () => page.evaluate(() => { location.hash = dynamo.link(); }),

@@ -37,7 +37,7 @@ async function click({ seed, length }) {
   async function press(control) {
     if (!control) return null;
     const [label, wasOwn, oldNotice] = [name(control), isOwn(), document.querySelector(".notice")?.textContent];
-    const mayRemove = /^(New cluster|Undo|Redo)$/.test(label) || control.closest(".step-change") || label === "Delete" && control.closest(".steps");
+    const mayRemove = /^(\d+ nodes|Undo|Redo)$/.test(label) || control.closest(".step-change") || label === "Delete" && control.closest(".steps");
     if (wasOwn) own = work();
     if (control.matches("select")) control.selectedIndex = Math.floor(random() * control.length);
     // A minute of traffic in each frame would fill the run.
@@ -56,7 +56,7 @@ async function click({ seed, length }) {
   // The steps of a detour, each a function that finds its control once the page shows it.
   const detours = [
     [() => named("header", "Tools"), () => named(".tool-list", "Faults and partitions"), () => any(controls(".tool .node-links")), () => document.querySelector(".inspector .menu"), () => any(controls(".inspector > .actions"))],
-    [() => named("header", "Examples"), () => any(controls(".gallery")), () => any(controls(".cluster")), () => named(".cluster", "New cluster"), () => named("header", "Free play")],
+    [() => named("header", "Examples"), () => any(controls(".gallery")), () => any(controls(".cluster")), () => named(".cluster", "New cluster"), () => any(controls(".cluster-sizes")), () => named("header", "Free play")],
     [() => named("header", "Tour"), () => document.querySelector("button.next"), () => named("header", "Free play")],
     [() => named("header", "Undo")],
   ];

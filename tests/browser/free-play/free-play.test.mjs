@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { FAST } from "../helpers/frame-clock.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { answer, ask, button, rested, text } from "../helpers/page.mjs";
+import { answer, ask, button, newCluster, rested, text } from "../helpers/page.mjs";
 import { FREE, perform, rendered, rows, view } from "../helpers/views.mjs";
 
 const statuses = async (page) => (await rendered(page)).locator(".replicas .state").allTextContents();
@@ -63,7 +63,7 @@ journey("a strict quorum fails in a partition and succeeds after healing; reset 
   await answer(page).getByText(/^Put succeeded/).waitFor();
 
   const state = async () => [await sloppy.isChecked(), await quorum(page, "W").inputValue(), /put/.test(await text(page))];
-  await perform(page, "New cluster");
+  await newCluster(page);
   assert.deepEqual(await state(), [true, "2", false]);
   await perform(page, "Undo");
   assert.deepEqual(await state(), [false, "3", true]);

@@ -14,7 +14,9 @@ const SCREENS = { "a low window": LOW, "a laptop": { ...FREE, viewport: { width:
 // The name, the text and the box of each control outside the result, except those that lead to a merge.
 const controls = (page) => page.locator(":is(.mode, .write, .cluster) :is(button, select, summary):not(.write-result *, #merge-open, .status [title^=Merge]):visible").evaluateAll((all) => all.map((it) => {
   const { x, y, width, height } = it.getBoundingClientRect();
-  return `${it.ariaLabel} ${it.matches("select") ? "" : it.textContent}: ${[x, y, width, height].map(Math.round)}`;
+  // The status counts the problems that it has no room for.
+  const name = it.matches(".status-toggle") ? "Status details" : `${it.ariaLabel} ${it.matches("select") ? "" : it.textContent}`;
+  return `${name}: ${[x, y, width, height].map(Math.round)}`;
 }));
 
 // Whether all of an element can be seen without scrolling.
@@ -78,7 +80,7 @@ for (const [name, screen] of [["a phone", PHONE], ["a phone in an embed", EMBED]
   journey(`on ${name} two taps restart any node, and one heals`, screen, async ({ page }) => {
     for (const action of ["Crash a replica", "Crash a replica", "Partition", "Heal"]) await perform(page, action);
     for (const node of ["n2", "n3"]) {
-      await more(page);
+      await (screen === EMBED ? more(page) : page.locator(".status-toggle").click());
       await perform(page, `Restart ${node}`);
     }
     assert.match(await text(page), /crash n3\n.*crash n2\n.*cut .*\n.*heal\n.*restart n2\n.*restart n3\n/);
@@ -91,9 +93,10 @@ journey("in a low window a failure's reason and a membership notice need no scro
   const stayed = await watching(page);
   for (const action of ["Add node", "Put"]) await perform(page, action);
   await stayed("a failure");
-  await expect(page.locator(".status")).toContainText("is waiting for n2 and n3");
   await expect(answer(page).locator("p.stored-on")).toBeVisible();
   for (const it of [answer(page), page.locator(".status")]) assert.ok(await isWhole(it), `${it}`);
+  await page.locator(".status-toggle").click();
+  await expect(page.locator(".status-list").getByText("is waiting for n2 and n3")).toBeInViewport({ ratio: 1 });
 });
 
 journey("the space between groups is larger than within them, and grows with the panel", FREE, async ({ page }) => {

@@ -78,7 +78,7 @@ journey("JSON objects are merged row by row, and the table says what each choice
   assert.equal(await submit(page), merged);
   await expect(button(page, "Put")).toBeFocused();
   await perform(page, "Get");
-  await button(page, "Edit what was read").click();
+  await button(page, "Copy to form").click();
   await expect(page.locator("#put-value")).toHaveValue(merged);
 });
 

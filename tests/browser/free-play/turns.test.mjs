@@ -4,7 +4,7 @@ import { listen } from "../helpers/access.mjs";
 import { expect } from "../helpers/expect.mjs";
 import { holdFrames, playFor } from "../helpers/frame-clock.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { answer, button, chooseClient, text } from "../helpers/page.mjs";
+import { answer, button, chooseClient, newCluster, text } from "../helpers/page.mjs";
 import { FREE } from "../helpers/views.mjs";
 
 const UNTIL_REST = 60_000;
@@ -27,7 +27,7 @@ journey("the main job at two seconds a click has the script of a patient user", 
     await page.getByRole("button", { name: /^Union/ }).click();
     await press(page, ["Put merged value", "Create a conflict", "Put both", "Get"], millis);
     scripts.push(await text(page));
-    await button(page, "New cluster").click();
+    await newCluster(page);
   }
   assert.equal(scripts[0], scripts[1]);
 });

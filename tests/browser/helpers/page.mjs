@@ -242,3 +242,10 @@ export async function until(holds) {
     await new Promise((resolve) => setTimeout(resolve, 20));
   }
 }
+
+// Starts again on an empty cluster.
+export async function newCluster(page, nodes = 5) {
+  await button(page, "New cluster").click();
+  await button(page, `${nodes} nodes`).click();
+  await rested(page);
+}

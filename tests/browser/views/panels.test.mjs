@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { expect } from "../helpers/expect.mjs";
 import { FAST } from "../helpers/frame-clock.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { answer, back, button, card, go, menu, onRing, seek, text, tool, trafficView } from "../helpers/page.mjs";
+import { answer, back, button, card, go, menu, newCluster, onRing, seek, text, tool, trafficView } from "../helpers/page.mjs";
 import { FREE, mode, openAt, perform, view } from "../helpers/views.mjs";
 
 const LAPTOP = { ...FREE, frame: FAST, viewport: { width: 1280, height: 585 } };
@@ -48,7 +48,7 @@ journey("Why? keeps the diagram, and a selection keeps the log and Gossip", LAPT
   await button(page, "Back to Ring").press("Enter");
   await expect(button(page, "Details")).toBeFocused();
   await button(page, "Close").click();
-  await perform(page, "New cluster");
+  await newCluster(page);
   await mode(page, "Gossip");
   await perform(page, "Add node");
   await button(page.getByRole("tabpanel"), "n2").press("Enter");
@@ -64,7 +64,7 @@ journey("under failing traffic, the view has the whole column and its percentile
   await button(page, "Gets and puts separately").click();
   await page.getByRole("row", { name: /^Failed \d+ [1-9]/ }).waitFor();
   assert.ok(await page.locator("#view").evaluate((it) => it.scrollWidth <= it.clientWidth));
-  await page.locator(".traffic-rate button").click();
+  await page.getByRole("button", { name: /requests\/s/ }).click();
   await expect(page.getByLabel("Operations per second")).toBeInViewport();
 });
 

@@ -15,6 +15,9 @@ use crate::state::store::use_dispatch;
 /// How long a notice stays if it reports no failure, in milliseconds.
 const FADES_AFTER: u32 = 5_000;
 
+/// A text with more bytes may not fit on a small screen.
+const LONG: usize = 160;
+
 /// The props of [`Notices`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct NoticesProps {
@@ -45,8 +48,14 @@ pub fn Notices(props: &NoticesProps) -> Html {
         let onclick = Callback::from(move |_| dispatch.dispatch(files::save(&dispatch.session())));
         tag::button("button is-small is-main", say::tool::SAVE, onclick)
     });
+    let class = classes!(
+        if is_brief { "aside" } else { "notice" },
+        is_error.then_some("is-error"),
+        save.is_some().then_some("is-unstored"),
+        (text.len() > LONG).then_some("is-long"),
+    );
     html! {
-        <aside key={number} class={classes!(if is_brief { "aside" } else { "notice" }, is_error.then_some("is-error"), save.is_some().then_some("is-unstored"))} aria-label={say::page::NOTICE}>
+        <aside key={number} {class} aria-label={say::page::NOTICE}>
             <p role={is_error.then_some("alert")} data-say={(!is_error).then_some("notice")} data-say-id={number.to_string()}>{ text }</p>
             if let Some(percent) = percent { <progress max="100" value={percent.to_string()} aria-label="Simulated" /> }
             { save }

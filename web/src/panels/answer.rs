@@ -18,6 +18,7 @@ use dynamo_words as say;
 use dynamo_words::result_card;
 
 use crate::kit::prelude::*;
+use crate::kit::tag;
 use crate::kit::text::{length, list, text, woven};
 use crate::panels::dropped::Dropped;
 use crate::panels::risks::stale_read_offer;
@@ -87,7 +88,7 @@ pub fn Answer(props: &AnswerProps) -> Html {
         Control::StaleRead => stale_read_offer(&dispatch, shown, last).unwrap_or_default(),
         Control::Edit(client, value) => {
             let onclick = on_edit.reform(move |_: MouseEvent| (client, value.clone()));
-            html! { <button type="button" class="link" aria-label="Edit what was read" {onclick}>{ "Edit" }</button> }
+            tag::button("link", "Copy to form", onclick)
         }
     })
 }
@@ -113,7 +114,7 @@ pub(crate) enum Control {
     Node(NodeId),
     /// Explains an event, which the text names for screen readers.
     Why(EventId, String),
-    /// Edits the value that a client has read.
+    /// Copies the value that a client has read into the form.
     Edit(ClientId, String),
     /// Demonstrates a stale read, if the quorum allows one.
     StaleRead,

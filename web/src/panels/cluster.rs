@@ -1,8 +1,10 @@
 //! The groups of free play that follow the request: the quorum, and what to break.
 
 pub(super) mod breaking;
+mod new_cluster;
 pub(super) mod offer;
 pub(super) mod settings;
+pub mod shortcut;
 
 use breaking::Breaking;
 use dynamo_core::Key;
@@ -13,8 +15,6 @@ use dynamo_session::trace::index::FIRST_WORKLOAD_KEY;
 use dynamo_words as say;
 use settings::Settings;
 
-use crate::kit::hooks::find;
-use crate::kit::pane::reveal_end;
 use crate::kit::prelude::*;
 use crate::panels::bar::Bar;
 use crate::panels::replay;
@@ -98,11 +98,6 @@ impl ClusterProps {
 #[component]
 fn Controls(Groups { settings, offer, breaking, part }: &Groups) -> Html {
     let dispatch = use_dispatch();
-    use_effect_with(offer.clone(), |offer| {
-        if let Some(element) = offer.as_ref().and_then(|_| find(".group > .replay-offer")) {
-            reveal_end(&element);
-        }
-    });
     let offer = offer.as_ref().map(|offer| replay::offer(offer, &dispatch)).unwrap_or_default();
     match part {
         Part::All | Part::Rest => html! {

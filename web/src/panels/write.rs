@@ -22,6 +22,7 @@ use crate::kit::fields::on_submit;
 use crate::kit::pane::pane;
 use crate::kit::prelude::*;
 use crate::panels::bar::{Bar, Piece};
+use crate::panels::cluster::shortcut::quorum_button;
 use crate::panels::{merge, replay};
 use crate::platform::controls::{Control, ControlSet};
 use crate::state::store::{Dispatch, use_dispatch};
@@ -118,6 +119,7 @@ impl Drawing<'_> {
                 if self.props.can_fold { { fold_heading(&self.state.form.key, is_unfolded) } } else { <h2>{ "Request" }</h2> }
                 { self.form(pieces.to_vec(), self.options()) }
                 { self.props.faults.clone().unwrap_or_default() }
+                if self.props.faults.is_some() && !self.props.can_fold { { quorum_button(self.turn.view.quorum()) } }
                 { self.result_pane() }
             </>
         }

@@ -10,9 +10,10 @@ use yew::prelude::*;
 
 use super::layers::is_same_period;
 use crate::kit::hooks::use_readable;
+use crate::state::store::use_dispatch;
 use crate::words;
 
-/// In a presentation, a caption with more characters gets more lines.
+/// A caption with more characters gets smaller type on a phone, and more lines in a presentation.
 const LONG: usize = 80;
 
 /// The props of [`Captions`].
@@ -76,12 +77,20 @@ fn sentence(shown: &Shown, held: Option<EventId>) -> Option<String> {
     })
 }
 
+fn is_narrated(shown: &Shown, held: Option<EventId>) -> bool {
+    let caption = shown.run.caption_beside(&shown.view, held, shown.focus.as_ref());
+    caption.is_some_and(|caption| caption.is_narrated)
+}
+
 #[component]
 fn Sentence(CaptionsProps { shown, held, fixed, advice, .. }: &CaptionsProps) -> Html {
     let caption = fixed.clone().or_else(|| sentence(shown, *held));
     let is_long = caption.as_ref().is_some_and(|it| it.chars().count() > LONG);
+    let is_lesson = use_dispatch().session().document.is_lesson();
+    // An author's text may be far too long to lie over the picture.
+    let has_fixed_room = !is_lesson && !(is_long && is_narrated(shown, *held));
     html! {
-        <p class={if is_long { "caption is-long" } else { "caption" }}>
+        <p class={classes!("caption", is_long.then_some("is-long"), has_fixed_room.then_some("has-fixed-room"))}>
             { for caption }
             if let Some(advice) = *advice { <small data-say="notice">{ advice }</small> }
         </p>

@@ -7,7 +7,7 @@ use dynamo_session::commands::offers;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::tab::Tab;
 use dynamo_session::selection::topic::Topic;
-use dynamo_session::session::{Action, Navigate, Select};
+use dynamo_session::session::{Action, Select};
 use dynamo_session::shown::Shown;
 use dynamo_session::status::{Status, has_departed};
 use dynamo_sim::Command;
@@ -15,6 +15,7 @@ use dynamo_sim::script::Workload;
 use dynamo_words as say;
 use gloo_timers::callback::Timeout;
 
+use super::new_cluster::NewCluster;
 use super::offer::{Offer, Press};
 use super::{ClusterProps, Part, group};
 use crate::kit::hooks::{find, focus_first};
@@ -79,37 +80,36 @@ impl Breaking {
     }
 
     pub fn html(&self, dispatch: &Dispatch) -> Html {
-        let link = |text: String, title: &'static str, action| {
-            html! { <button type="button" class="link" {title} onclick={dispatch.callback::<MouseEvent>(action)}>{ text }</button> }
-        };
-        let reset = html! {
-            if self.can_reset { { link("New cluster".into(), "Start again without your data and steps", Action::Navigate(Navigate::Reset)) } }
-        };
-        let rate =
-            self.traffic.running.map(|it| say::traffic::rate(it.rate, say::number::keys(it.keys)));
-        let rate = rate.map(|text| match self.can_reset {
-            true => {
-                let dispatch = dispatch.clone();
-                let onclick = move |_| {
-                    dispatch.dispatch(Select::WholeView(Tab::Traffic));
-                    // After the view has been rendered.
-                    Timeout::new(0, show_traffic_form).forget();
-                };
-                html! { <button type="button" class="link" title={say::traffic::CHANGE} {onclick}>{ text }</button> }
-            }
-            false => tag::hint(text),
-        });
+        let reset = html! { if self.can_reset { <NewCluster /> } };
+        // Beside the heading it takes no room from the buttons.
+        let rate = self.traffic.running.map(|traffic| self.rate(traffic, dispatch));
         let body = html! {
             <>
                 <div class="cluster-actions">
                     { self.buttons(dispatch) }
                     { self.traffic.switch(dispatch) }
                 </div>
-                if let Some(rate) = rate { <div class="traffic-rate">{ rate }</div> }
                 <ClusterStatus status={self.status.clone()} place={if self.can_reset { Place::Column } else { Place::Embed }} />
             </>
         };
-        group("Break it", reset, body)
+        group("Break it", html! { <>{ rate }{ reset }</> }, body)
+    }
+
+    /// The rate of the running traffic. In free play it leads to the form that changes it.
+    fn rate(&self, traffic: Workload, dispatch: &Dispatch) -> Html {
+        let whole = say::traffic::rate(traffic.rate, say::number::keys(traffic.keys));
+        if !self.can_reset {
+            return tag::hint(whole);
+        }
+        let dispatch = dispatch.clone();
+        let onclick = move |_| {
+            dispatch.dispatch(Select::WholeView(Tab::Traffic));
+            // After the view has been rendered.
+            Timeout::new(0, show_traffic_form).forget();
+        };
+        html! {
+            <button type="button" class="link" aria-label={whole} title={say::traffic::CHANGE} {onclick}>{ traffic.rate }{ " requests/s" }</button>
+        }
     }
 }
 

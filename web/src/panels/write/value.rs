@@ -29,7 +29,7 @@ pub struct ValueField {
 enum Origin {
     /// The keyboard. It stays until it is put.
     Edited,
-    /// A reload, or "Edit".
+    /// A reload, or "Copy to form".
     Restored,
     /// A version of the key.
     Stored,
