@@ -104,7 +104,7 @@ fn a_put_that_was_never_confirmed_has_its_step() {
     let (_, story) = last_story(
         "setup textbook nodes=3 w=3 mode=strict\nc1 put k a via n1\ncrash n3\nc2 put k b via n2\nc3 get k",
     );
-    assert_says(&outline(&story), "c2 puts B: B [n2:1] on n1 n2 / It is unconfirmed");
+    assert_says(&outline(&story), "c2 puts B: B [n2:1] on n1 n2 / It timed out");
 }
 
 /// Checks the steps of one story.

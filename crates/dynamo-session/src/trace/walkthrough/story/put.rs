@@ -2,6 +2,7 @@
 
 use dynamo_core::{Replica, RequestId};
 use dynamo_scene::stage::Counted;
+use dynamo_scene::words::setback_predicate;
 use dynamo_sim::account::Account;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{EventId, Moment};
@@ -92,8 +93,10 @@ impl Author<'_> {
                 1 => format!("A fallback counts toward W = {needed}"),
                 _ => format!("Fallbacks count toward W = {needed}"),
             },
-            Some((_, Ended::Failed(_))) => "It fails, but is not rolled back".into(),
-            Some(_) => "It is unconfirmed, but not rolled back".into(),
+            Some((_, ended)) => {
+                let setback = setback_predicate(ended).unwrap_or_default();
+                format!("It {setback}, but is not rolled back")
+            }
         };
         Line::text(&text)
     }
