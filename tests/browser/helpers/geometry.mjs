@@ -42,9 +42,13 @@ export function layoutFaults(together) {
   // Two lines in one scrolling part can be scrolled into view together, so only their other frames hide them.
   // A line that ends in an ellipsis is reported twice, so a text is not compared with itself.
   const beside = (line, other) => frames(line.element).filter((it) => !frames(other.element).includes(it)).map(restingBox).reduce(shared, line);
+  // A long status, a notice and a long caption are opaque, and grow over the picture.
+  const liesOver = (line, other) => line.element.closest(".status-bar") && other.element.closest(".stage-room")
+    || line.element.closest(".has-fixed-room, .stage-notes > :is(.notice, .aside)") && other.element.closest(".stage");
   for (const [index, a] of lines.entries()) {
     for (const b of lines.slice(0, index)) {
       if (a.node !== b.node && a.top < b.bottom && b.top < a.bottom && hasArea(shared(a, b)) && hasArea(shared(beside(a, b), beside(b, a)))) {
+        if (liesOver(a, b) || liesOver(b, a)) continue;
         faults.add(`${name(a.element)} overprints ${name(b.element)}`);
       }
     }

@@ -13,7 +13,7 @@ use crate::kit::hooks::use_readable;
 use crate::state::store::use_dispatch;
 use crate::words;
 
-/// A caption with more characters gets smaller type on a phone, and more lines in a presentation.
+/// In a presentation, a caption with more characters gets more lines.
 const LONG: usize = 80;
 
 /// The props of [`Captions`].
