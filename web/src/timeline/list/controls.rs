@@ -24,7 +24,7 @@ pub fn Controls(ControlsProps { outline, run, index }: &ControlsProps) -> Html {
     let labels = use_memo(inputs, |_| exercise::labels(outline, *index, run).unwrap_or_default());
     html! {
         if !labels.is_empty() {
-            <p class="step-controls">{ "Students’ controls:" }{ for labels.iter().map(|label| html! { <>{ " " }<b>{ label }</b></> }) }</p>
+            <p class="step-controls">{ "Students’ controls:" }{ for labels.iter().map(|label| html! { <>{ " " }<b>{ label }</b></> }) }{ " and the nodes’ power buttons" }</p>
         }
     }
 }
