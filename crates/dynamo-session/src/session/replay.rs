@@ -23,7 +23,8 @@ const ON_A_COPY: &str = "This continues on a copy. The original is under Example
 /// A step of asking "What if?".
 #[derive(Clone, Debug)]
 pub enum Replaying {
-    /// Opens the replay, which is empty until it is simulated.
+    /// Opens the replay, which is empty until it is simulated. Under traffic it compares the runs
+    /// on one clock, or reopens the run with a setting that has no variant.
     Open(Premise),
     /// Simulates it, and shows the request that it is about, or else its first difference.
     Simulate,
@@ -131,8 +132,9 @@ impl Session {
         let Some(comparison) = &self.document.comparison else { return Ok(()) };
         let id = state.started.request;
         // A write can be lost long after its put.
-        let loss = self.document.run.audit().flag(id, usize::MAX).map(|flag| flag.time);
-        let until = loss.unwrap_or(state.at) + Outcomes::SLACK;
+        let flagged_at =
+            self.document.run.audit().flag(id, usize::MAX).map_or(state.at, |flag| flag.time);
+        let until = flagged_at + Outcomes::SLACK;
         let outcomes = Outcomes::at([self.document.run.clone(), comparison.run.clone()], until);
         let ends = [0, 1].map(|side| outcomes.ended(side, id).map_or(until, |(end, _)| end));
         let text = match outcomes.first_difference(&[id]) {
@@ -141,7 +143,7 @@ impl Session {
         };
         self.selection_mut().show_mode(Mode::Key);
         self.pause_at(Moment::at(state.at));
-        self.play_to(Moment::end_of(ends[0].max(ends[1]).max(loss.unwrap_or(state.at))));
+        self.play_to(Moment::end_of(ends[0].max(ends[1]).max(flagged_at)));
         self.say(text, false);
         Ok(())
     }

@@ -35,14 +35,14 @@ impl Session {
         match action {
             Explain::Why(question) => self.ask_why(self.selection.side(), question),
             Explain::WhyInOther(id) => self.ask_why_in_other(id),
-            Explain::Step(index) => self.show_reason(index),
+            Explain::Step(index) => self.show_why_step(index),
             Explain::Turn(way) => {
-                if let Some(index) = self.next_reason(way) {
-                    self.show_reason(index);
+                if let Some(index) = self.adjacent_why_step(way) {
+                    self.show_why_step(index);
                 }
             }
             Explain::Event(id, pick) => {
-                self.keep_steps();
+                self.open_selected_request();
                 self.control_playback(Playback::Show(id, pick));
             }
             Explain::Request(id) => self.explain_request(id),
@@ -52,11 +52,12 @@ impl Session {
 
     /// Explains a response of the run beside the pictured one.
     fn ask_why_in_other(&mut self, id: EventId) {
-        let is_of_variant = self.document.variant().is_some() && self.selection.side() == Side::Own;
+        let other_is_variant =
+            self.document.variant().is_some() && self.selection.side() == Side::Own;
         self.close_why();
         // Of two branches, the explained one becomes the one that commands go to.
         self.swap();
-        let side = if is_of_variant { Side::Variant } else { Side::Own };
+        let side = if other_is_variant { Side::Variant } else { Side::Own };
         self.ask_why(side, Question::Event(id));
     }
 
@@ -78,7 +79,7 @@ impl Session {
 
     /// A story begins with its last step selected, unless that comes after `latest`.
     fn show_ending(&mut self, latest: Moment) {
-        if let Some(Answer::Story(story)) = self.open_answer()
+        if let Some(Answer::Story(story)) = self.current_answer()
             && let Some(moment) = story.steps.last().and_then(|step| step.picture.moment)
             && moment <= latest
         {
@@ -94,11 +95,11 @@ impl Session {
             asked.subject = Subject::Story(question.clone());
         }
         let Some(selected) = draft.step() else { return };
-        let Some(story) = self.open_answer() else { return };
+        let Some(story) = self.current_answer() else { return };
         let index = story.steps().iter().rposition(|step| step.record == selected.record);
         match index {
-            Some(index) if draft.asked.moment == self.playhead() => self.show_reason(index),
-            // The reader has moved on, and the playhead stays with them.
+            Some(index) if draft.asked.moment == self.playhead() => self.show_why_step(index),
+            // The step is gone, or the reader has moved on. The playhead stays where it is.
             _ => self.selection_mut().why.iter_mut().for_each(|asked| asked.step = index),
         }
     }
@@ -121,7 +122,7 @@ impl Session {
     }
 
     fn explain_request(&mut self, id: RequestId) {
-        if let Some(Answer::Story(story)) = self.open_answer()
+        if let Some(Answer::Story(story)) = self.current_answer()
             && let Some(step) = story.steps.iter().find(|step| step.request == Some(id))
             && let Some(moment) = step.picture.moment
             && let Some(asked) = &mut self.selection_mut().why
@@ -155,12 +156,12 @@ impl Session {
         }
     }
 
-    fn open_answer(&self) -> Option<Answer> {
+    fn current_answer(&self) -> Option<Answer> {
         Some(why::open(self.pictured_run(), &self.selection)?.answer.clone())
     }
 
     /// The steps of a selected request have followed the playhead. From now on they stay.
-    fn keep_steps(&mut self) {
+    fn open_selected_request(&mut self) {
         if let (None, Some(Pick::Request(id))) = (&self.selection.why, &self.selection.pick) {
             let subject = Subject::Request { id: *id, story: None };
             self.selection_mut().close();
@@ -168,9 +169,9 @@ impl Session {
         }
     }
 
-    fn show_reason(&mut self, index: usize) {
-        self.keep_steps();
-        let Some(answer) = self.open_answer() else { return };
+    fn show_why_step(&mut self, index: usize) {
+        self.open_selected_request();
+        let Some(answer) = self.current_answer() else { return };
         let moment = answer.steps().get(index).and_then(|step| step.picture.moment);
         let start = self.pictured_run().start();
         self.show_explained(
@@ -180,8 +181,9 @@ impl Session {
     }
 
     /// The step that a key leads to. Steps follow their list, even backwards in time.
-    fn next_reason(&self, way: Way) -> Option<usize> {
-        let Some(answer) = self.open_answer() else { return Some(0) };
+    fn adjacent_why_step(&self, way: Way) -> Option<usize> {
+        // A selected request begins at its first step, in either direction.
+        let Some(answer) = self.current_answer() else { return Some(0) };
         let count = answer.steps().len();
         let step = self.selection.why.as_ref().and_then(|asked| asked.step);
         match way {
@@ -195,8 +197,8 @@ impl Session {
         if self.selection.why.is_none() {
             return false;
         }
-        match self.next_reason(way) {
-            Some(index) => self.show_reason(index),
+        match self.adjacent_why_step(way) {
+            Some(index) => self.show_why_step(index),
             None if way == Way::Forward => self.leave_why(),
             None => {}
         }

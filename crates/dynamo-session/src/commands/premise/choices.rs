@@ -10,7 +10,7 @@ use dynamo_sim::{Command, Moment, Script, View};
 use super::{Premise, option_of};
 use crate::trace::shared::SharedRun;
 
-/// Beyond this, a row has only the numbers next to the request's own, a majority, and all.
+/// A row has all numbers up to this. Above it, it has only those next to the request's own, a majority, and all.
 const MOST_LISTED: u8 = 7;
 
 /// A setting of the menu.
@@ -162,20 +162,20 @@ impl Conditions {
             Alternative::NoGrace => ("gc-grace", None),
         };
         let premise = Premise::new(vec![(name, value)]);
-        let (_, r, w) = self.view.quorum().into();
+        let (_, cluster_r, cluster_w) = self.view.quorum().into();
         match (alternative, variant) {
             _ if option_of(&self.script, self.request, name).is_some() => {
                 Premise { is_option: true, ..premise }
             }
-            (Alternative::R(r), _) => self.with_room_for(r, premise, (r, w)),
-            (Alternative::W(w), _) => self.with_room_for(w, premise, (r, w)),
+            (Alternative::R(r), _) => self.with_room_for(r, premise, (r, cluster_w)),
+            (Alternative::W(w), _) => self.with_room_for(w, premise, (cluster_r, w)),
             (_, Some(variant)) => Premise::of_variant(variant, &self.script),
             (_, None) => premise,
         }
     }
 
-    /// Completes the premise of an R or a W. A smaller N at another time would lower that, so the
-    /// request's N then holds from the start.
+    /// Completes the premise of an R or a W. If N is ever below the `needed` number, the request's
+    /// N holds from the start. That has no variant, so traffic does not offer it.
     fn with_room_for(&self, needed: u8, mut premise: Premise, (r, w): (u8, u8)) -> Premise {
         let first = self.script.setup.quorum.n();
         let lowers_n = |command: &Command| matches!(command, Command::Membership { change: Change::Replicas(n), .. } if *n < needed);

@@ -14,8 +14,8 @@ use dynamo_sim::{Command, EventId, TraceEvent};
 use super::{Author, puts_in};
 use crate::trace::walkthrough::line::left_by_crash;
 
-/// A longer story leaves out the ends of its faults. The result is one of these steps.
-const MOST_STEPS: usize = 6;
+/// From this many steps before the result on, a story leaves out the ends of its faults.
+const DROP_RECOVERIES_FROM: usize = 6;
 /// The puts beyond those that the answer names are left out from here on.
 const MOST_PUTS: usize = 3;
 
@@ -82,7 +82,7 @@ impl Author<'_> {
             }
         }
         let mut events = joined(&all);
-        if events.len() >= MOST_STEPS {
+        if events.len() >= DROP_RECOVERIES_FROM {
             events.retain(|event| !matches!(event.kind, Kind::Restart | Kind::Heal));
         }
         (events, at_result)
@@ -105,7 +105,10 @@ impl Author<'_> {
             (TraceEvent::NodeCrashed { node }, Some(TraceEvent::NodeStarted { boot })) => {
                 boot.node == *node
             }
-            (_, Some(TraceEvent::CommandApplied { command, .. })) => *command == Command::Heal,
+            (
+                TraceEvent::CommandApplied { .. },
+                Some(TraceEvent::CommandApplied { command, .. }),
+            ) => *command == Command::Heal,
             _ => false,
         };
         let end = *records.iter().skip_while(|earlier| **earlier <= id).find(ends_it)?;
@@ -115,6 +118,7 @@ impl Author<'_> {
     /// The puts that the answer names, and then others that take part.
     fn puts(&self) -> Vec<RequestId> {
         let mut puts = Vec::new();
+        // The most important candidates come last.
         let mut others = Vec::new();
         match (self.flag, self.question) {
             (Some(flag), _) => {
@@ -133,7 +137,8 @@ impl Author<'_> {
             (None, Question::Replica { node, .. }) => {
                 others
                     .extend(self.view.nodes.keys().flat_map(|other| self.held(self.view, *other)));
-                others.extend(self.held(self.view, *node).first());
+                // The node's own versions outrank those of the other nodes.
+                others.extend(self.held(self.view, *node));
             }
             (None, Question::Event(id)) => {
                 others
@@ -188,7 +193,7 @@ impl Author<'_> {
         versions.map(puts_in).unwrap_or_default()
     }
 
-    /// A put takes its place in the story where a disk has first stored it.
+    /// A put takes its place in the story where a disk has first stored it, or else at its start.
     fn birth(&self, put: RequestId) -> Option<(EventId, Kind)> {
         let request = self.view.requests.get(&put)?;
         let trace = self.run.trace();
