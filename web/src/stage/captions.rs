@@ -88,7 +88,8 @@ fn Sentence(CaptionsProps { shown, held, fixed, advice, .. }: &CaptionsProps) ->
     let is_long = caption.as_ref().is_some_and(|it| it.chars().count() > LONG);
     let is_lesson = use_dispatch().session().document.is_lesson();
     // An author's text may be far too long to lie over the picture.
-    let has_fixed_room = !is_lesson && !(is_long && is_narrated(shown, *held));
+    let is_long_narration = is_long && is_narrated(shown, *held);
+    let has_fixed_room = !is_lesson && !is_long_narration;
     html! {
         <p class={classes!("caption", is_long.then_some("is-long"), has_fixed_room.then_some("has-fixed-room"))}>
             { for caption }
