@@ -43,8 +43,13 @@ pub struct StatusProps {
 /// The status, if this is its place.
 #[component]
 pub fn ClusterStatus(StatusProps { status, place }: &StatusProps) -> Html {
-    let unused = if use_media(HAS_COLUMN) { Place::Stage } else { Place::Column };
-    html! { if status.is_some() && *place != unused { <Summary status={status.clone()} place={*place} /> } }
+    let has_column = use_media(HAS_COLUMN);
+    let is_its_place = match place {
+        Place::Column => has_column,
+        Place::Stage => !has_column,
+        Place::Embed => true,
+    };
+    html! { if status.is_some() && is_its_place { <Summary status={status.clone()} place={*place} /> } }
 }
 
 /// As many whole sentences as fit. The room that it takes does not depend on what it says.
@@ -62,6 +67,14 @@ fn Summary(StatusProps { status, place }: &StatusProps) -> Html {
     };
     use_window_event("pointerdown", close_outside.clone());
     use_window_event("focusin", close_outside);
+    // Otherwise the next problem would open it again by itself.
+    let is_healthy = status.as_ref().is_none_or(|status| status.problems.is_empty());
+    let close = open.setter();
+    use_effect_with(is_healthy, move |is_healthy| {
+        if *is_healthy {
+            close.set(false);
+        }
+    });
     let dispatch = use_dispatch();
     let sentences = status.as_ref().map(|status| status.sentences()).unwrap_or_default();
     let (fitting, ruler) = use_fitting(&sentences);
@@ -70,9 +83,10 @@ fn Summary(StatusProps { status, place }: &StatusProps) -> Html {
     let problems = &status.problems;
     let is_open = *open && !problems.is_empty();
     let set_open = open.setter().to_callback();
-    let give = set_open.reform(move |action| {
+    let close = open.setter();
+    let give = Callback::from(move |action: Action| {
         dispatch.dispatch(action);
-        false
+        close.set(false);
     });
     let onkeydown = set_open.reform(move |event: KeyboardEvent| {
         let closes = is_open && event.key() == "Escape";
@@ -97,7 +111,7 @@ fn Summary(StatusProps { status, place }: &StatusProps) -> Html {
                 <div class="status-text" data-say="text">{ for sentences.iter().take(fitting).enumerate().map(sentence) }</div>
                 { ruler }
                 <div class="status-remedies">
-                    { for first_remedies(problems).map(|remedy| remedy_button(remedy, &remedy.label, &give)) }
+                    { for bar_remedies(problems).map(|remedy| remedy_button(remedy, &remedy.label, &give)) }
                     { recover.clone() }
                 </div>
                 if !problems.is_empty() { { toggle(status.unsaid(fitting), is_open, &set_open) } }
@@ -153,8 +167,9 @@ fn recover_button(give: &Callback<Action>) -> Html {
     }
 }
 
-/// The remedies that need no opening: as many as fit, of the faults or else of the first problem.
-fn first_remedies(problems: &[Problem]) -> impl Iterator<Item = &Remedy> {
+/// The remedies beside the sentences: those of the faults, which sort first, or else of the first
+/// problem. It has one, and further ones up to a number of characters.
+fn bar_remedies(problems: &[Problem]) -> impl Iterator<Item = &Remedy> {
     let faults = problems.iter().filter(|problem| problem.concern == Concern::Fault).count();
     let mut used = 0;
     problems.iter().take(faults.max(1)).flat_map(|problem| &problem.remedies).take_while(

@@ -1,4 +1,4 @@
-//! Where clients sit. That depends on the key and the membership, and on no request or fault.
+//! Where clients sit. That depends on the key, the membership and earlier partitions.
 //!
 //! ```text
 //! a healthy network -> the key's usual partition -> each partition that has ended -> (the present)
@@ -58,24 +58,25 @@ pub(super) fn of(run: &SharedRun, view: &View, events: usize, key: &Key, size: S
         if let Some((_, seats)) = kept.iter().find(|(then, _)| *then == now) {
             return *seats;
         }
-        let seats = find(without_faults(run, view), &now);
+        let seats = compute(without_faults(run, view), &now);
         kept.truncate(MOST_KEPT - 1);
         kept.insert(0, (now, seats));
         seats
     })
 }
 
-fn find(mut view: View, circumstances: &Circumstances) -> Seats {
+fn compute(mut view: View, circumstances: &Circumstances) -> Seats {
     let Circumstances { size, key, clients, partitions, .. } = circumstances;
     let mut size = *size;
     // Further clients come second, so that their first request does not move the usual two.
-    for clients in [&partition::CLIENTS[..], clients] {
+    // Each pass starts from the seats of the one before, which `size` carries.
+    for group in [&partition::CLIENTS[..], clients] {
         let count = view.clients.len();
-        for client in clients {
+        for client in group {
             view.clients.insert(*client, Shared::default());
         }
         if view.clients.len() > count {
-            size.seats = usual(view.clone(), key, size);
+            size.seats = ready_for_partition(view.clone(), key, size);
         }
     }
     for cuts in partitions {
@@ -86,17 +87,17 @@ fn find(mut view: View, circumstances: &Circumstances) -> Seats {
 }
 
 /// The seats in which the clients can stay when Partition is pressed.
-fn usual(mut view: View, key: &Key, mut size: Size) -> Seats {
+fn ready_for_partition(mut view: View, key: &Key, mut size: Size) -> Seats {
     let healthy = Seats::of(&view, size);
     size.seats = healthy;
     let Ok(cut) = partition::cut(&view, key) else { return healthy };
     view.links.apply(&cut);
     let divided = Seats::of(&view, size);
-    // On a tiny stage, a partition that may never come is not worth the clients' values.
+    // The healthy seats stay if the others have room only for the clients' names.
     if divided.have_room() { divided } else { healthy }
 }
 
-/// The members of a view, all running, with the settings of the start and without clients.
+/// The nodes of a view, all running, with the settings of the start and without clients.
 fn without_faults(run: &SharedRun, view: &View) -> View {
     let start = run.get().view_at(run.start());
     let process = start.nodes.values().find_map(|node| node.process);

@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use dynamo_core::Key;
 use dynamo_sim::links::{Cuts, Links};
-use dynamo_sim::trace::loads::FIRST_WORKLOAD_KEY;
 use dynamo_sim::{Command, EventId, TraceEvent};
 
 /// Older partitions are forgotten, so that a script with thousands does not slow down drawing.
@@ -19,7 +18,7 @@ pub struct Partitions {
     /// The states of the network that a command has replaced, in order.
     ended: Vec<Ended>,
     /// The commands that change the membership, in order.
-    changes: Vec<EventId>,
+    membership_changes: Vec<EventId>,
 }
 
 #[derive(Clone, Debug)]
@@ -36,7 +35,7 @@ impl Partitions {
         let TraceEvent::CommandApplied { command, .. } = event else { return };
         match command {
             Command::Operation(request) => self.key = Some(request.key.clone()),
-            Command::Membership { .. } => self.changes.push(id),
+            Command::Membership { .. } => self.membership_changes.push(id),
             Command::Cut(_) | Command::Heal | Command::HealLinks(_) => {
                 if !self.links.cuts.is_empty() {
                     let cuts = Rc::new(self.links.cuts.clone());
@@ -48,14 +47,15 @@ impl Partitions {
         }
     }
 
-    /// Those that have ended within so many records, since the membership or the key last changed.
+    /// The latest ones that have ended under this key and membership, among the first `events` records.
     pub fn ended(&self, events: usize, key: &Key) -> Vec<Rc<Cuts>> {
         let is_past = |id: EventId| (id.0 as usize) < events;
-        let change = self.changes.iter().copied().rfind(|id| is_past(*id));
+        let change = self.membership_changes.iter().copied().rfind(|id| is_past(*id));
         let past = &self.ended[..self.ended.partition_point(|ended| is_past(ended.by))];
         let applies = |ended: &&Ended| {
-            let used = ended.key.as_ref().map_or(FIRST_WORKLOAD_KEY, Key::as_str);
-            Some(ended.by) > change && used == key.as_str()
+            // Before the first request, the user may have looked at any key.
+            let is_of_key = ended.key.as_ref().is_none_or(|used| used == key);
+            is_of_key && change.is_none_or(|change| ended.by > change)
         };
         let count = past.iter().rev().take(MOST_REMEMBERED).take_while(applies).count();
         past[past.len() - count..].iter().map(|ended| ended.cuts.clone()).collect()
