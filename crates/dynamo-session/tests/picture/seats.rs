@@ -122,6 +122,15 @@ fn clients_stay_where_a_partition_has_moved_them_until_the_key_changes() {
 }
 
 #[test]
+fn they_also_stay_if_the_partition_came_before_any_request() {
+    let divided = after(&cluster(5), command("cut n1 n2 c2 from n3 n4 n5 c1"));
+    let healed = after(&divided, command("heal"));
+    for size in STAGES {
+        assert!(!have_moved(&sight(&divided), &sight(&healed), size));
+    }
+}
+
+#[test]
 fn a_built_in_lesson_has_no_seats() {
     let action = asked("#lesson=the-hint-that-comes-home").expect("a lesson");
     let sight = Sight::of(&Session::default().reduce(action), Moment::default());
