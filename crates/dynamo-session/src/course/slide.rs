@@ -5,7 +5,7 @@ use dynamo_lessons::{Act, Answer, Block, Inline, Step};
 use dynamo_sim::script::{ContextChoice, OperationKind};
 use dynamo_sim::{Command, Moment, Setup};
 
-use super::study::{Study, capitalized};
+use super::study::{Study, capitalized, prose};
 use crate::trace::order;
 
 /// A step or a review question. Until it is revealed, it contains nothing of its answer.
@@ -104,12 +104,6 @@ pub fn kind(step: &Step) -> Option<&'static str> {
         Act::Goal(_) => Some("Exercise"),
         _ => (!step.prediction.is_empty()).then_some("Question"),
     }
-}
-
-/// The blocks without those that only the engine reads.
-pub(super) fn prose(blocks: &[Block]) -> Vec<Block> {
-    let is_prose = |it: &&Block| !matches!(it, Block::Code(name, _) if name.starts_with("dynamo-"));
-    blocks.iter().filter(is_prose).cloned().collect()
 }
 
 /// A command with all that a student has to choose for it.
