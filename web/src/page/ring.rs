@@ -20,7 +20,7 @@ use crate::lesson::problem::figure::use_answered;
 use crate::platform::skip;
 use crate::stage::Stage;
 use crate::stage::captions::Captions;
-use crate::stage::notes::Notes;
+use crate::stage::notes::note;
 use crate::stage::pair::Rings;
 use crate::stage::summary::summary;
 use crate::state::store::{Dispatch, use_dispatch};
@@ -74,11 +74,11 @@ pub fn RingArea(props: &RingProps) -> Html {
     html! {
         <section {class} aria-label={say::room::STAGE}>
             { entrance }
-            <Ring ..props.clone() />
+            { ring(props, is_still, dispatch.clone()) }
             { answered }
             { captions(session, shown, is_still) }
             { corner.clone() }
-            <div class="stage-notes"><Notes shown={shown.clone()} />{ notes.clone() }{ aside(session, *surface, &dispatch) }</div>
+            <div class="stage-notes">{ note(shown, &dispatch) }{ notes.clone() }{ aside(session, *surface, &dispatch) }</div>
         </section>
     }
 }
@@ -142,11 +142,10 @@ fn aside(session: &Session, surface: Surface, dispatch: &Dispatch) -> Html {
 }
 
 /// The ring, or two of them; a press on it selects and acts.
-#[component]
-fn Ring(RingProps { session, shown, surface, power, .. }: &RingProps) -> Html {
-    let dispatch = use_dispatch();
+fn ring(props: &RingProps, is_still: bool, dispatch: Dispatch) -> Html {
+    let RingProps { session, shown, surface, power, .. } = props;
     // With reduced motion, playback is a series of stills, and each must be complete.
-    let is_animated = !use_media(REDUCED_MOTION) && session.player.is_playing();
+    let is_animated = !is_still && session.player.is_playing();
     let send = Callback::from(move |action: Action| dispatch.dispatch(action));
     let on_pick = send.reform(|pick: Pick| Select::Pick(Some(pick)).into());
     let edit = if surface.commands { send.clone() } else { Callback::noop() };

@@ -1,19 +1,16 @@
 //! A note in place of the caption, if the stage does not show the actual state of the user's run.
 
 use dynamo_session::session::Select;
+use dynamo_session::shown::Shown;
 use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::tag;
-use crate::state::shown::PanelProps;
-use crate::state::store::use_dispatch;
+use crate::state::store::Dispatch;
 use crate::words::inspect;
 
 /// The note, if one is needed.
-#[component]
-pub fn Notes(props: &PanelProps) -> Html {
-    let shown = &props.shown;
-    let dispatch = &use_dispatch();
+pub fn note(shown: &Shown, dispatch: &Dispatch) -> Html {
     html! {
         if let Some(node) = shown.eyes {
             <p class="eyes-said" data-say="text">

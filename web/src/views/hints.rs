@@ -1,7 +1,6 @@
 //! Every hint in the cluster, by the node that stores it and the node that it is for.
 
 use dynamo_words as say;
-use itertools::Itertools;
 
 use crate::kit::prelude::*;
 use crate::kit::tag;
@@ -18,10 +17,12 @@ pub fn Hints(PanelProps { shown }: &PanelProps) -> Html {
     let (dispatch, most) = (use_dispatch(), use_state_eq(|| FIRST));
     let mut lines = Vec::new();
     for (holder, state) in shown.view.nodes.iter() {
-        for (owner, hints) in &state.hints().chunk_by(|(owner, ..)| *owner) {
-            let keys = hints.map(|(_, key, _)| key).collect_vec();
-            let left = keys.len().saturating_sub(*most);
-            let keys = list(keys.iter().take(*most).map(|it| key(&dispatch, it)).collect());
+        let all: Vec<_> = state.hints().map(|(owner, key, _)| (owner, key)).collect();
+        for hints in all.chunk_by(|(one, _), (next, _)| one == next) {
+            let (owner, _) = hints[0];
+            let left = hints.len().saturating_sub(*most);
+            let keys = hints.iter().take(*most).map(|(_, hinted)| key(&dispatch, hinted));
+            let keys = list(keys.collect());
             let most = most.clone();
             lines.push(html! {
                 <li>

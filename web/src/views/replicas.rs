@@ -12,7 +12,6 @@ use dynamo_session::shown::Shown;
 use dynamo_sim::View;
 use dynamo_sim::explain::Question;
 use dynamo_words as say;
-use itertools::Itertools;
 
 use super::hints::Hints;
 use super::keys::{AllKeys, hidden_lack, status_class};
@@ -114,9 +113,9 @@ fn details(
 
 /// A node's replica, then a holder for each of its hints.
 fn stored<'a>(versions: impl Iterator<Item = (&'a Version, &'a Details)>) -> Html {
-    let slots = versions.chunk_by(|(_, details)| &details.hint);
-    let slots = slots.into_iter().map(|(label, versions)| {
-        let chips = versions.map(|(_, details)| {
+    let all: Vec<&Details> = versions.map(|(_, details)| details).collect();
+    let slots = all.chunk_by(|one, next| one.hint == next.hint).map(|slot| {
+        let chips = slot.iter().map(|details| {
             html! {
                 <div class="stored">
                     { details.chip.clone() }{ " " }
@@ -124,7 +123,7 @@ fn stored<'a>(versions: impl Iterator<Item = (&'a Version, &'a Details)>) -> Htm
                 </div>
             }
         });
-        match label {
+        match &slot[0].hint {
             Some(label) => hint(label.into(), chips.collect()),
             None => chips.collect(),
         }
