@@ -4,7 +4,8 @@
 export function layoutFaults(together) {
   const faults = new Set();
   const html = document.documentElement;
-  const scope = document.querySelector("dialog[open]") ?? document.body;
+  // A dialog and the menu of a replay cover the page while they are open.
+  const scope = document.querySelector("dialog[open], .replay-head .alternatives") ?? document.body;
   const cached = (compute, known = new Map()) => (key) => (known.has(key) ? known : known.set(key, compute(key))).get(key);
   const style = cached(getComputedStyle);
   const name = (it) => `${it.localName}.${it.classList[0] ?? it.parentElement?.classList[0] ?? ""} “${(it.ariaLabel ?? it.textContent).trim().slice(0, 24)}”`;
