@@ -87,6 +87,17 @@ fn under_traffic_it_has_the_variants_and_compares_on_one_clock() {
 }
 
 #[test]
+fn the_users_run_is_named_by_the_setting_of_the_request() {
+    let session = clicked(&["c1 put basket a", "set mode=strict", "c1 put basket b"]);
+    let titles = |clause| {
+        let replay = replayed(&session, &choice(&session, "c1.2", clause).premise);
+        Comparison::of(&replay).expect("a replay").sides.map(|side| side.title)
+    };
+    assert_eq!(titles("the quorum had been sloppy"), ["Your run: strict", "Replay: sloppy"]);
+    assert_eq!(titles("read repair had been off")[1], "Replay: read repair off");
+}
+
+#[test]
 fn the_replay_opens_at_the_request_and_says_whether_it_differs() {
     let put = "c1 put basket milk";
     let session = clicked(&[put, "crash n3", "crash n2", put, "c1 get basket"]);

@@ -157,9 +157,9 @@ impl Premise {
     pub(crate) fn titles(&self, script: &Script) -> [String; 2] {
         let (mut own, mut replayed) = (Vec::new(), Vec::new());
         for (name, value) in &self.fields {
-            let mut values = match self.is_option {
-                true => Vec::from_iter(self.request.and_then(|id| option_of(script, id, name))),
-                false => values_at_requests(script, name),
+            let mut values = match self.request {
+                Some(id) if self.is_option => Vec::from_iter(option_of(script, id, name)),
+                only => values_at_requests(script, name, only),
             };
             if values.is_empty() {
                 values.push(Values::initial(&script.setup).text(name));
@@ -206,7 +206,7 @@ impl Offer {
         let mut fields = Vec::new();
         for name in ["r", "w", "mode"] {
             if let Some(value) = changes.iter().find_map(|line| value_set_by(&line.command, name))
-                && values_at_requests(script, name).iter().any(|earlier| *earlier != value)
+                && values_at_requests(script, name, None).iter().any(|earlier| *earlier != value)
             {
                 fields.push((name, value));
             }
@@ -275,12 +275,14 @@ fn label(name: &'static str) -> &'static str {
     SettingSpec::find(name).map_or(name, SettingSpec::label)
 }
 
-/// A setting in a title: `W = 3`, `strict`, `read-repair=off`.
+/// A setting in a title: `W = 3`, `strict`, `read repair off`, `loss=0.1`.
 fn described(name: &'static str, value: &str) -> String {
     match (name, value) {
         ("n" | "r" | "w", _) => format!("{} = {value}", name.to_ascii_uppercase()),
         ("mode", _) => value.into(),
         ("versions", "lww") => say::health::LWW.to_ascii_lowercase(),
+        ("versions", "dotted") => "vector clocks with dots".into(),
+        (_, "on" | "off") => format!("{} {value}", label(name).to_ascii_lowercase()),
         _ => format!("{}={value}", standard_term(name)),
     }
 }
@@ -316,12 +318,16 @@ fn value_set_by(command: &Command, name: &str) -> Option<String> {
     }
 }
 
-/// The values of a setting under which a script's requests begin, in their order.
-fn values_at_requests(script: &Script, name: &str) -> Vec<String> {
+/// The values of a setting under which a script's requests begin, in their order, or else the value
+/// of `only` one request.
+fn values_at_requests(script: &Script, name: &str, only: Option<RequestId>) -> Vec<String> {
     let (mut current, mut values) = (Values::initial(&script.setup).text(name), Vec::new());
     for Line { command, .. } in &script.lines {
         if let Some(value) = value_set_by(command, name) {
             current = value;
+        } else if matches!(command, Command::Operation(operation) if Some(operation.request) == only)
+        {
+            return vec![current];
         } else if matches!(command, Command::Operation(_) | Command::Workload(_))
             && values.last() != Some(&current)
         {
