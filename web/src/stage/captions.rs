@@ -86,10 +86,11 @@ fn is_narrated(shown: &Shown, held: Option<EventId>) -> bool {
 fn Sentence(CaptionsProps { shown, held, fixed, advice, .. }: &CaptionsProps) -> Html {
     let caption = fixed.clone().or_else(|| sentence(shown, *held));
     let is_long = caption.as_ref().is_some_and(|it| it.chars().count() > LONG);
-    let is_lesson = use_dispatch().session().document.is_lesson();
+    // A lesson and the tour point at parts of the picture, so their captions cover none of it.
+    let is_free_play = use_dispatch().session().offers().controls;
     // An author's text may be far too long to lie over the picture.
     let is_long_narration = is_long && is_narrated(shown, *held);
-    let has_fixed_room = !is_lesson && !is_long_narration;
+    let has_fixed_room = is_free_play && !is_long_narration;
     html! {
         <p class={classes!("caption", is_long.then_some("is-long"), has_fixed_room.then_some("has-fixed-room"))}>
             { for caption }
