@@ -159,7 +159,7 @@ journey("what is no option of a frame is named in the console, and an unknown ru
   await notice(page).getByText(/There is no example “the-write-that-survivse”. Available examples: .*the-write-that-survives, /).waitFor();
   const said = problems.splice(0);
   assert.equal(said.length, 2, said.join());
-  assert.match(said.join(), /“colour=red” is not an embed option[^]*“controls=some” is not an embed option/);
+  assert.match(said.join(), /“colour=red” is not an embed option[^]*“some” in controls was ignored. A list can have put, get/);
 });
 
 journey("a frame with controls=none is the picture alone", { hash: "?embed&controls=none#open=the-write-that-survives" }, async ({ page }) => {

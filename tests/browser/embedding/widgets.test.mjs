@@ -53,7 +53,7 @@ journey("a widget has no other way to change its run", { hash: "?embed&controls=
 });
 
 journey("a widget mentions no branch, and Reset forgets the reader's value", { hash: "?embed&controls=put,key#open=figure-2&t=end", ...PHONE }, async ({ page }) => {
-  const value = page.getByLabel("Value");
+  const value = page.getByRole("textbox", { name: "Value" });
   const proposed = await value.inputValue();
   await value.fill('{"week":4}');
   await button(page, "Put").click();

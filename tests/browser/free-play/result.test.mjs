@@ -33,7 +33,7 @@ const PARTITIONED = `nodes=5 positions=even; at 0s c1 put basket milk; at 500ms 
 journey("a stale read names the write that it missed, and Why starts with the partition", async ({ page }) => {
   await open(page, PARTITIONED, 3.5);
   const stale = await said(page);
-  assert.equal(stale, "Stale read c1 got B jam and missed C tea. Why? Edit");
+  assert.equal(stale, "Stale read c1 got B jam and missed C tea. Why? Copy to form");
   assert.equal(await answer(page).locator(".is-ok").count(), 0);
   await clean(page);
   await seek(page, 20_000_000);

@@ -33,7 +33,7 @@ export const WIDGETS = [
     buttons: ["Put", "Get"],
     async use(frame) {
       await expect(frame.locator(".views")).toContainText("[Sx:3, Sy:1, Sz:1]");
-      await frame.getByLabel("Value").fill("D6");
+      await frame.getByRole("textbox", { name: "Value" }).fill("D6");
       await perform(frame, "Put");
       await expect(frame.locator(".views")).toContainText("D6");
     },

@@ -48,7 +48,9 @@ impl Still<'_> {
     fn versions(&self) -> BTreeSet<String> {
         let is_letter =
             |it: &&str| (1..3).contains(&it.len()) && it.bytes().all(|it| it.is_ascii_uppercase());
-        self.words().filter(is_letter).filter(|it| *it != "W").map(String::from).collect()
+        let is_label = |word: &str| self.view.requests.labels().iter().any(|(_, it)| it == word);
+        let is_version = |word: &&str| is_letter(word) && *word != "W" || is_label(word);
+        self.words().filter(is_version).map(String::from).collect()
     }
 
     fn names(&self, versions: &Versions) -> BTreeSet<String> {
