@@ -83,7 +83,8 @@ journey("a phone shows a task with its controls, both shares of a chart, and the
   }
   const cost = (name) => button(page, name).evaluate((it) => getComputedStyle(it, "::after").content);
   assert.match(await cost("Give me a tip"), /−0\.25 points/);
-  for (let tip = 0; tip < 2; tip += 1) await button(page, "Give me a tip").tap();
+  // Two taps in a row would be a double tap, which buys one tip.
+  for (let tip = 0; tip < 2; tip += 1) await button(page, "Give me a tip").click();
   assert.match(await cost("Show me"), /−0\.5 points/);
   await go(page, "lesson=the-hint-that-comes-home&step=3");
   await button(page, "c1 repeats its put").tap();
