@@ -55,7 +55,7 @@ journey("Versions compares two clocks entry by entry", async ({ page }) => {
 
 journey("Versions keeps the current version in view after many writes", { viewport: { width: 1366, height: 768 } }, async ({ page }) => {
   const panel = await view(page, "Versions");
-  const puts = Array.from({ length: 14 }, (_, index) => `at ${100 * index}ms c1 put cart v${index}`);
+  const puts = Array.from({ length: 14 }, (_, index) => `at ${100 * index}ms c1 put cart item${index}`);
   await openAt(page, `setup nodes=3\n${puts.join("\n")}`, 2_000_000);
   const [newest, room] = [await version(panel, "N").boundingBox(), await panel.boundingBox()];
   assert.ok(newest.y + newest.height < Math.min(room.y + room.height, 700));
@@ -64,7 +64,7 @@ journey("Versions keeps the current version in view after many writes", { viewpo
 });
 
 journey("Versions shows a merge before it is put, and folds no sibling away", { hash: "#free" }, async ({ page }) => {
-  const puts = [1, 2, 3, 4, 5, 6].map((it) => `at ${it}00ms c${it} put cart v${it}`).join("\n");
+  const puts = [1, 2, 3, 4, 5, 6].map((it) => `at ${it}00ms c${it} put cart item${it}`).join("\n");
   const [script, panel] = [`setup nodes=3\n${puts}\nat 1s c1 get cart`, page.getByRole("tabpanel")];
   await openAt(page, `${script}\nat 2s c1 put cart all\nat 3s c1 delete cart`, 4_000_000);
   await version(panel, "H").waitFor();
@@ -108,7 +108,7 @@ journey("Replicas lists every sibling and hint, and the inspector says who suspe
   const [first, , down, fallback] = await rows(page);
   assert.match(first, /v1 .*v2 .*v3 .*v4 .*v5 /);
   assert.match(down, /^n3 3rd replica – down empty$/);
-  assert.match(fallback, /hint for n3 A v1 .*v2 .*v3 .*v4 .*v5 /);
+  assert.match(fallback, /hint for n3 v1 .*v2 .*v3 .*v4 .*v5 /);
   assert.deepEqual(await page.locator(".all-hints li").allTextContents(), ["n4 for n3: basket, list"]);
   await button(page.getByRole("table"), "n3").click();
   await card(page).getByText(/^n3 is suspected by n1\b/).waitFor();
