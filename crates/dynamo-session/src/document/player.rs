@@ -5,6 +5,7 @@ mod captions;
 mod gaps;
 mod lag;
 mod pace;
+mod reading_time;
 mod schedule;
 mod scheduled;
 mod speed;

@@ -4,14 +4,7 @@
 use dynamo_scene::steps::notes::Note;
 use dynamo_sim::{EventId, Moment};
 
-use super::schedule::reading_time;
 use crate::trace::shared::SharedRun;
-
-/// The time to notice even the shortest caption and to read it, in milliseconds.
-const SHORTEST: f64 = 1_000.0;
-/// The time for a character of a script without spaces between its words, such as Chinese.
-const IDEOGRAPH: f64 = 150.0;
-const FIRST_IDEOGRAPH: char = '\u{2e80}';
 
 /// An author's caption, and when it is due.
 #[derive(Clone, Debug, PartialEq)]
@@ -56,10 +49,4 @@ impl Authored {
         }
         due
     }
-}
-
-/// The time to read an author's caption, in milliseconds.
-pub(super) fn time_to_read(text: &str) -> f64 {
-    let ideographs = text.chars().filter(|letter| *letter >= FIRST_IDEOGRAPH).count();
-    (reading_time(text) + ideographs as f64 * IDEOGRAPH).max(SHORTEST)
 }

@@ -4,8 +4,8 @@
 
 use dynamo_sim::{EventId, Moment, Time};
 
-use super::authored::{Authored, time_to_read};
-use super::schedule::reading_time;
+use super::authored::Authored;
+use super::reading_time::{reading_time, time_to_read};
 use super::{Player, Speed};
 use crate::trace::shared::SharedRun;
 

@@ -21,7 +21,7 @@ use super::Watched;
 use super::authored::Authored;
 use crate::trace::shared::SharedRun;
 use beats::Rank;
-pub(super) use beats::{Beat, GLANCE, reading_time};
+pub(super) use beats::{Beat, GLANCE};
 use features::Feature;
 use motions::Motions;
 

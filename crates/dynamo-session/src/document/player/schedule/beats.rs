@@ -11,11 +11,10 @@ use super::entries::{self, Entry, Subject, ends_step};
 use super::features::{Feature, Motion};
 use super::motions::{Motions, Span};
 use super::{Showing, Topic};
-use crate::document::player::authored::time_to_read;
+use crate::document::player::reading_time::{reading_time, time_to_read};
 use crate::selection::Mode;
 
-/// The time to read a word, and to recognize a known caption; in milliseconds.
-const WORD: f64 = 250.0;
+/// The time to recognize a known caption, in milliseconds.
 pub const GLANCE: f64 = 400.0;
 /// The part of a caption's time in which nothing has to move.
 const STILL_SHARE: f64 = 0.1;
@@ -52,12 +51,6 @@ pub(in crate::document::player) struct Beat {
     is_fixed: bool,
     pub(super) rank: Rank,
     pub(super) spans: Vec<Span>,
-}
-
-/// The time to read a text, in milliseconds.
-pub fn reading_time(text: &str) -> f64 {
-    let words = text.split_whitespace().filter(|word| word.contains(char::is_alphanumeric));
-    words.count() as f64 * WORD
 }
 
 pub(super) fn of(showing: &Showing<'_>, motions: &Motions) -> Vec<Beat> {
