@@ -7,9 +7,9 @@ import { fileURLToPath } from "node:url";
 /** Functions are similar if they share sequences of this many bytes. */
 const SEQUENCE = 6;
 /** A sequence in more functions than this is in every window anyway. */
-const MOST_USERS = 400;
+const MOST_USERS = 6_000;
 /** The next function is compared with this many bytes before it. */
-const WINDOW = 30_000;
+const WINDOW = 32_000;
 const CODE_SECTION = 10;
 
 /**
@@ -56,7 +56,7 @@ function bySimilarity(functions) {
     return own;
   });
   // Both exponents are fitted: rare sequences and, mildly, long functions count for more.
-  const weights = Float64Array.from(functions, (body) => body.length ** -0.75);
+  const weights = Float64Array.from(functions, (body) => body.length ** -0.6);
   const scores = new Float64Array(functions.length);
   /** @type {(index: number, change: number) => number} Adds or removes a function, and returns its bytes. */
   const move = (index, change) => {
@@ -64,7 +64,7 @@ function bySimilarity(functions) {
       const { users, inWindow } = sequence;
       sequence.inWindow += change;
       if (users.length > MOST_USERS || (inWindow > 0 && sequence.inWindow > 0)) continue;
-      const gain = change / users.length ** 0.25;
+      const gain = change / users.length ** 0.3;
       for (const user of users) scores[user] += gain * weights[user];
     }
     return change * functions[index].length;
