@@ -26,6 +26,8 @@ const files = join(output, "files");
 rmSync(files, { recursive: true, force: true });
 mkdirSync(files, { recursive: true });
 writeFileSync(join(output, "notes.md"), section.slice(version.length).trim());
-execFileSync("tar", ["-czf", join(files, "site.tar.gz"), "-C", "dist", version]);
+// tar gets no path, because that of Git for Windows takes "C:" for a host.
+const archive = execFileSync("tar", ["-czf", "-", version], { cwd: "dist", maxBuffer: Infinity });
+writeFileSync(join(files, "site.tar.gz"), archive);
 copyFileSync(join("dist", "playground.html"), join(files, "playground.html"));
 execFileSync("npm", ["pack", "--ignore-scripts", "--loglevel=error", "--pack-destination", files]);

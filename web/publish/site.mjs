@@ -46,7 +46,8 @@ function assemble(dist, output, rebuilt) {
   for (const version of versions) {
     const archive = join(staging, "site.tar.gz");
     gh("release", "download", `v${version}`, "--pattern", "site.tar.gz", "--output", archive);
-    execFileSync("tar", ["-xzf", archive, "-C", staging, version]);
+    // tar gets no path, because that of Git for Windows takes "C:" for a host.
+    execFileSync("tar", ["-xzf", basename(archive), version], { cwd: staging });
     rmSync(archive);
   }
   const published = [...rebuilt.map((directory) => basename(directory)), ...versions];

@@ -82,7 +82,8 @@ pub fn export(commit: &str, source: &Path) -> Outcome {
     eprintln!("Building commit {commit} (several minutes, once)");
     fs::create_dir_all(source)
         .map_err(|error| format!("Cannot write to {}: {error}.", source.display()))?;
-    let archive = source.join("source.tar");
-    shell::run(command("git").args(["archive", commit, "--output"]).arg(&archive))?;
-    shell::run(command("tar").arg("-xf").arg(archive).current_dir(source))
+    let archive = "source.tar";
+    shell::run(command("git").args(["archive", commit, "--output"]).arg(source.join(archive)))?;
+    // tar gets no path, because that of Git for Windows takes `C:` for a host.
+    shell::run(command("tar").args(["-xf", archive]).current_dir(source))
 }

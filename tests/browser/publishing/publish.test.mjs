@@ -15,6 +15,11 @@ case "$1" in
   release) cp "releases/$3/files/$5" "$7" ;;
 esac
 `;
+// Git for Windows has a tar that takes the "C:" of an absolute path for a host.
+const TAR = `#!/bin/sh
+case "$*" in *" /"*) echo "tar got an absolute path" >&2; exit 2 ;; esac
+PATH=\${PATH#*:} exec tar "$@"
+`;
 
 // A checkout with the real package.json, in which version 0.3.0 has been released.
 function repository(context) {
@@ -37,13 +42,14 @@ function repository(context) {
     write("package.json", JSON.stringify({ ...manifest, version, scripts: {} }));
   };
   write("bin/gh", GH);
+  write("bin/tar", TAR);
   write("pinned/0.2.0/index.html", "release 0.2.0");
   write("CHANGELOG.md", "# Changelog\n\n## Unreleased\n\n- Later\n\n## 0.3.0\n\n### Page\n\n- New\n\n## 0.2.0\n\n- Old\n");
   for (const name of ["LICENSE-APACHE", "LICENSE-MIT"]) cpSync(join(ROOT, name), path(name));
   build("0.3.0", "release 0.3.0");
-  const pack = (tag) => run("pack.mjs", [tag, `releases/${tag}`]);
+  const pack = (tag) => run("pack.mjs", [tag, path(`releases/${tag}`)]);
   assert.equal(pack("v0.3.0").stderr, "");
-  const site = (env, pinned = ["pinned/0.2.0"]) => run("site.mjs", ["dist", "site", ...pinned], env);
+  const site = (env, pinned = ["pinned/0.2.0"]) => run("site.mjs", ["dist", "site", ...pinned].map(path), env);
   return { path, write, run, build, pack, site, read: (name) => readFileSync(path(name), "utf8") };
 }
 
@@ -139,7 +145,7 @@ test("there is no site to deploy if a release cannot be listed, downloaded or un
 test("a release has its notes and an npm package with both licences", POSIX, (context) => {
   const { path, read } = repository(context);
   assert.equal(read("releases/v0.3.0/notes.md"), "### Page\n\n- New");
-  const contents = execFileSync("tar", ["-tzf", path("releases/v0.3.0/files/dynamo-playground-0.3.0.tgz")], { encoding: "utf8" });
+  const contents = execFileSync("tar", ["-tzf", "dynamo-playground-0.3.0.tgz"], { cwd: path("releases/v0.3.0/files"), encoding: "utf8" });
   for (const name of ["LICENSE-APACHE", "LICENSE-MIT", "dist/index.html", "dist/licenses.txt"]) assert.ok(contents.includes(`package/${name}\n`), name);
 });
 
