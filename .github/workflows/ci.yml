@@ -19,32 +19,40 @@ jobs:
   test:
     # Pinned, because package names change: 26.04 has webkitgtk-webdriver for webkit2gtk-driver.
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 180
+    env:
+      CACHED_PATHS: |
+        ~/.cargo/bin
+        ~/.cargo/registry
+        ~/.cargo/.crates.toml
+        ~/.cargo/.crates2.json
+        target
     steps:
       - uses: actions/checkout@v5
         with:
-          # The semver step and the site need earlier commits.
+          # The semver step needs an earlier commit.
           fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
           node-version: 24
-      - name: Keep tools and crates from earlier runs
-        uses: actions/cache@v5
+      - name: Restore tools and crates from earlier runs
+        id: cache
+        uses: actions/cache/restore@v5
         with:
-          path: |
-            ~/.cargo/bin
-            ~/.cargo/registry
-            ~/.cargo/.crates.toml
-            ~/.cargo/.crates2.json
-            target
+          path: ${{ env.CACHED_PATHS }}
           key: ${{ runner.os }}-${{ hashFiles('Cargo.lock', 'rust-toolchain.toml', 'crates/xtask/src/tools.rs') }}
           restore-keys: ${{ runner.os }}-
       - run: sudo apt-get update && sudo apt-get install --yes webkit2gtk-driver xvfb xauth dbus-x11
-      - run: bash .ci/run
+      - id: tests
+        run: bash .ci/run
+        # Twice the slowest run, and short of the job's limit, so that the cache is still saved.
+        timeout-minutes: 150
       - uses: actions/upload-artifact@v6
         with:
           name: dist
           path: dist
+          include-hidden-files: true
+          if-no-files-found: error
           retention-days: 3
       - run: node web/publish/pack.mjs "$GITHUB_REF_NAME" target/release-files
         if: startsWith(github.ref, 'refs/tags/v')
@@ -53,14 +61,112 @@ jobs:
         with:
           name: release
           path: target/release-files
-      - run: cargo xtask site
-        if: github.ref == 'refs/heads/main'
+      # Every run can read the caches of main. Those of other refs would only evict them.
+      - name: Save tools and crates, also after a failure
+        if: ${{ !cancelled() && github.ref == 'refs/heads/main' && steps.tests.outcome != 'skipped' && steps.cache.outputs.cache-hit != 'true' }}
+        uses: actions/cache/save@v5
+        with:
+          path: ${{ env.CACHED_PATHS }}
+          # A cache cannot be replaced, so a failed run leaves the exact key to a complete one.
+          key: ${{ steps.cache.outputs.cache-primary-key }}${{ steps.tests.outcome == 'failure' && '-partial' || '' }}
+
+  # The earlier versions that have no release to download. crates/xtask/src/baseline.rs lists them.
+  list-versions:
+    if: github.ref == 'refs/heads/main'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    outputs:
+      versions: ${{ steps.list.outputs.versions }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+      - id: list
+        # Two commands, because `echo` would hide a failure of the first.
+        run: |
+          versions=$(cargo xtask site --list)
+          echo "versions=$versions" >> "$GITHUB_OUTPUT"
         env:
           GH_TOKEN: ${{ github.token }}
-      - uses: actions/upload-pages-artifact@v5
-        if: github.ref == 'refs/heads/main'
+
+  build-version:
+    needs: list-versions
+    # An empty matrix is an error.
+    if: needs.list-versions.outputs.versions != '[]'
+    strategy:
+      # The others still fill their caches if one fails.
+      fail-fast: false
+      matrix:
+        include: ${{ fromJSON(needs.list-versions.outputs.versions) }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
         with:
+          fetch-depth: 0
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+      # Only the finished directory, which depends on nothing but its commit.
+      - id: cache
+        uses: actions/cache@v5
+        with:
+          path: target/versions
+          key: version-${{ matrix.version }}-${{ matrix.commit }}
+      - run: cargo xtask site --build "$VERSION"
+        if: steps.cache.outputs.cache-hit != 'true'
+        env:
+          VERSION: ${{ matrix.version }}
+      - uses: actions/upload-artifact@v6
+        with:
+          name: version-${{ matrix.version }}
+          path: target/versions
+          include-hidden-files: true
+          if-no-files-found: error
+          retention-days: 3
+
+  site:
+    needs: [test, list-versions, build-version]
+    # By default, this would be skipped whenever there is no version to build.
+    if: >-
+      !cancelled() && needs.test.result == 'success' && needs.list-versions.result == 'success'
+      && (needs.build-version.result == 'success' || needs.build-version.result == 'skipped')
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    outputs:
+      artifact: ${{ steps.artifact.outputs.name }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+      - uses: actions/download-artifact@v7
+        with:
+          name: dist
+          path: dist
+      - uses: actions/download-artifact@v7
+        if: needs.build-version.result == 'success'
+        with:
+          pattern: version-*
+          merge-multiple: true
+          path: target/versions
+      - run: cargo xtask site --assemble
+        env:
+          GH_TOKEN: ${{ github.token }}
+      # A re-run keeps the earlier artifacts, and deploy-pages rejects two of one name.
+      - id: artifact
+        run: echo "name=github-pages-$GITHUB_RUN_ATTEMPT" >> "$GITHUB_OUTPUT"
+      - uses: actions/upload-pages-artifact@v5
+        with:
+          name: ${{ steps.artifact.outputs.name }}
           path: target/site
+          include-hidden-files: true
+          retention-days: 3
 
   # Screenshots for reviewers. A deployment does not wait for them.
   shots:
@@ -105,6 +211,7 @@ jobs:
     if: startsWith(github.ref, 'refs/tags/v')
     needs: test
     runs-on: ubuntu-24.04
+    timeout-minutes: 15
     permissions:
       actions: write
       contents: write
@@ -120,9 +227,11 @@ jobs:
       - run: gh workflow run ci.yml --ref main
 
   publish:
-    if: github.ref == 'refs/heads/main'
-    needs: test
+    needs: site
+    # A skipped build-version would skip this job too, although `site` has run.
+    if: ${{ !cancelled() && needs.site.result == 'success' }}
     runs-on: ubuntu-24.04
+    timeout-minutes: 20
     permissions:
       pages: write
       id-token: write
@@ -132,3 +241,5 @@ jobs:
     steps:
       - id: deploy
         uses: actions/deploy-pages@v5
+        with:
+          artifact_name: ${{ needs.site.outputs.artifact }}

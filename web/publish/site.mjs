@@ -36,6 +36,7 @@ function releasedVersions() {
 function assemble(dist, output, rebuilt) {
   const staging = `${output}.partial`;
   for (const directory of [output, staging]) rmSync(directory, { recursive: true, force: true });
+  if (!existsSync(join(dist, "playground.html"))) throw new Error(`${dist} has no release build. Run \`cargo xtask dist\`.`);
   mkdirSync(staging, { recursive: true });
   // The versioned directory in dist/ is a copy of the current build, not a release.
   for (const name of readdirSync(dist).filter((name) => !VERSION.test(name))) {

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use crate::Outcome;
 use crate::shell::{self, capture, command, root};
+use crate::tools::{self, Tool};
 
 /// The commit that the Rust API and the page budgets refer to.
 pub const BASELINE: &str = "83d39627";
@@ -61,6 +62,8 @@ pub fn build_page(commit: &str) -> Outcome<PathBuf> {
         return Ok(dist);
     }
     export(commit, &source)?;
+    // The installer of 0.2.0 would compile Trunk, which takes minutes and fails with GCC 16.
+    tools::ensure(&[Tool::Trunk])?;
     let failed = |error| format!("Cannot write to {}: {error}.", folder.display());
     let mut build = command("cargo");
     build.args(["run", "--quiet", "--package", "xtask", "--", "dist"]).current_dir(&source);

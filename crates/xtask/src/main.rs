@@ -25,6 +25,7 @@ mod progress;
 mod report;
 mod rustc_wrapper;
 mod shell;
+mod site;
 mod steps;
 mod test;
 mod tools;
@@ -72,9 +73,12 @@ const VERBS: &[Verb] = &[
     },
     Verb {
         name: "site",
-        args: "",
-        help: "Build the release page and every earlier release into target/site/. Needs `gh`.",
-        run: page::site,
+        args: "[--list | --build VERSION | --assemble]",
+        help: "Build the release page and every earlier release into target/site/. Needs `gh`.\n      \
+               --list: print the versions that are built from commits. --build: build one into \
+               target/versions/.\n      \
+               --assemble: use those and dist/ as they are.",
+        run: site::run,
     },
     Verb {
         name: "bench",

@@ -6,7 +6,6 @@ use std::fs;
 use std::path::PathBuf;
 use std::thread;
 
-use crate::baseline::{self, UNTAGGED};
 use crate::shell::{self, capture, cargo_home, command, command_with, root};
 use crate::tools::{self, Tool};
 use crate::{Outcome, browser, progress};
@@ -65,31 +64,6 @@ pub fn dist(_: &[String]) -> Outcome {
         "Download before the page responds: {} bytes with gzip (budget: {DOWNLOAD_BUDGET})",
         weigh()?
     );
-    Ok(())
-}
-
-/// The subcommand `site`.
-pub fn site(_: &[String]) -> Outcome {
-    if shell::find("gh").is_none() {
-        return Err("Install the GitHub CLI (`gh`), which downloads the earlier releases.".into());
-    }
-    let site = root().join("target").join("site");
-    let mut assemble = browser::publish("site.mjs");
-    assemble.arg(root().join("dist")).arg(&site);
-    let released = capture(browser::publish("site.mjs").arg("--released"))?.ok()?.stdout;
-    for (version, commit) in UNTAGGED {
-        if released.lines().any(|line| line == version) {
-            continue;
-        }
-        if baseline::has(commit)? {
-            assemble.arg(baseline::build_page(commit)?.join(version));
-        } else {
-            eprintln!("Skipping /{version}/, because this copy lacks its commit {commit}.");
-        }
-    }
-    build()?;
-    shell::run(&mut assemble)?;
-    println!("{}", site.display());
     Ok(())
 }
 

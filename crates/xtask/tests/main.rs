@@ -6,3 +6,4 @@ mod imports;
 mod install;
 mod layout;
 mod released;
+mod workflow;

@@ -142,6 +142,14 @@ test("there is no site to deploy if a release cannot be listed, downloaded or un
   fails({}, /not assembled: .*tar/);
 });
 
+test("a development build is not deployed", POSIX, (context) => {
+  const { path, site } = repository(context);
+  rmSync(path("dist/playground.html"));
+  const { status, stderr } = site();
+  assert.deepEqual([status, existsSync(path("site"))], [1, false]);
+  assert.match(stderr, /Run `cargo xtask dist`/);
+});
+
 test("a release has its notes and an npm package with both licences", POSIX, (context) => {
   const { path, read } = repository(context);
   assert.equal(read("releases/v0.3.0/notes.md"), "### Page\n\n- New");
