@@ -1,9 +1,9 @@
 //! Figures and what-if answers in the lessons match the engine.
 
-use dynamo_core::{Duration, Key, NodeId};
+use dynamo_core::{Duration, Fact, Key, NodeId};
 use dynamo_lessons::{Event, Lesson};
 use dynamo_sim::trace::{Ended, TraceEvent};
-use dynamo_sim::{Moment, Run, Time};
+use dynamo_sim::{Moment, Run, Script, Time};
 
 use crate::{lesson, run_with, source};
 
@@ -139,4 +139,49 @@ fn a_sloppy_write_to_three_nodes_can_be_missed_by_a_read_of_one() {
     let run = run_with(&lesson("the-ring-and-its-walk").script, actions);
     assert_eq!(response(&run, "c1.3").1, "stored");
     assert_eq!(response(&run, "c2.1").1, "milk");
+}
+
+#[test]
+fn a_blind_write_supersedes_nothing_only_with_dots() {
+    let actions = "2.5s c1.3 put basket honey via n1 context none; 3s c1.4 get basket";
+    let read = |script: &Script| response(&run_with(script, actions), "c1.4").1;
+    let name = "two-writers-two-values";
+    assert_eq!(read(&lesson(name).script), "honey | milk, bread | milk, eggs");
+    let with_clocks = edited(name, "seed=7", "seed=7 versions=clocks");
+    assert!(!read(with_clocks.script()).contains("bread"));
+}
+
+/// The nodes to which the coordinator of a request turns.
+fn replicas(run: &Run, name: &str) -> String {
+    let found = run.trace().iter().find_map(|(_, record)| match &record.event {
+        TraceEvent::Noted { fact: Fact::Coordinates { request, replicas, .. }, .. } => {
+            (request.to_string() == name).then_some(replicas)
+        }
+        _ => None,
+    });
+    found.expect(name).iter().map(|it| it.node.to_string()).collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn requests_succeed_while_a_mistaken_removal_spreads() {
+    const ROUNDS: usize = 12;
+    const NODES: [&str; 5] = ["n1", "n3", "n4", "n5", "n6"];
+    let mut actions = String::from("2.5s remove n1 via n5");
+    for round in 1..=ROUNDS {
+        let time = 2_400 + 100 * round;
+        let writer = NODES[round % NODES.len()];
+        let reader = NODES[(2 * round + 2) % NODES.len()];
+        actions += &format!("; {time}ms c2.{round} put basket v{round} via {writer}");
+        actions += &format!("; {}ms c3.{round} get basket via {reader}", time + 60);
+    }
+    let run = run_with(&lesson("a-node-leaves").script, &actions);
+    for round in 1..=ROUNDS {
+        assert_eq!(response(&run, &format!("c2.{round}")).1, "stored");
+        // The first put had no context, so the lesson's own value stays as a sibling.
+        assert_eq!(response(&run, &format!("c3.{round}")).1, format!("milk | v{round}"));
+    }
+    assert_eq!(replicas(&run, "c2.1"), "n1 n3 n4", "a put before its coordinator has heard");
+    assert_eq!(replicas(&run, "c2.3"), "n1 n3 n4 n5", "a put during the transfer");
+    assert_eq!(replicas(&run, "c3.3"), "n1 n3 n4", "a get during the transfer");
+    assert_eq!(replicas(&run, "c3.6"), "n3 n4 n5", "a get after the transfer");
 }
