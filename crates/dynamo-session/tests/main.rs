@@ -33,6 +33,7 @@ mod presses;
 mod races;
 mod released;
 mod replay;
+mod rewording;
 mod sentences;
 mod session;
 mod status;

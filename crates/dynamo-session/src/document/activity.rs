@@ -63,7 +63,7 @@ impl Activity {
         notes
             .chain(&trunk.about)
             .chain(&trunk.closing)
-            .any(|text| given.lines().all(|it| it != text))
+            .any(|text| given.lines().all(|it| it != text) && !famous::is_former_comment(text))
     }
 
     /// The open chapter.

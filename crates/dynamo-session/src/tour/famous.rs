@@ -1,6 +1,7 @@
 //! The gallery of ready-made runs. Their scripts are in `famous/`. Most have a transcript of the same
 //! name in `tests/transcripts`, which `cargo xtask transcripts --write` generates from the script.
 
+use dynamo_core::wire;
 use dynamo_lab::health::variant::Variant;
 use dynamo_sim::{Script, Time};
 use dynamo_words as say;
@@ -186,6 +187,17 @@ pub fn of(script: &Script) -> Option<Famous> {
     };
     let titled = all().find(|it| script.title() == Some(it.title()) && !has_own_title(script));
     titled.or_else(|| all().find(|it| it.staging.is_some() && it.script.parse().is_ok_and(is_same)))
+}
+
+/// Whether an example had this comment before it was reworded. Saved copies still have it, and it
+/// is no text of the user's.
+pub(crate) fn is_former_comment(line: &str) -> bool {
+    // Hashes keep the old lines out of the download. A line that is only added needs none.
+    const FORMER: [u64; 2] = [
+        0x5a54_69a2_3a3d_36b2, // the-node-that-forgot
+        0xb36b_2d85_cb42_4cfd, // the-hint-that-came-home-twice
+    ];
+    FORMER.contains(&wire::hash(line).0)
 }
 
 /// Whether the title is marked as the user's; see `Activity::mark_title`.
