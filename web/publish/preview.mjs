@@ -63,7 +63,7 @@ const GENERAL = {
   "page=lessons": "Lessons",
   "page=practice": "Practice",
   "page=glossary": "Glossary",
-  "page=examples": "Examples",
+  "page=examples": "Lessons",
   "page=laboratory": "Laboratory",
 };
 

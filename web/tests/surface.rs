@@ -2,7 +2,8 @@
 
 use dynamo_session::address;
 use dynamo_session::course::study::Reader;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::selection::tool::Tool;
+use dynamo_session::session::{Action, Select, Session};
 use dynamo_web::platform::controls::Control;
 use dynamo_web::platform::location::Form;
 use dynamo_web::platform::query::Query;
@@ -76,8 +77,9 @@ fn each_surface_offers_its_row_of_the_table() {
     let lesson = &lesson();
     let exercise = &exercise();
     for (query, session, expected) in [
-        ("", free, "commands power modes time tools pencil navigation stores"),
-        ("controls=none", example, "commands power modes time tools pencil navigation stores"),
+        ("", free, "commands power modes time tools navigation stores"),
+        ("controls=none", example, "commands power modes time tools navigation stores"),
+        ("", captioned, "commands power modes time tools pencil navigation stores"),
         ("", tour, "commands power time tools navigation stores"),
         ("", lesson, "commands time tools navigation stores"),
         ("", exercise, "commands power time tools navigation stores"),
@@ -106,6 +108,32 @@ fn each_surface_offers_its_row_of_the_table() {
     ] {
         assert_eq!(row(surface(query, session)), expected, "{query}");
     }
+}
+
+#[test]
+fn the_time_bar_has_a_teachers_controls_only_where_there_is_a_text_or_one_is_written() {
+    let captioned = opened("dynamo 1\nsetup nodes=5\n# Ada enrols.\nat 1s c1 put ada DS\n");
+    let editing = opened("put basket milk").reduce(Select::Tool(Some(Tool::Steps)));
+    for (query, session, present_and_pencil) in [
+        ("", Session::default(), (false, false)),
+        ("", at(EXAMPLE), (false, false)),
+        ("", at(TOUR), (false, false)),
+        ("", editing, (false, true)),
+        ("", lesson(), (true, false)),
+        ("", captioned, (true, true)),
+        ("embed", at(EXAMPLE), (true, false)),
+    ] {
+        let surface = surface(query, &session);
+        assert_eq!((surface.present, surface.pencil), present_and_pencil);
+    }
+}
+
+#[test]
+fn only_the_page_itself_has_the_search() {
+    let package = Query { is_package: true, ..parsed("").0 };
+    assert!(!Surface::new(&package, false, &lesson()).search);
+    assert!(!surface("embed&controls=all", &lesson()).search);
+    assert!(surface("", &lesson()).search);
 }
 
 #[test]

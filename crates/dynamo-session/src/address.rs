@@ -61,6 +61,14 @@ pub fn lesson(name: &str, step: usize) -> Action {
     Action::Navigate(Navigate::Study(Box::new(Study::new(Some(name.to_string()), lesson)), step))
 }
 
+/// The same for a hit of the search, which leaves the reader's progress as it is.
+pub fn looked_up(name: &str, step: usize) -> Action {
+    match lesson(name, step) {
+        Action::Navigate(Navigate::Study(study, step)) => Navigate::LookUp(study, step).into(),
+        error => error,
+    }
+}
+
 /// The address of the open lesson at its step, or of the shown run: the part after the `#`.
 pub fn fragment(session: &Session) -> Result<String, String> {
     let (document, lesson) = (&session.document, session.document.shared_lesson());

@@ -187,8 +187,8 @@ fn a_chapter_continues_at_the_question_where_it_was_left() {
 
 #[test]
 fn each_topic_has_a_picture_from_before_a_prediction() {
-    for topic in dynamo_lessons::syllabus() {
-        let entry = topic.lessons.iter().find(|entry| cover::TOPICS.contains(&entry.name.as_str()));
+    for topic in dynamo_session::course::topics::topics() {
+        let entry = topic.lessons.iter().find(|entry| entry.name == topic.cover);
         let sight = cover::before_prediction(&entry.expect(&topic.title).name).expect(&topic.title);
         assert!(sight.view.nodes.values().any(|node| node.is_up()), "{}", topic.title);
     }

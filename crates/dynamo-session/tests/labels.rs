@@ -3,7 +3,6 @@
 use dynamo_scene::words::Names;
 use dynamo_session::course::predicted::Predicted;
 use dynamo_session::session::{Action, Navigate, Session};
-use dynamo_session::shown::cover;
 use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_session::tour::famous;
 use dynamo_session::trace::shared::SharedRun;
@@ -33,8 +32,6 @@ fn names(session: &Session) -> String {
 fn figure_3_never_has_a_letter_or_a_label_twice() {
     let session = Session::default().reduce(asked("#open=figure-3").unwrap());
     assert_eq!(names(&session), "D1 D2 D3 D4 D5");
-    let cover = cover::of_example(figure_3().parse().unwrap(), usize::MAX);
-    assert_eq!(cover.view.requests.labels(), session.document.run.get().labels());
     // The author's captions would hide the automatic ones.
     let bare = opened(
         &figure_3().lines().filter(|line| !line.starts_with('#')).collect::<Vec<_>>().join("\n"),

@@ -100,16 +100,3 @@ fn an_example_opens_in_its_mode_and_view() {
         );
     }
 }
-
-#[test]
-fn each_example_is_under_one_topic_of_the_lessons() {
-    use dynamo_core::collections::sorted;
-    use dynamo_session::tour::famous::BY_TOPIC;
-    let syllabus = dynamo_lessons::syllabus();
-    for ((title, _), topic) in BY_TOPIC.iter().zip(syllabus.iter()) {
-        assert_eq!(*title, topic.title);
-    }
-    let listed = std::iter::successors(Some(RUNS[0]), |it| it.next()).take(RUNS.len() + 1);
-    let all = RUNS.map(|it| it.name).to_vec();
-    assert_eq!(sorted(listed.map(|it| it.name).collect()), sorted(all));
-}

@@ -6,8 +6,8 @@ import { journey } from "../helpers/journey.mjs";
 import { answer, ask, back, clean, cleanInBothThemes, conflict, fits, menu, notice, onRing, tool, trafficView } from "../helpers/page.mjs";
 
 const TOOLS = ["Faults and partitions", "Settings", "Log",
-  "Checks", "Step and run until", "Branches", "Find a counterexample",
-  "Examples", "Lessons", "Practice", "Glossary"];
+  "Checks", "Step and run until", "Find a counterexample",
+  "Your work", "Lessons", "Practice", "Glossary"];
 const DIALOGS = ["Share", "Script", "Help and shortcuts"];
 const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
 
@@ -26,6 +26,16 @@ async function everywhere(page, look) {
     await tool(page, name);
     await look(name, ".tool");
   }
+  await tool(page, "Lessons");
+  await page.getByRole("searchbox").fill("seed");
+  await look("the search", ".tool");
+  await page.evaluate(() => {
+    dynamo.seek(5_100_000);
+    dynamo.act("crash n5");
+    dynamo.seek(6_000_000);
+  });
+  await tool(page, "Branches");
+  await look("Branches", ".tool");
   await menu(page).click();
   await look("Tools", ".tool");
   await page.getByRole("region", { name: "Tools" }).getByRole("button", { name: "Close" }).click();

@@ -44,13 +44,13 @@ journey("Enter in a field puts, and the answer comes", async ({ page }) => {
 });
 
 journey("? opens the help with every key, Escape closes it and gives the keyboard back", async ({ page }) => {
-  await button(page, "Examples").focus();
+  await button(page, "Lessons").focus();
   await page.keyboard.press("?");
   const help = page.getByRole("dialog", { name: "Help" });
   await help.getByText("play or pause").waitFor();
   await page.keyboard.press("Escape");
   await help.waitFor({ state: "detached" });
-  assert.ok(await button(page, "Examples").evaluate((it) => it === document.activeElement));
+  assert.ok(await button(page, "Lessons").evaluate((it) => it === document.activeElement));
 });
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };

@@ -60,9 +60,10 @@ journey("at 360 px no text is smaller than 12 px", { viewport: { width: 360, hei
   await view(page, "Messages");
   await page.locator(".ladder-field text").first().waitFor();
   await check("the message diagram");
-  await tool(page, "Examples");
-  await page.locator(".gallery-picture text").first().waitFor();
-  await check("the gallery");
+  await tool(page, "Lessons");
+  // A phone has no room for the pictures.
+  if (page.viewportSize().width > 600) await page.locator(".gallery-picture text").first().waitFor();
+  await check("the topics");
   for (const [address, drawing] of [
     ["#lesson=one-request-in-a-thousand&step=4", ".histogram"],
     ["#lesson=r-plus-w-and-still-stale&step=6", ".health-chart"],
@@ -110,8 +111,8 @@ journey("a gallery has the full width, and draws only the pictures in view", { .
   await pictures.last().scrollIntoViewIfNeeded();
   await pictures.last().locator("svg").first().waitFor();
 
-  await button(page, "Examples").click();
-  await page.locator(".famous").first().click();
+  await page.locator(".topic-examples > summary").first().click();
+  await page.locator(".topic-examples button").first().click();
   await page.locator(".twin-rings").waitFor();
   // It plays, because every example starts with an empty ring.
   await page.waitForFunction(() => dynamo.moment().micros > 1e6);
@@ -142,11 +143,11 @@ journey("a panel shows that more follows, until its end", { hash: "", viewport: 
   await until(async () => await cue() === "hidden");
 });
 
-journey("the risks leave the ring as it is, and the pencil hands the focus to its list", { viewport: { width: 1280, height: 585 } }, async ({ page }) => {
+journey("the risks leave the ring as it is, and Edit steps hands the focus to its list", { viewport: { width: 1280, height: 585 } }, async ({ page }) => {
   const ring = await box(page, ".stage-field");
   await button(page, "What can go wrong?").click();
   await page.locator(".risk").first().waitFor();
   assert.deepEqual(await box(page, ".stage-field"), ring);
-  await button(page, "Edit steps").press("Enter");
+  await tool(page, "Edit steps", (control) => control.press("Enter"));
   await expect(page.getByRole("heading", { name: "Edit steps" })).toBeFocused();
 });

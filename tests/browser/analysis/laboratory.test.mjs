@@ -28,7 +28,7 @@ const finished = (page) => said(page).getByText(/^Based on [\d,]+ runs\.$/).wait
 async function askAboutThreeNodes(page) {
   await page.setViewportSize({ width: 1366, height: 768 });
   await page.evaluate(() => dynamo.open("dynamo 1\nsetup nodes=3 latency=lognormal-20ms-80ms\nat 0s partition n1 from n2 n3\n"));
-  await page.getByRole("banner").getByRole("button", { name: "Laboratory" }).click();
+  await tool(page, "Laboratory");
 }
 
 journey("the first screen advises on N, R and W for the current cluster", SLOW, async ({ page }) => {

@@ -1,23 +1,33 @@
 // The list of tools, the merged tools, and the labels of their controls.
 import assert from "node:assert/strict";
+import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
 import { button, card, menu, onRing, seek, text, tool } from "../helpers/page.mjs";
 import { FREE, openAt } from "../helpers/views.mjs";
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
-const IN_HEADER = ["Lessons", "Examples", "Laboratory", "Share"];
+const IN_HEADER = ["Lessons", "Share"];
 
 /** @param {import("playwright-core").Locator} part */
 const buttons = (part) => part.getByRole("button").allInnerTexts();
 
 for (const [screen, options] of [["a wide screen", {}], ["a phone", PHONE]]) {
-  journey(`on ${screen} Tools has eight tools and three texts, and the header's buttons appear once`, { ...FREE, ...options }, async ({ page }) => {
+  journey(`on ${screen} Tools has at most ten entries, and the header's buttons appear once`, { ...FREE, ...options }, async ({ page }) => {
     await menu(page).click();
     const list = page.locator(".tool-list");
-    assert.deepEqual((await list.getByRole("listitem").allInnerTexts()).slice(8), ["Read how Dynamo works", "Manual", "Glossary"]);
+    const entries = ["Faults and partitions", "Settings", "What can go wrong?", "Log", "Checks", "Laboratory", "Script and files", "Your work", "Help and shortcuts"];
+    await expect(list.getByRole("listitem")).toHaveText(entries);
     const all = [...await buttons(page.getByRole("banner")), ...await buttons(list)].filter(Boolean);
     assert.deepEqual(all, [...new Set(all)]);
     for (const name of ["Free play", ...IN_HEADER]) assert.equal(await button(page, name).count(), 1, name);
+
+    await page.evaluate(() => {
+      dynamo.open("setup nodes=5\nat 1s crash n1\nuntil 2s");
+      dynamo.seek(500_000);
+      dynamo.act("crash n2");
+    });
+    if (!await list.isVisible()) await menu(page).click();
+    await expect(list.getByRole("listitem")).toHaveText(entries.toSpliced(6, 0, "Branches and comparison"));
   });
 }
 
@@ -34,6 +44,7 @@ journey("an embed has no header, so Tools offers its buttons, and dialogs open",
   for (const name of ["More", "Tools"]) await button(page, name).click();
   const all = await buttons(page.locator(".tool-list"));
   for (const name of IN_HEADER) assert.ok(all.includes(name), name);
+  assert.deepEqual([all.includes("Present"), all.includes("Your work")], [true, false]);
   await button(page, "Script and files").click();
   await page.getByRole("dialog").getByRole("button", { name: "Save as a file" }).waitFor();
 });

@@ -119,12 +119,16 @@ journey("explanations, cards and tools say times without microseconds", async ({
   await conflict(page);
   await page.getByRole("tab", { name: "Versions" }).click();
   await isForPeople();
-  for (const name of ["Checks", "Branches"]) {
-    await tool(page, name);
-    await isForPeople();
-  }
+  await tool(page, "Checks");
+  await isForPeople();
   await answer(page).getByRole("button", { name: "Why?" }).click();
   await sentences(page);
+  await isForPeople();
+  await page.evaluate(() => {
+    dynamo.seek(5_100_123);
+    dynamo.act("crash n5");
+  });
+  await tool(page, "Branches");
   await isForPeople();
   await onRing(page, "n1").press("Enter");
   await card(page).getByRole("heading", { name: /^Node n1/ }).waitFor();

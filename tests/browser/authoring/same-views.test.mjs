@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { button, go } from "../helpers/page.mjs";
+import { button, go, tool } from "../helpers/page.mjs";
 import { field, list, row } from "../helpers/step-list.mjs";
 import { opened } from "../helpers/support.mjs";
 import { FREE, mode, perform, rendered } from "../helpers/views.mjs";
@@ -31,7 +31,7 @@ for (const [name, clicks] of Object.entries(CLICKS)) {
     await mode(page, name);
     if (name === "All keys") for (const view of ["Replicas", "Load"]) await page.getByRole("tab", { name: view }).click();
     for (const click of clicks) await perform(page, click);
-    await button(page, "Edit steps").click();
+    await tool(page, "Edit steps");
     await field(page, "Title").fill(name);
     const count = await list(page).locator(".step-row").count();
     await select(page, count);
@@ -71,7 +71,7 @@ for (const [name, clicks] of Object.entries(CLICKS)) {
 journey("an author sees an exercise's controls, and chooses among the four modes", FREE, async ({ page }) => {
   await mode(page, "Merkle");
   for (const click of CLICKS.Merkle) await perform(page, click);
-  await button(page, "Edit steps").click();
+  await tool(page, "Edit steps");
   await list(page).getByRole("radio", { name: "Do it themselves" }).check();
   await expect(list(page).locator(".step-controls")).toContainText("Repair");
   await expect(page.locator("#step-mode option")).toHaveText(Object.keys(CLICKS));

@@ -59,7 +59,7 @@ journey("clicks become a lesson that a student solves in an iframe", FREE, async
 
 journey("a button that passes is named beside the task, and the lesson can still be shared", FREE, async ({ page }) => {
   await openAt(page, "setup positions=even\nat 0s c1 put basket milk\nat 1s set r=1\nat 2s c1 get basket via n2", 2_500_000);
-  await button(page, "Edit steps").click();
+  await tool(page, "Edit steps");
   await list(page).getByRole("button", { name: /^\d c1 get/ }).click();
   await list(page).getByRole("radio", { name: "Do it themselves" }).check();
   await field(page, "Task").fill("Read through n2.");
@@ -76,7 +76,7 @@ journey("a button that passes is named beside the task, and the lesson can still
 
 journey("one key requires the action at which students take over", FREE, async ({ page }) => {
   await openAt(page, "setup mode=strict positions=even\nat 0s crash n2\nat 0s crash n3\nat 1s set r=1\nat 2s c1 get basket via n1", 2_500_000);
-  await button(page, "Edit steps").click();
+  await tool(page, "Edit steps");
   await list(page).getByRole("button", { name: /^\d c1 get/ }).click();
   await list(page).getByRole("radio", { name: "Do it themselves" }).check();
   const first = field(page, "Students take over at");
@@ -144,7 +144,7 @@ journey("a title and a caption stay text, and reach a link, a reload, Present an
 
 journey("steps are changed, moved and deleted, and an impossible one says why", FREE, async ({ page }) => {
   await openAt(page, "setup nodes=5\nat 1s c1 put basket milk\nat 2s crash n3\nat 3s restart n3", 1_900_000);
-  await button(page, "Edit steps").click();
+  await tool(page, "Edit steps");
   await list(page).getByText("Change this step").click();
   await field(page, "Value").fill("tea");
   await button(page, "Change the client, key or options").click();

@@ -1,7 +1,7 @@
 // The page behaves like other web pages, keeps what the user has made, and fits real windows.
 import assert from "node:assert/strict";
 import { journey } from "../helpers/journey.mjs";
-import { ask, button, card, fits, menu, newCluster, rested, settled, text, tool } from "../helpers/page.mjs";
+import { ask, button, card, fits, go, menu, newCluster, rested, settled, text, tool } from "../helpers/page.mjs";
 import { eachSeed, randomIntegers } from "../helpers/seeds.mjs";
 import { begun } from "../helpers/support.mjs";
 import { openLatest } from "../helpers/work.mjs";
@@ -34,7 +34,7 @@ journey("Back and Forward lead between free play, galleries, lessons and the lab
   await tool(page, "Lessons");
   await page.getByRole("button", { name: /^2\. Hinted handoff/ }).click();
   await at(page, "#lesson=the-hint-that-comes-home&step=1");
-  await tool(page, "Examples");
+  await go(page, "page=examples");
   await page.getByRole("button", { name: /^Two carts, merged by hand/ }).click();
   await button(page, "Crash a replica").click();
   const edited = await text(page);
@@ -43,13 +43,13 @@ journey("Back and Forward lead between free play, galleries, lessons and the lab
     ["#free", async () => assert.equal(await text(page), own)],
     ["#page=lessons", () => page.getByText(/lessons completed$/).waitFor()],
     ["#lesson=the-hint-that-comes-home&step=1", () => page.getByText(/^Hinted handoff · 1 of/).waitFor()],
-    ["#page=examples", () => page.getByRole("region", { name: "Examples" }).waitFor()],
+    ["#page=examples", () => button(page, "Two carts, merged by hand").waitFor()],
     ["#open=two-carts-merged-by-hand", async () => assert.equal(await text(page), edited)],
     ["#page=laboratory", () => page.getByRole("region", { name: "Laboratory" }).waitFor()],
   ];
-  for (const [go, expected] of [["goBack", entries.toReversed().slice(1)], ["goForward", entries.slice(1, 4)]]) {
+  for (const [move, expected] of [["goBack", entries.toReversed().slice(1)], ["goForward", entries.slice(1, 4)]]) {
     for (const [hash, check] of expected) {
-      await page[go]();
+      await page[move]();
       await at(page, hash);
       await settled(page);
       await check();
@@ -110,7 +110,7 @@ const brokenText = (page) => page.evaluate(() => {
   const walker = document.createTreeWalker(document.querySelector("dialog[open]") ?? document.querySelector(".page"), NodeFilter.SHOW_TEXT);
   while (walker.nextNode()) {
     const { data, parentElement: parent } = walker.currentNode;
-    if (!data.trim() || parent.closest("svg, select, textarea, .hidden, .gallery-card, .topic-link, .version") || !parent.checkVisibility({ visibilityProperty: true })) continue;
+    if (!data.trim() || parent.closest("svg, select, textarea, .hidden, .topic-link, .version") || !parent.checkVisibility({ visibilityProperty: true })) continue;
     const range = document.createRange();
     range.selectNode(walker.currentNode);
     const box = range.getBoundingClientRect();
@@ -128,7 +128,7 @@ const brokenText = (page) => page.evaluate(() => {
 });
 
 // Everything that opens or closes something, and nothing that changes a run.
-const MENUS = ".nav-item, .tool-list button, .tool-head button, [role=tab], .gallery-card, .topic-link, summary, .menu, .why, .is-close, .dialog-head button, .present-exit";
+const MENUS = ".nav-item, .tool-list button, .tool-head button, [role=tab], button.topic-link, summary, .menu, .why, .is-close, .dialog-head button, .present-exit";
 const STEPS = 30;
 
 for (const [name, screen] of Object.entries(SCREENS)) {

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { expect } from "../helpers/expect.mjs";
 import { inside } from "../helpers/hosts.mjs";
 import { hostJourney, journey } from "../helpers/journey.mjs";
-import { button } from "../helpers/page.mjs";
+import { button, tool } from "../helpers/page.mjs";
 import { opened, openTab, serveText } from "../helpers/support.mjs";
 import { FREE, openAt, view } from "../helpers/views.mjs";
 
@@ -51,7 +51,7 @@ hostJourney("a long course page prints each figure at the moment that it is abou
 });
 
 journey("Present shows a step's view although Tools was open", { hash: "#open=figure-3" }, async ({ page }) => {
-  for (const present of [() => button(page.locator(".timebar"), "Present").click(), () => page.keyboard.press("p")]) {
+  for (const present of [() => tool(page, "Present"), () => page.keyboard.press("p")]) {
     await button(page, "Tools").click();
     await expect(page.locator(".views")).toBeHidden();
     await present();

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { journey } from "../helpers/journey.mjs";
 import { crash } from "../helpers/nodes.mjs";
-import { branches, card, fits, moment, notice, onRing, rested, seek, text, tool } from "../helpers/page.mjs";
+import { branches, card, example, fits, moment, notice, onRing, rested, seek, text, tool } from "../helpers/page.mjs";
 import { opened, openTab } from "../helpers/support.mjs";
 
 const hash = (page) => page.evaluate(() => dynamo.traceHash());
@@ -140,6 +140,7 @@ journey("a shared link opens the same run at the same place for somebody else", 
   await page.getByRole("heading", { name: "Node n4" }).waitFor();
   await button(page, "Share").click();
   const link = await page.getByLabel("Link to this run").inputValue();
+  await button(page.getByRole("dialog"), "Copy").first().click();
   await page.getByText("Copied.").waitFor();
   const [script, whole, seen, place] = [await text(page), await hash(page), await trace(page), await moment(page)];
   await fresh(visit, link, async (other) => {
@@ -279,13 +280,13 @@ journey("a file that is no run says what is wrong and where, and nothing is lost
   assert.equal(await value.inputValue(), "half typed");
 });
 
-journey("every run to watch is one click away, breaks no promise, and leads to the next", async ({ page }) => {
-  await button(page, "Examples").click();
-  const cards = page.getByRole("region", { name: "Examples" }).getByRole("listitem").getByRole("button");
+journey("every run to watch is on a card, breaks no promise, and leads to the next", { hash: "#page=examples" }, async ({ page }) => {
+  const cards = page.locator(".topic-examples").getByRole("button");
+  await cards.first().waitFor();
   const titles = await cards.locator("b").allTextContents();
   assert.ok(titles.length >= 12);
   for (const [index, title] of titles.entries()) {
-    await tool(page, "Examples");
+    await tool(page, "Lessons");
     await cards.nth(index).click();
     await page.getByRole("heading", { name: title }).waitFor();
     await seek(page, 60_000_000);
@@ -301,8 +302,7 @@ journey("every run to watch is one click away, breaks no promise, and leads to t
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 journey("on a phone: a run to watch, a branch and a link, all by touch", PHONE, async ({ page }) => {
   const open = (name) => tool(page, name, (control) => control.tap());
-  await open("Examples");
-  await page.getByRole("button", { name: /^Two halves of a cluster/ }).tap();
+  await example(page, "Two carts, merged by hand", (control) => control.tap());
   const original = await hash(page);
   await crash(page, "n2", (control) => control.tap());
   await rested(page);

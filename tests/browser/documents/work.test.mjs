@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { ask, branches, button, clean, newCluster, notice, settled, text } from "../helpers/page.mjs";
+import { ask, branches, button, clean, newCluster, notice, settled, text, tool } from "../helpers/page.mjs";
 import { eachSeed, randomIntegers } from "../helpers/seeds.mjs";
 import { field, list, row } from "../helpers/step-list.mjs";
 import { begun, opened } from "../helpers/support.mjs";
@@ -23,7 +23,8 @@ async function saved(page, within) {
 }
 
 async function showSteps(page, isShown) {
-  if (await list(page).isVisible() !== isShown) await button(page, "Edit steps").click();
+  if (await list(page).isVisible() === isShown) return;
+  await (isShown ? tool(page, "Edit steps") : button(page, "Edit steps").click());
 }
 
 journey("a second lesson leaves the first in Your work, which opens, saves and deletes it", FREE, async ({ page }) => {
@@ -68,7 +69,7 @@ journey("a lesson survives a later visit, a demonstration and its file", FREE, a
 
   const later = await context.newPage();
   await opened(later, url);
-  await notice(later).getByText("“Week 1” is in Examples, Your work.").waitFor();
+  await notice(later).getByText("“Week 1” is under Tools, Your work.").waitFor();
   await openLatest(later);
   await showSteps(later, false);
   await button(later, "What can go wrong?").click();

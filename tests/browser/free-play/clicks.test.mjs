@@ -56,7 +56,7 @@ async function click({ seed, length }) {
   // The steps of a detour, each a function that finds its control once the page shows it.
   const detours = [
     [() => named("header", "Tools"), () => named(".tool-list", "Faults and partitions"), () => any(controls(".tool .node-links")), () => document.querySelector(".inspector .menu"), () => any(controls(".inspector > .actions"))],
-    [() => named("header", "Examples"), () => any(controls(".gallery")), () => any(controls(".cluster")), () => named(".cluster", "New cluster"), () => any(controls(".cluster-sizes")), () => named("header", "Free play")],
+    [() => named("header", "Lessons"), () => document.querySelector(".topic-examples:not([open]) > summary"), () => any(controls(".topic-examples")), () => any(controls(".cluster")), () => named(".cluster", "New cluster"), () => any(controls(".cluster-sizes")), () => named("header", "Free play")],
     [() => named("header", "Tour"), () => document.querySelector("button.next"), () => named("header", "Free play")],
     [() => named("header", "Undo")],
   ];
@@ -70,9 +70,12 @@ async function click({ seed, length }) {
   function nextSteps() {
     if (document.querySelector("dialog[open]")) return some(1);
     const label = any([...required.keys()]);
-    const opener = random() < log.length / length / 4 && controls("body").find((it) => name(it) === label && it.ariaExpanded !== "true");
-    if (!opener) return random() < 0.12 ? any(detours) : some(1, ...parts);
-    const steps = [() => opener, ...required.get(label)];
+    const find = (part) => controls(part).find((it) => name(it) === label && it.ariaExpanded !== "true");
+    const share = () => [...document.querySelectorAll("header button")].find((it) => name(it) === "Share");
+    // Without a text of the user's, a teacher's controls are only under Share.
+    const way = find("body") ? [() => find("body")] : label !== "Traffic" && [share, () => find("dialog[open]")];
+    if (!way || random() >= log.length / length / 4) return random() < 0.12 ? any(detours) : some(1, ...parts);
+    const steps = [...way, ...required.get(label)];
     required.delete(label);
     return steps;
   }

@@ -9,6 +9,8 @@ const ROUTES = {
   "Practice": ["Lessons", { tab: "Practice" }],
   "Glossary": ["Lessons", { tab: "Glossary" }],
   "Edit lesson": ["Lessons", { button: "Edit lesson" }],
+  "Edit steps": ["Share", { dialog: "Edit steps" }],
+  "Present": ["Share", { dialog: "Present" }],
   "Step and run until": ["Log"],
   "Find a counterexample": ["What can go wrong?"],
   "Branches": ["Branches and comparison"],
@@ -33,10 +35,20 @@ export async function tool(page, name, press = (control) => control.click()) {
     if (!await list.isVisible()) await press(await toList.count() > 0 ? toList : menu(page));
     await press(button(list, entry));
   }
-  for (const [role, name] of Object.entries(inside ?? {})) await press(page.getByRole(role, { name, exact: true }));
+  for (const [role, name] of Object.entries(inside ?? {})) {
+    await press(role === "dialog" ? button(page.getByRole("dialog"), name) : page.getByRole(role, { name, exact: true }));
+  }
   const fold = page.locator(".tool details:not([open]) > summary:visible", { hasText: new RegExp(`^${name}$`) });
   await settled(page);
   if (await fold.count() > 0) await press(fold);
+}
+
+// Opens an example from the card of its topic.
+export async function example(page, title, press = (control) => control.click()) {
+  await tool(page, "Lessons", press);
+  const fold = page.locator(".topic-examples", { hasText: title });
+  if (await fold.getAttribute("open") === null) await press(fold.locator("summary"));
+  await press(button(fold, title));
 }
 
 // Opens the Traffic view, which has the form for a workload.

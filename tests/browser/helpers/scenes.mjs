@@ -86,7 +86,10 @@ export const SCENES = {
     await page.getByRole("combobox", { name: "Question" }).selectOption({ label: "How long does a read take?" });
     await page.getByText(/^Based on/).waitFor();
   },
-  "runs": (page) => tool(page, "Examples"),
+  "search": async (page) => {
+    await tool(page, "Lessons");
+    await page.getByRole("searchbox").fill("hint");
+  },
   "branches": async (page) => {
     for (const [at, act] of [[500_000, "crash n2"], [200_000, "crash n4"], [2_000_000, "c2 put basket eggs"]]) {
       await seek(page, at);

@@ -1,5 +1,5 @@
 // Helpers for the list of steps.
-import { button, card, onRing, pointOn, readAndGoOn, rested } from "./page.mjs";
+import { button, card, onRing, pointOn, readAndGoOn, rested, tool } from "./page.mjs";
 import { perform, rendered } from "./views.mjs";
 
 export const list = (page) => page.getByRole("region", { name: "Edit steps" });
@@ -26,7 +26,7 @@ export async function teach(page, stage = async () => {}) {
   await pressOnRing(page, "Release");
   await stage("clicks");
 
-  await button(page, "Edit steps").click();
+  await tool(page, "Edit steps");
   await field(page, "Title").fill("Week 7: when is a read stale?");
   const open = (label) => list(page).getByRole("button", { name: label }).click();
   await open(/^1 put/);

@@ -105,10 +105,10 @@ const tools = (names) => async (page, look) => {
 async function panels(page, look) {
   await perform(page, "Put");
   await more(page);
-  for (const name of ["What can go wrong?", "Edit steps"]) {
-    await button(page, name).click();
-    await look(name);
-  }
+  await button(page, "What can go wrong?").click();
+  await look("What can go wrong?");
+  await tool(page, "Edit steps");
+  await look("Edit steps");
 }
 
 async function replay(page, look) {
@@ -146,7 +146,12 @@ export const SCENES = [
     await look("the list");
     await tools(names)(page, look);
   }],
-  ["each section", EXAMPLE, tools(["Lessons", "Practice", "Glossary", "Examples", "Share"])],
+  ["each section", EXAMPLE, tools(["Lessons", "Practice", "Glossary", "Share"])],
+  ["the search", "#page=examples", async (page, look) => {
+    await look("the examples");
+    await page.getByRole("searchbox").fill("reconciliation");
+    await look("hits");
+  }],
   ["the laboratory", "#tune&nodes=3&percentile=95", async (page, look) => {
     await page.locator(".advice-grid").waitFor();
     await page.getByText("Conditions and method").click();

@@ -4,8 +4,7 @@ import { button, tool } from "./page.mjs";
 export const documents = (page) => page.locator(".work-row");
 
 export async function yourWork(page) {
-  await tool(page, "Examples");
-  await page.getByRole("tab", { name: "Your work" }).click();
+  await tool(page, "Your work");
 }
 
 // Opens the document that was changed last.

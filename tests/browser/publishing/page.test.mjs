@@ -91,7 +91,7 @@ for (const [keys, verdict] of [[["Enter"], "As you predicted"], [["Tab", "Enter"
   journey(`while the module loads, the first chapter answers “${verdict}”, and the module continues there`, UNVISITED, async ({ context, page, url }) => {
     const comes = await visitBefore(context, page, url);
     // A later press of the tour's button replaces this choice.
-    await button(page, "Examples").press("Enter");
+    await button(page, "Lessons").press("Enter");
     await button(page, "Crash n2 and n3").press("Enter");
     await page.locator(".caption").getByText("n2 and n3 crash").waitFor();
     for (const key of keys) await page.keyboard.press(key);

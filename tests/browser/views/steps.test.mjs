@@ -3,14 +3,14 @@ import assert from "node:assert/strict";
 import { eventually, expect } from "../helpers/expect.mjs";
 import { FAST } from "../helpers/frame-clock.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { answer, button, card, clean, facts, fits, moment, rested, seek } from "../helpers/page.mjs";
+import { answer, button, card, clean, facts, fits, moment, rested, seek, tool } from "../helpers/page.mjs";
 
 const caption = (page) => page.locator(".caption");
 const bar = (page) => page.locator(".timebar .range");
 const isAt = (page, step) => expect(bar(page)).toHaveAttribute("aria-valuetext", step);
 
 journey("a clicker presents an example in full screen, forward and back", { frame: FAST }, async ({ page }) => {
-  await button(page, "Present").click();
+  await tool(page, "Present");
   await expect(page.getByRole("banner")).toBeHidden();
   await expect(page.getByRole("tablist")).toBeHidden();
   const size = await caption(page).evaluate((it) => parseFloat(getComputedStyle(it).fontSize));
@@ -31,7 +31,7 @@ journey("a clicker presents an example in full screen, forward and back", { fram
 
   await page.keyboard.press("Escape");
   await expect(page.getByRole("banner")).toBeVisible();
-  await expect(button(page, "Present")).toBeFocused();
+  await expect(button(page, "Next step")).toBeFocused();
 });
 
 journey("a click on the time bar goes to the end of a step, and a drag to any time", async ({ page }) => {

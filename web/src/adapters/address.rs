@@ -10,15 +10,15 @@ use dynamo_session::storage::workspace::Workspace;
 use dynamo_session::tour::chapter::{free_play, tour_cluster};
 use dynamo_sim::Setup;
 
-use crate::adapters::{library, package, reload};
+use crate::adapters::{library, reload};
 pub use crate::platform::location::Form;
-use crate::platform::location::{base, hash, parameter};
+use crate::platform::location::{base, hash, packaged_lesson, parameter};
 use crate::platform::{progress, random};
 use crate::state::surface::Surface;
 
 /// The action for a hash, or for what is packaged with the page. `None` stands for free play.
 pub fn asked(hash: &str) -> Option<Action> {
-    match hash.is_empty().then(package::packaged_lesson).flatten() {
+    match hash.is_empty().then(packaged_lesson).flatten() {
         Some(set) if set.starts_with("#practice=") => address::asked(&set, random::seed),
         Some(text) => address::opening(Route::Markdown(text.into(), 0), random::seed),
         None => address::asked(hash, random::seed),

@@ -2,7 +2,6 @@
 
 use dynamo_session::session::Action;
 use dynamo_words as say;
-use gloo_utils::document;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -52,9 +51,4 @@ impl Package {
             });
         })
     }
-}
-
-/// The lesson that this page was packaged with, or the URL fragment of its practice set.
-pub fn packaged_lesson() -> Option<String> {
-    document().query_selector("meta[name=lesson]").ok()??.get_attribute("content")
 }

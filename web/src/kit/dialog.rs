@@ -32,23 +32,23 @@ pub fn Dialog(props: &DialogProps) -> Html {
             let _ = dialog.show_modal();
         }
     });
-    let close = {
-        let node = node.clone();
-        Callback::from(move |_: MouseEvent| {
-            if let Some(dialog) = node.cast::<HtmlDialogElement>() {
-                dialog.close();
-            }
-        })
-    };
+    let id = *id;
     let title_id = format!("{id}-title");
     html! {
-        <dialog ref={node} id={*id} class="dialog" aria-labelledby={title_id.clone()} onclose={on_close.reform(|_: Event| ())}>
+        <dialog ref={node} {id} class="dialog" aria-labelledby={title_id.clone()} onclose={on_close.reform(|_: Event| ())}>
             <div class="dialog-head">
                 <h2 id={title_id}>{ *title }</h2>
-                { tag::button("button", say::common::CLOSE, close) }
+                { tag::button("button", say::common::CLOSE, move |_| close(id)) }
             </div>
             { children.clone() }
         </dialog>
+    }
+}
+
+/// Closes a dialog at once. Its `on_close` follows.
+pub fn close(id: &str) {
+    if let Some(dialog) = document().get_element_by_id(id) {
+        dialog.unchecked_into::<HtmlDialogElement>().close();
     }
 }
 

@@ -40,6 +40,7 @@ pub fn use_stored_results(session: &Session) {
             Some(stored) if results.after(stored.clone()) != **results => {
                 dispatch.dispatch(Action::Restore(id.clone(), Box::new(stored)));
             }
+            Some(stored) if stored == **results => {}
             _ if results.right.len() + results.wrong.len() + results.hints.len() == 0 => {}
             _ => progress::keep_results(id, &results.written(&study)),
         }

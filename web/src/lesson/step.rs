@@ -71,7 +71,8 @@ pub fn LessonStep(props: &StepProps) -> Html {
     // An interlude is over only when all of its steps are.
     let is_over = first_unplayed == study.pages.step_after(study.step);
     let is_done = study.is_at_review() && results.is_complete(study);
-    use_effect_with((study.name.clone(), study.step, is_done), |(name, step, is_done)| {
+    let followed = if study.is_skipped_to { None } else { study.name.clone() };
+    use_effect_with((followed, study.step, is_done), |(name, step, is_done)| {
         if let Some(name) = name {
             progress::change(&|progress| progress.note_lesson(name, *step, *is_done));
         }

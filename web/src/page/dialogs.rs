@@ -9,10 +9,12 @@ use dynamo_session::shown::Shown;
 use super::help::Help;
 use super::paper::Preview;
 use crate::adapters::pictures::Diagrams;
+use crate::kit::dialog;
 use crate::kit::prelude::*;
 use crate::panels::run_text::RunText;
 use crate::panels::share::{Share, SharePractice};
 use crate::state::store::Dispatch;
+use crate::timeline::transport::present;
 use crate::views::figure;
 
 /// A dialog.
@@ -60,16 +62,24 @@ pub fn dialog(
             dispatch.dispatch(Select::Tool(Some(Tool::Steps)));
         })
     };
+    let on_present = {
+        let dispatch = dispatch.clone();
+        Callback::from(move |_| {
+            // While the dialog is open, the focus cannot move to the presentation.
+            dialog::close("share");
+            present(&dispatch);
+        })
+    };
     match **open {
         None => html! {},
         Some(Open::Share)
             if let Some(practice) =
                 session.document.lesson().and_then(|it| it.practice.clone()) =>
         {
-            html! { <SharePractice {practice} {on_close} /> }
+            html! { <SharePractice {practice} {on_present} {on_close} /> }
         }
         Some(Open::Share) => {
-            html! { <Share session={session.clone()} view={shown.tab(session.selection.view)} diagram={figure::picture as fn() -> _} diagrams={crate::views::diagram as Diagrams} {on_edit} {on_close} /> }
+            html! { <Share session={session.clone()} view={shown.tab(session.selection.view)} diagram={figure::picture as fn() -> _} diagrams={crate::views::diagram as Diagrams} {on_edit} {on_present} {on_close} /> }
         }
         Some(which @ (Open::Text | Open::Lesson | Open::Markdown)) => {
             let document = &session.document;

@@ -1,10 +1,10 @@
-//! The galleries of lessons and examples, and the user's documents.
+//! The topics of the course with their search, and the user's documents.
 
-mod examples;
 mod lessons;
 mod picture;
+mod search;
+mod topic;
 mod work;
 
-pub use examples::examples;
 pub use lessons::Lessons;
 pub use work::YourWork;

@@ -58,16 +58,20 @@ pub fn use_free_play() -> Callback<MouseEvent> {
 pub fn Header(props: &HeaderProps) -> Html {
     let HeaderProps { can_undo, can_redo, is_free, is_own, is_tour, tool, skips, on_open, .. } =
         props;
-    let (dispatch, free_play) = (use_dispatch(), use_free_play());
-    let section =
-        tool.filter(|it| it.is_full_width()).or((!is_free && !is_tour).then_some(Tool::Lessons));
-    let includes = |of: Tool, it: Tool| it == of || it.tabs().contains(&of);
-    let opener = |name: Html, of: Tool, class: Option<&'static str>| {
-        let is_open = tool.is_some_and(|it| includes(of, it));
-        let current = section.filter(|it| includes(of, *it)).map(|_| "page");
-        let onclick = dispatch.callback::<MouseEvent>(Select::Tool(Some(of).filter(|_| !is_open)));
+    let dispatch = use_dispatch();
+    let free_play = use_free_play();
+    // The entry that leads to what fills the page.
+    let section = match tool {
+        Some(Tool::Laboratory) => Some(Tool::All),
+        Some(tool) if tool.is_gallery() => Some(Tool::Lessons),
+        _ => (!is_free && !is_tour).then_some(Tool::Lessons),
+    };
+    let opener = |name: Html, of: Tool| {
+        let is_open = tool.is_some_and(|open| open == of || open.tabs().contains(&of));
+        let current = (section == Some(of)).then_some("page");
+        let onclick = dispatch.callback::<MouseEvent>(Select::Tool((!is_open).then_some(of)));
         html! {
-            <button type="button" class={classes!("nav-item", class)} aria-current={current}
+            <button type="button" class="nav-item" aria-current={current}
                 aria-expanded={is_open.to_string()} {onclick}>{ name }</button>
         }
     };
@@ -104,11 +108,9 @@ pub fn Header(props: &HeaderProps) -> Html {
             <nav class="nav">
                 <button type="button" class="nav-item is-wide" aria-current={(section.is_none() && *is_tour).then_some("page")} onclick={dispatch.callback::<MouseEvent>(Touring::Return)}>{ "Tour" }</button>
                 <button type="button" class="nav-item is-wide" aria-current={(section.is_none() && *is_own).then_some("page")} onclick={free_play}>{ FREE_PLAY }</button>
-                { opener(say::lesson::LESSONS.into(), Tool::Lessons, None) }
-                { opener(say::top::RUNS.into(), Tool::Runs, Some("is-wide")) }
-                { opener(say::lab::NAME.into(), Tool::Laboratory, Some("is-wide")) }
+                { opener(say::lesson::LESSONS.into(), Tool::Lessons) }
                 { tag::button("nav-item is-wide", say::top::SHARE, on_open.reform(|_: MouseEvent| Open::Share)) }
-                { opener(tools, Tool::All, None) }
+                { opener(tools, Tool::All) }
             </nav>
         </header>
     }

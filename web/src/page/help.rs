@@ -1,7 +1,9 @@
-//! The help: the legend, the keys and the manual.
+//! The help: what there is to read, the legend and the keys.
 
 use dynamo_scene::badges::{BADGES, Badge};
 use dynamo_scene::stage::{SYMBOL, symbol};
+use dynamo_session::selection::tool::Tool;
+use dynamo_session::session::Select;
 use dynamo_words as say;
 use yew::prelude::*;
 
@@ -10,6 +12,7 @@ use crate::kit::fields::switch;
 use crate::kit::shapes::element;
 use crate::kit::tag;
 use crate::platform::{manual, shortcuts};
+use crate::state::store::use_dispatch;
 use crate::words;
 
 /// The symbols of a put or a get, with the most common faults. The others are folded.
@@ -60,9 +63,21 @@ pub fn Help(props: &HelpProps) -> Html {
         shortcuts::set(on);
         render.force_update();
     });
+    let dispatch = use_dispatch();
+    let on_close = props.on_close.clone();
+    let open_glossary = Callback::from(move |_: MouseEvent| {
+        on_close.emit(());
+        dispatch.dispatch(Select::Tool(Some(Tool::Glossary)));
+    });
     html! {
         <Dialog id="help" title={say::header::HELP} on_close={props.on_close.clone()}>
-            { manual::link("index.html", "Manual: tutorial, teacher’s guide and reference") }
+            <div class="actions help-reading">
+                { manual::article("button") }
+                if let Some(href) = manual::address("index.html") {
+                    <a class="button" {href} target="_blank">{ "Manual" }</a>
+                }
+                { tag::button("button", Tool::Glossary.name(), open_glossary) }
+            </div>
             <div class="help">
                 <section>
                     { tag::heading(say::badge::TITLE) }

@@ -13,7 +13,6 @@ use crate::kit::hooks::{WIDE, use_media};
 use crate::kit::pane::pane;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::platform::manual;
 use crate::platform::theme::Theme;
 use crate::state::store::use_dispatch;
 use crate::state::surface::Surface;
@@ -30,29 +29,30 @@ pub struct ToolListProps {
     pub on_open: Callback<Open>,
 }
 
-/// The tools in three groups, what there is to read, and the theme.
+/// The tools in three groups, and the theme.
 #[component]
 pub fn ToolList(props: &ToolListProps) -> Html {
     let ToolListProps { mode, theme, on_open } = props;
     let dispatch = use_dispatch();
-    let show = |tool: Tool| dispatch.callback::<MouseEvent>(Select::Tool(Some(tool)));
-    let tool = |tool: Tool| (tool.name(), show(tool));
+    let tool =
+        |tool: Tool| (tool.name(), dispatch.callback::<MouseEvent>(Select::Tool(Some(tool))));
     let dialog = |name, what: Open| (name, on_open.reform(move |_: MouseEvent| what));
-    let groups = [
-        (say::tool::CHANGE, [Tool::Faults, Tool::Settings].map(tool).to_vec()),
-        (say::tool::LOOK, [Tool::Risks, Tool::Log, Tool::Checks].map(tool).to_vec()),
-        (
-            say::tool::RUN,
-            vec![
-                tool(Tool::Branches),
-                dialog(say::toolbox::SCRIPT, Open::Text),
-                dialog(say::tool::HELP, Open::Help),
-            ],
-        ),
-    ];
-    // A narrow header has room only for Lessons, and an embed has no header.
     let session = dispatch.session();
     let surface = Surface::of(&session);
+    let changing = [Tool::Faults, Tool::Settings].map(tool).to_vec();
+    let mut inspecting =
+        [Tool::Risks, Tool::Log, Tool::Checks, Tool::Laboratory].map(tool).to_vec();
+    if !session.document.tree.branches().is_empty() {
+        inspecting.push(tool(Tool::Branches));
+    }
+    let mut files = vec![dialog(say::toolbox::SCRIPT, Open::Text)];
+    if surface.stores {
+        files.push(tool(Tool::Work));
+    }
+    files.push(dialog(say::tool::HELP, Open::Help));
+    let groups =
+        [(say::tool::CHANGE, changing), (say::tool::LOOK, inspecting), (say::tool::RUN, files)];
+    // A narrow header has room only for Lessons, and an embed has no header.
     let has_full_header = use_media(WIDE) && !surface.is_embed;
     let free_play = use_free_play();
     let mut overflow = Vec::new();
@@ -63,7 +63,6 @@ pub fn ToolList(props: &ToolListProps) -> Html {
         } else {
             tool(Tool::Lessons)
         });
-        overflow.extend([Tool::Runs, Tool::Laboratory].map(tool));
         overflow.push(dialog(say::top::SHARE, Open::Share));
         let dispatch = dispatch.clone();
         overflow.push(("Present", Callback::from(move |_| present(&dispatch))));
@@ -100,16 +99,6 @@ pub fn ToolList(props: &ToolListProps) -> Html {
                     </ul>
                 </section>
             }) }
-            <section>
-                { tag::heading("Read") }
-                <ul class="plain">
-                    if let Some(article) = manual::article("tool-name").filter(|_| surface.navigation) { <li>{ article }</li> }
-                    if let Some(href) = manual::address("index.html") {
-                        <li><a class="tool-name" {href} target="_blank">{ "Manual" }</a></li>
-                    }
-                    <li>{ tag::button("tool-name", Tool::Glossary.name(), show(Tool::Glossary)) }</li>
-                </ul>
-            </section>
             <label class="theme">
                 <span>{ say::header::THEME }</span>
                 <select class="input" onchange={wear}>

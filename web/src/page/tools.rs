@@ -7,7 +7,7 @@ use dynamo_sim::Moment;
 use dynamo_words as say;
 
 use super::dialogs::Open;
-use super::gallery::{Lessons, YourWork, examples};
+use super::gallery::{Lessons, YourWork};
 use super::tool_list::ToolList;
 use crate::kit::pane::pane;
 use crate::kit::prelude::*;
@@ -72,9 +72,12 @@ pub fn Tools(props: &ToolsProps) -> Html {
     // Without an open tool the others still wait, out of sight.
     let (is_open, tool) = (tool.is_some(), tool.unwrap_or(Tool::All));
     let class = classes!("tool", tool.is_full_width().then_some("is-full"));
-    // The other tab of the examples lists the stored work.
-    let stores = Surface::of(&dispatch.session()).stores;
-    let tabs = if tool == Tool::Runs && !stores { &[] } else { tool.tabs() };
+    // An embed stores no work. Its address may still ask for that tab.
+    let has_work = Surface::of(&dispatch.session()).stores || tool == Tool::Work;
+    let tabs = match tool.tabs() {
+        [others @ .., Tool::Work] if !has_work => others,
+        all => all,
+    };
     let selected = tabs.iter().position(|it| *it == tool);
     let on_select = {
         let dispatch = dispatch.clone();
@@ -144,7 +147,6 @@ fn Kept(props: &KeptProps) -> Html {
             html! { <PracticeForm on_share={props.on_open.reform(|()| Open::Share)} /> }
         }
         Tool::Glossary => html! { <Glossary /> },
-        Tool::Runs => examples(&dispatch),
         Tool::Work if props.is_open => {
             html! { <YourWork on_draft={props.on_open.reform(|()| Open::Text)} /> }
         }

@@ -1,9 +1,10 @@
-//! The dialog for sharing a run: a link, a line of HTML for another page, a file.
+//! The dialog for giving a run to others: a presentation, a link, a line of HTML for another page, a file.
 
 mod builder;
 mod choices;
 mod copy;
 mod local;
+mod teaching;
 
 use std::rc::Rc;
 
@@ -14,7 +15,6 @@ use dynamo_session::course::task::Practice;
 use dynamo_session::document::activity::Activity;
 use dynamo_session::document::route::Route;
 use dynamo_session::selection::tab::Tab;
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Session};
 use dynamo_words as say;
 
@@ -24,10 +24,10 @@ use crate::adapters::files;
 use crate::adapters::package::Package;
 use crate::adapters::pictures::{Diagrams, EXPORTS, Export, Figure, take_along};
 use crate::kit::dialog::Dialog;
-use crate::kit::fields::switch;
+use crate::kit::fields::{is_within, switch};
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::platform::{clipboard, manual};
+use crate::platform::manual;
 use crate::state::store::use_dispatch;
 use builder::Builder;
 use copy::line;
@@ -43,8 +43,10 @@ pub struct ShareProps {
     pub diagram: fn() -> Option<Figure>,
     /// Draws the open view for a poster.
     pub diagrams: Diagrams,
-    /// Opens the lesson editor.
+    /// Opens the list of steps, or the lesson editor.
     pub on_edit: Callback<MouseEvent>,
+    /// Begins to present.
+    pub on_present: Callback<MouseEvent>,
     /// Called when the dialog closes.
     pub on_close: Callback<()>,
 }
@@ -101,7 +103,9 @@ pub fn Share(props: &ShareProps) -> Html {
     let (session, unsolved, link, embedding) = &*made;
     let mut warnings = Vec::clone(&use_memo((), |()| warnings(&props.session)));
     // The title can be edited in this dialog, too.
-    if *use_memo(link.clone(), |link| link.is_ok() && dispatch.workspace().share(&props.session)) {
+    if *use_memo(link.clone(), |link| {
+        link.is_ok() && dispatch.workspace().has_new_link(&props.session)
+    }) {
         warnings.push(NEW_LINK.into());
     }
     let copied = use_state_eq(|| None::<(&'static str, bool)>);
@@ -120,14 +124,17 @@ pub fn Share(props: &ShareProps) -> Html {
             copied.set(None);
         })
     };
-    use_effect_with((), {
-        let (link, copied) = (link.clone(), copied.clone());
-        move |()| {
-            if let (Ok(link), false) = (&link, files::is_from_disk()) {
-                clipboard::copy(link, move |is_done| copied.set(Some((LINK, is_done))));
+    // Opening the dialog shares nothing, because it also leads to a teacher's controls.
+    let note_sharing = {
+        let dispatch = dispatch.clone();
+        let session = props.session.clone();
+        let has_link = link.is_ok();
+        Callback::from(move |event: Event| {
+            if has_link && !is_within(&event, ".share-teaching") {
+                dispatch.workspace().share(&session);
             }
-        }
-    });
+        })
+    };
     let save = {
         let dispatch = dispatch.clone();
         Callback::from(move |_: MouseEvent| dispatch.dispatch(files::save(&dispatch.session())))
@@ -165,7 +172,8 @@ pub fn Share(props: &ShareProps) -> Html {
     html! {
         <Dialog id="share" title={say::header::SHARE} on_close={props.on_close.clone()}>
         { tag::warnings(&warnings) }
-        <div class="share">
+        <div class="share" onclick={note_sharing.reform(MouseEvent::into)} oncopy={note_sharing}>
+            { teaching::section(&props.session, props.on_present.clone(), Some(props.on_edit.clone())) }
             <section>
                 { tag::heading(say::share::LINK) }
                 { local::warning(for_others) }
@@ -191,20 +199,11 @@ pub fn Share(props: &ShareProps) -> Html {
                     </div>
                     { tag::hint(SCORM_ADVICE) }
                 </section>
-            } else if study.is_none() && session.chapter().is_none() {
-                <section>
-                    { tag::heading(say::author::LESSON) }
-                    { tag::hint("Caption the steps of this run, or turn them into predictions and graded exercises.") }
-                    { tag::button("button", Tool::Steps.name(), props.on_edit.clone()) }
-                </section>
             }
             <section>
                 { tag::heading(say::share::FILE) }
                 { tag::hint(if is_authored { WHOLE_DOCUMENT } else { say::share::FILE_ABOUT }) }
-                <div class="actions">
-                    { tag::button("button", say::share::SAVE_AS_A_FILE, save) }
-                    if lesson.is_some() { { tag::button("button", say::author::EDIT, props.on_edit.clone()) } }
-                </div>
+                { tag::button("button", say::share::SAVE_AS_A_FILE, save) }
             </section>
             <section>
                 { tag::heading(if has_logs { say::share::PICTURES_AND_LOGS } else { "Images and handout" }) }
@@ -228,13 +227,16 @@ pub fn Share(props: &ShareProps) -> Html {
 pub struct SharePracticeProps {
     /// The open set.
     pub practice: Rc<Practice>,
+    /// Begins to present.
+    pub on_present: Callback<MouseEvent>,
     /// Called when the dialog closes.
     pub on_close: Callback<()>,
 }
 
 /// The dialog for assigning a practice set.
 #[component]
-pub fn SharePractice(SharePracticeProps { practice, on_close }: &SharePracticeProps) -> Html {
+pub fn SharePractice(props: &SharePracticeProps) -> Html {
+    let SharePracticeProps { practice, on_present, on_close } = props;
     const TITLE: &str = "Practice problems";
     let (dispatch, is_same, copied) =
         (use_dispatch(), use_state_eq(|| false), use_state_eq(|| None));
@@ -253,6 +255,7 @@ pub fn SharePractice(SharePracticeProps { practice, on_close }: &SharePracticePr
     html! {
         <Dialog id="share" title={say::header::SHARE} on_close={on_close.clone()}>
         <div class="share">
+            { teaching::section(&dispatch.session(), on_present.clone(), None) }
             <section>
                 { switch("Same problems for everyone", *is_same, on_change.into()) }
                 { tag::hint(if *is_same { "On: Everyone gets the problems that are open now." } else { "Off: Each student gets different problems of these kinds." }) }

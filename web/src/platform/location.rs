@@ -60,3 +60,9 @@ pub fn base() -> String {
     let text = |part: Result<String, _>| part.unwrap_or_default();
     location().map(|it| text(it.origin()) + &text(it.pathname())).unwrap_or_default()
 }
+
+/// The lesson that this page was packaged with, or the URL fragment of its practice set. It takes the
+/// place of an empty hash.
+pub fn packaged_lesson() -> Option<String> {
+    gloo_utils::document().query_selector("meta[name=lesson]").ok()??.get_attribute("content")
+}

@@ -3,6 +3,9 @@
 
 use yew::prelude::*;
 
+use crate::kit::hooks::find;
+use crate::platform::location::is_embedded;
+
 /// The address of a section such as `embedding.html#iframe`, if this copy has a manual.
 pub fn address(section: &str) -> Option<String> {
     let tag = gloo_utils::document().query_selector("link[rel=help]").ok()??;
@@ -15,10 +18,21 @@ pub fn link(section: &'static str, text: &'static str) -> Html {
     html! { <p class="manual-link"><a {href} target="_blank">{ text }</a></p> }
 }
 
-/// A link to the article, unless this copy is a single file and has nothing beside it.
+/// Whether this copy has the article. A single file has nothing beside it.
+pub fn has_article() -> bool {
+    find("meta[data-wasm$=wasm]").is_some()
+}
+
+/// A link to the start of the article, if this copy has it.
 pub fn article(class: &'static str) -> Option<Html> {
-    gloo_utils::document().query_selector("meta[data-wasm$=wasm]").ok()??;
-    Some(
-        html! { <a class={classes!("article-link", class)} href="chapter.html">{ "Read how Dynamo works" }</a> },
-    )
+    has_article().then(|| article_link(class, "", "Read how Dynamo works".into()))
+}
+
+/// A link to a fragment of the article.
+pub fn article_link(class: &'static str, fragment: &str, content: Html) -> Html {
+    // An embed would have no way back.
+    let target = is_embedded().then_some("_blank");
+    html! {
+        <a class={classes!("article-link", class)} href={format!("chapter.html{fragment}")} {target}>{ content }</a>
+    }
 }

@@ -44,7 +44,10 @@ pub fn set_layout(on: bool) {
 pub fn set(on: bool) {
     let root = document_element();
     set_layout(on);
-    focus_first(if on { ".transport [title='Next step']" } else { ".present" });
+    // Not every time bar has Present.
+    if on || !focus_first(".present") {
+        focus_first(".transport [title='Next step']");
+    }
     if on && document().fullscreen_enabled() {
         // web-sys drops the promise, whose rejection would be an error in the console.
         let request = Reflect::get(&root, &"requestFullscreen".into());

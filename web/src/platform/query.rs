@@ -3,7 +3,7 @@
 use dynamo_words as say;
 
 use crate::platform::controls::Controls;
-use crate::platform::location::{Form, parameters};
+use crate::platform::location::{Form, packaged_lesson, parameters};
 use crate::platform::theme::Theme;
 
 /// The options that decide what the page offers.
@@ -11,6 +11,8 @@ use crate::platform::theme::Theme;
 pub struct Query {
     /// The form in which the page is shown.
     pub form: Form,
+    /// Whether the page is a file that was exported for one lesson or practice set.
+    pub is_package: bool,
     /// The value of `controls`.
     pub controls: Option<Controls>,
     /// Whether it has `power`.
@@ -39,7 +41,7 @@ impl Query {
                 web_sys::console::warn_1(&warning.into());
             }
         }
-        query
+        Query { is_package: packaged_lesson().is_some(), ..query }
     }
 
     /// The options among these parameters, and a warning for each parameter that is none.
@@ -47,6 +49,7 @@ impl Query {
         let has = |option: &str| parameters.iter().any(|(name, _)| name == option);
         let mut query = Query {
             form,
+            is_package: false,
             controls: None,
             has_power: has("power"),
             has_merge: has("merge"),

@@ -8,7 +8,7 @@
 //! |---|---|---|---|---|---|
 //! | print | no | no | no | no | no |
 //! | page, presenting | on the ring | yes | no | no | yes |
-//! | page | yes | yes | yes | outside lessons and the tour | yes |
+//! | page | yes | yes | yes | for the user's own text, and while editing | yes |
 //! | embed of a lesson, any `controls` | the exercise's | unless `none` | yes | no | no |
 //! | embed, `controls=all` | yes | yes | yes | in a run without its author's text | no |
 //! | embed of `#free` without `controls` | yes | yes | yes | no | no |
@@ -59,6 +59,10 @@ pub struct Surface {
     pub tools: bool,
     /// The button that edits the steps.
     pub pencil: bool,
+    /// The button in the time bar that presents. Share has one in any case.
+    pub present: bool,
+    /// The search in Lessons.
+    pub search: bool,
     /// Links that leave the open activity for another one.
     pub navigation: bool,
     /// Whether work and results are kept in the browser.
@@ -74,7 +78,7 @@ impl Surface {
     /// The surface that an address asks for.
     pub fn new(query: &Query, is_presenting: bool, session: &Session) -> Surface {
         let mut surface = match query.form {
-            Form::Page => Surface::page(session),
+            Form::Page => Surface::page(query, session),
             Form::Embed => Surface::embed(query, session),
             Form::Paper => return Surface::default(),
         };
@@ -90,9 +94,11 @@ impl Surface {
         if is_presenting { surface.presenting() } else { surface }
     }
 
-    fn page(session: &Session) -> Surface {
+    fn page(query: &Query, session: &Session) -> Surface {
         // A newcomer's first screens have as few controls as possible.
         let is_tour = session.chapter().is_some();
+        // Until somebody has written a text, a teacher's controls would be a wrong turn.
+        let has_own_text = session.document.has_own_text();
         Surface {
             commands: true,
             power: true,
@@ -102,7 +108,9 @@ impl Surface {
             time_bar: true,
             speed: !is_tour,
             tools: true,
-            pencil: !is_tour,
+            pencil: has_own_text || is_editing_steps(session),
+            present: has_own_text || session.document.study().is_some(),
+            search: !query.is_package,
             navigation: true,
             stores: true,
             ..Surface::default()
@@ -134,6 +142,7 @@ impl Surface {
             speed: true,
             tools: commands,
             pencil: query.controls == Some(Controls::All) && !has_authors_text(session),
+            present: true,
             ..Surface::default()
         };
         match controls {
@@ -175,12 +184,14 @@ impl Surface {
 
 /// Whether somebody has written a title or a caption for the readers, who must not edit those.
 fn has_authors_text(session: &Session) -> bool {
-    // A reader who has begun to edit the steps is writing that text.
-    let is_editing =
-        session.selection.tool == Some(Tool::Steps) || session.adding_after().is_some();
     let document = &session.document;
     let has_text = || document.tree.trunk().title().is_some() || document.has_own_text();
-    !session.is_own() && !is_editing && has_text()
+    // A reader who has begun to edit the steps is writing that text.
+    !session.is_own() && !is_editing_steps(session) && has_text()
+}
+
+fn is_editing_steps(session: &Session) -> bool {
+    session.selection.tool == Some(Tool::Steps) || session.adding_after().is_some()
 }
 
 /// Like [`Surface::of`], but renders the component again when presenting begins or ends.

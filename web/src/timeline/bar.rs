@@ -55,7 +55,7 @@ pub fn TimeBar(TimeBarProps { session, surface, chart_end }: &TimeBarProps) -> H
     html! {
         <>
             <section class={classes!("timebar", class)} aria-label={say::time::TIME}>
-                <Transport playing={session.player.is_playing()} {is_first} />
+                <Transport playing={session.player.is_playing()} {is_first} can_present={surface.present} />
                 if surface.speed { <SpeedChoice speed={session.speed()} /> }
                 { scrubber }
                 if surface.pencil && can_edit_steps { { list::opener(&dispatch, is_editing) } }

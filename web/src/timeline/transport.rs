@@ -18,6 +18,8 @@ pub struct TransportProps {
     pub playing: bool,
     /// Whether this is the first screen, which has no earlier step.
     pub is_first: bool,
+    /// Whether it has the button that presents.
+    pub can_present: bool,
 }
 
 /// Buttons for play and pause, and for one step back or forward.
@@ -44,7 +46,9 @@ pub fn Transport(props: &TransportProps) -> Html {
             </button>
             { step(Way::Back, "Previous step", BACK) }
             { step(Way::Forward, "Next step", FORWARD) }
-            <button type="button" class="button is-icon is-quiet present" aria-label="Present" title="Present (P)" onclick={move |_| present(&presenter)}>{ Icon::Present.html() }</button>
+            if props.can_present {
+                <button type="button" class="button is-icon is-quiet present" aria-label="Present" title="Present (P)" onclick={move |_| present(&presenter)}>{ Icon::Present.html() }</button>
+            }
             { tag::button("button is-quiet present-exit", "Exit", |_| presentation::set(false)) }
         </div>
     }

@@ -45,7 +45,7 @@ pub struct Study {
     pub question: usize,
     /// Whether a presenter has asked for the run or the answer.
     pub is_revealed: bool,
-    /// Whether a presentation has led to the step, which is then not the reader's progress.
+    /// Whether a presentation or the search has led to the step, which is then not the reader's progress.
     pub is_skipped_to: bool,
     /// The steps whose text is the run's own caption.
     captioned: Rc<[usize]>,

@@ -15,7 +15,7 @@ pub enum Activity {
     Own,
     /// A chapter of the tour, and the example that it has opened.
     Chapter(Chapter, Option<Famous>),
-    /// An example of the gallery.
+    /// An example.
     Example(Famous),
     /// A lesson, a practice set or a term of the glossary.
     Lesson(Study),

@@ -137,11 +137,6 @@ fn may_refer_to_letters(tree: &Tree, versions: usize) -> bool {
         || words.any(|word| letters.iter().any(|it| it == word))
 }
 
-/// The labels that the script of an example has once it is opened.
-pub fn of_example(script: &Script) -> Labels {
-    Labelling::of(&Tree::begin(script.clone()), Place::Trunk, &Activity::Opened).labels(script)
-}
-
 impl Document {
     /// Gives its runs their labels. Whatever has simulated one of them anew calls this.
     pub(super) fn label_versions(&self) {

@@ -17,7 +17,8 @@ const PAGES: [(&str, Tool); 6] = [
     ("lessons", Tool::Lessons),
     ("practice", Tool::Practice),
     ("glossary", Tool::Glossary),
-    ("examples", Tool::Runs),
+    // Lessons unfolds its examples at this address.
+    ("examples", Tool::Lessons),
     ("work", Tool::Work),
     ("laboratory", Tool::Laboratory),
 ];

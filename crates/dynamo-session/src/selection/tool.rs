@@ -15,13 +15,15 @@ pub enum Tool {
     Lessons,
     Practice,
     Glossary,
-    Runs,
     Work,
     Steps,
     Branches,
     Risks,
     Laboratory,
 }
+
+/// The tabs of Lessons.
+const GALLERIES: [Tool; 4] = [Tool::Lessons, Tool::Practice, Tool::Glossary, Tool::Work];
 
 impl Tool {
     /// Its title, or the label of its tab.
@@ -35,7 +37,6 @@ impl Tool {
             Tool::Lessons => say::lesson::LESSONS,
             Tool::Practice => "Practice",
             Tool::Glossary => say::glossary::GLOSSARY,
-            Tool::Runs => say::tool::RUNS,
             Tool::Work => "Your work",
             Tool::Steps => "Edit steps",
             Tool::Branches => say::toolbox::BRANCHES,
@@ -51,7 +52,7 @@ impl Tool {
 
     /// Whether it only offers things to open, and shows nothing of the current run.
     pub fn is_gallery(self) -> bool {
-        matches!(self, Tool::Lessons | Tool::Practice | Tool::Glossary | Tool::Runs | Tool::Work)
+        GALLERIES.contains(&self)
     }
 
     /// Whether it is too wide for the side column, and so opens on the stage.
@@ -61,12 +62,6 @@ impl Tool {
 
     /// The tabs of the tool that this one belongs to. Empty if it has none.
     pub fn tabs(self) -> &'static [Tool] {
-        match self {
-            Tool::Lessons | Tool::Practice | Tool::Glossary => {
-                &[Tool::Lessons, Tool::Practice, Tool::Glossary]
-            }
-            Tool::Runs | Tool::Work => &[Tool::Runs, Tool::Work],
-            _ => &[],
-        }
+        if self.is_gallery() { &GALLERIES } else { &[] }
     }
 }

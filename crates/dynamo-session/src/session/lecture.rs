@@ -157,7 +157,7 @@ impl Session {
             || self.handle() != before.handle()
     }
 
-    /// A step that a presentation has led to becomes the reader's progress once they work on it.
+    /// A step that the reader has skipped to becomes their progress once they work on it.
     pub(super) fn take_up_step(&mut self) {
         if self.document.study().is_some_and(|study| study.is_skipped_to) {
             self.document_mut().change_study(&|study| study.is_skipped_to = false);

@@ -38,6 +38,8 @@ pub enum Navigate {
     PlayExample(Famous),
     /// Opens a lesson at a step.
     Study(Box<Study>, usize),
+    /// The same for a hit of the search, which is not yet the reader's progress.
+    LookUp(Box<Study>, usize),
     /// Starts a new document with this setup.
     NewRun(Box<Setup>),
     /// Starts a new document with the default cluster.
@@ -89,6 +91,10 @@ impl Session {
             Navigate::Edit(saved) => self.edit(*saved),
             Navigate::PlayExample(example) => self.play_example(example)?,
             Navigate::Study(study, step) => self.open_lesson(*study, step),
+            Navigate::LookUp(study, step) => {
+                self.open_lesson(*study, step);
+                self.document_mut().change_study(&|study| study.is_skipped_to = true);
+            }
             Navigate::NewRun(setup) => self.begin(*setup),
             Navigate::Reset => self.new_cluster(free_play().nodes),
             Navigate::NewCluster(nodes) => self.new_cluster(nodes),

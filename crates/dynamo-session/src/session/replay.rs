@@ -18,7 +18,7 @@ use crate::trace::order::{self, Way};
 /// What a replay cannot do for the user.
 pub const VALUES_STAY: &str =
     "Puts keep the values that you typed, whatever their client has read.";
-const ON_A_COPY: &str = "This continues on a copy. The original is under Examples, Your work.";
+const ON_A_COPY: &str = "This continues on a copy. The original is under Tools, Your work.";
 
 /// A step of asking "What if?".
 #[derive(Clone, Debug)]

@@ -1,4 +1,4 @@
-//! The moment that a run or a lesson is about, for a gallery's card and for print.
+//! The moment that a run or a lesson is about, for a topic's card and for print.
 
 use dynamo_core::Key;
 use dynamo_core::collections::Set;
@@ -9,7 +9,6 @@ use dynamo_sim::{Moment, Run, Script, Time, View};
 
 use crate::course::study::{Reader, Study};
 use crate::document::file::default_mode;
-use crate::document::labels;
 use crate::selection::opening::first_key;
 use crate::selection::step_view::StepView;
 use crate::selection::tab::Tab;
@@ -44,17 +43,6 @@ pub fn of_lesson(name: &str, most_records: usize) -> Option<Sight> {
     };
     Some(at(lesson, step, Study::ends))
 }
-
-/// The lessons that lend their pictures to their topics.
-pub const TOPICS: [&str; 7] = [
-    "a-write-while-a-node-is-dead",
-    "strong-and-weak-machines",
-    "two-writers-two-values",
-    "a-read-that-repairs",
-    "gossip",
-    "r-plus-w-and-still-stale",
-    "a-busy-friday",
-];
 
 /// A lesson as it is when it asks for its first prediction, so the picture cannot answer that.
 pub fn before_prediction(name: &str) -> Option<Sight> {
@@ -122,15 +110,6 @@ fn interest(view: &View, key: Option<&Key>) -> usize {
         is_changing(view),
     ];
     2 * versions.min(3) + features.into_iter().filter(|it| *it).count()
-}
-
-/// The picture of an example, with the names that its versions have on the page.
-pub fn of_example(script: Script, most_records: usize) -> Sight {
-    let labels = labels::of_example(&script);
-    let sight = of_script(script, most_records);
-    sight.run.set_labels(&labels);
-    let view = sight.run.get().view_at(sight.view.moment).into();
-    Sight { view, ..sight }
 }
 
 /// The most interesting of the states before each command and at the end.

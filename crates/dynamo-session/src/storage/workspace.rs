@@ -32,7 +32,7 @@ pub const UNSTORED: &str =
     "This run is not saved, because this browser's storage is full or blocked.";
 const DELETED: &str = "Another tab has deleted this document.";
 const FORKED: &str =
-    "Another tab has changed this document too. Both versions are in Examples, Your work.";
+    "Another tab has changed this document too. Both versions are under Tools, Your work.";
 
 /// What is stored of a document, in a form that is cheap to compare.
 #[derive(Clone, PartialEq)]

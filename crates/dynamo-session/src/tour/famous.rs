@@ -1,4 +1,4 @@
-//! The gallery of ready-made runs. Their scripts are in `famous/`. Most have a transcript of the same
+//! The examples. Their scripts are in `famous/`. Most have a transcript of the same
 //! name in `tests/transcripts`, which `cargo xtask transcripts --write` generates from the script.
 
 use dynamo_core::wire;
@@ -10,7 +10,7 @@ use crate::selection::Mode;
 use crate::selection::look::Look;
 use crate::selection::tab::Tab;
 
-/// A run of the gallery.
+/// An example.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Famous {
     /// Its name in links. It never changes, whatever the language or the title.
@@ -51,7 +51,7 @@ pub const MERKLE_REPAIR: Famous = Famous {
     }),
 };
 
-/// Every run of the gallery. Links contain these names, so none may be removed or changed.
+/// Every example. Links contain these names, so none may be removed or changed.
 pub const RUNS: [Famous; 21] = [
     SLOPPY_AGAINST_STRICT,
     famous!("the-write-that-survives", "a-write-survives-a-dead-primary"),
@@ -97,7 +97,7 @@ pub const RUNS: [Famous; 21] = [
     famous!("two-data-centres", "a-local-quorum-does-not-wait-for-the-other-data-centre"),
 ];
 
-/// The names of the examples under the topics of the lessons, in the order of the gallery.
+/// The names of the examples under the topics of the lessons, in order.
 pub const BY_TOPIC: [(&str, &[&str]); 6] = [
     (
         "Availability and hinted handoff",
@@ -127,6 +127,16 @@ pub const BY_TOPIC: [(&str, &[&str]); 6] = [
         "Trade-offs",
         &["the-read-that-missed", "the-answer-that-never-came", "a-network-that-cannot-be-trusted"],
     ),
+];
+
+/// The examples that repeat a lesson or another example. Only links and the search lead to them.
+const UNLISTED: [&str; 6] = [
+    "strict-refuses-sloppy-accepts",
+    "the-hint-that-died-with-its-keeper",
+    "the-item-that-came-back",
+    "two-halves-of-a-cluster",
+    "the-read-that-missed",
+    "manual-repair",
 ];
 
 /// Examples with one decision changed, each under the name of its example and with the label of
@@ -176,6 +186,12 @@ const ALL_KEYS: Staging = Staging { look: Look::of(Mode::Keys), ..ONE_KEY };
 /// The run with this name.
 pub fn named(name: &str) -> Option<Famous> {
     RUNS.into_iter().find(|run| run.name == name)
+}
+
+/// The examples on the card of a topic.
+pub fn listed_under(topic: &str) -> Vec<Famous> {
+    let names = BY_TOPIC.into_iter().find(|(title, _)| *title == topic).unwrap_or_default().1;
+    names.iter().filter(|name| !UNLISTED.contains(name)).filter_map(|name| named(name)).collect()
 }
 
 /// The example that a script is a copy of. Released links and files have only the title to go by.
@@ -230,10 +246,11 @@ impl Famous {
         self.comments().skip(1).collect::<Vec<_>>().join(" ")
     }
 
-    /// The next example of the gallery.
+    /// The next example on the topics' cards.
     pub fn next(self) -> Option<Famous> {
         let names = BY_TOPIC.into_iter().flat_map(|(_, names)| names);
-        named(names.skip_while(|name| **name != self.name).nth(1)?)
+        let mut later = names.skip_while(|name| **name != self.name).skip(1);
+        named(later.find(|name| !UNLISTED.contains(name))?)
     }
 
     /// What to try instead, with labels. The original takes the place of a variation that is open,

@@ -120,11 +120,24 @@ fn an_answer_stays_unchecked_until_its_author_says_so() {
 
 #[test]
 fn share_knows_when_an_edit_has_made_a_new_link() {
-    let is_new = |tab: &mut Tab| tab.workspace.share(&tab.session);
+    let is_new = |tab: &mut Tab| {
+        let is_new = tab.workspace.has_new_link(&tab.session);
+        tab.workspace.share(&tab.session);
+        is_new
+    };
     assert!(!is_new(&mut week()));
     let mut tab = week();
     assert!(is_new(add_after(&mut tab, 1).command("c1 get ledger")) && is_new(&mut tab));
     assert!(!is_new(tab.act(Action::Undo)));
     assert!(is_new(tab.title("Week 6").reload(Arrival::Reload)));
     assert!(!is_new(tab.reload(Arrival::Reload)));
+}
+
+#[test]
+fn looking_at_a_new_link_does_not_share_it() {
+    let mut tab = week();
+    tab.title("Week 6");
+    assert!(tab.workspace.has_new_link(&tab.session));
+    tab.reload(Arrival::Reload);
+    assert!(tab.workspace.has_new_link(&tab.session));
 }

@@ -45,7 +45,7 @@ fn a_later_visit_leaves_a_lesson_alone_and_a_reload_continues_it() {
     let other = tab.another();
     tab.reload(Arrival::Visit);
     for mut later in [other, tab] {
-        assert_eq!(later.notice(), "This is a new cluster. “Week 1” is in Examples, Your work.");
+        assert_eq!(later.notice(), "This is a new cluster. “Week 1” is under Tools, Your work.");
         let mut script = later.reload(Arrival::Reload).session.document.tree.trunk().clone();
         assert_eq!((&script, later.editing()), (&Session::blank(), None));
         script.setup.config.versions = Versioning::Newest;

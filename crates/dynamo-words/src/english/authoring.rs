@@ -2,13 +2,12 @@
 
 texts! {
     /// The lesson editor and its downloads.
-    mod author;
+    mod author + deprecated;
 
     EDIT = "Edit lesson";
     ABOUT = "A lesson is Markdown with a script. Apply plays it, and Share then publishes it.";
     SOURCE = "Lesson in Markdown";
     PREVIEW = "Preview";
-    LESSON = "Lesson";
     LESSON_ABOUT =
         "Each file contains the whole lesson. The HTML file works offline, and the SCORM package \
          reports a grade to a learning platform.";

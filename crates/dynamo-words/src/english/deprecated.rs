@@ -3,6 +3,13 @@
 
 texts! {
     #[deprecated = "The page no longer shows this text."]
+    mod author;
+
+    LESSON = "Lesson";
+}
+
+texts! {
+    #[deprecated = "The page no longer shows this text."]
     mod compare;
 
     ABOUT =
@@ -167,6 +174,7 @@ texts! {
     #[deprecated = "The page no longer shows this text."]
     mod tool;
 
+    RUNS = "Examples";
     LOAD = "Traffic";
     NEW = "New cluster";
     BRANCHES = "Branches";
@@ -310,6 +318,8 @@ texts! {
     #[deprecated = "The page no longer shows this text."]
     mod share;
 
+    OPEN_ABOUT =
+        "To load a saved run, open “Script and files” under Tools, or drop the file on this page.";
     EMBED_ABOUT = "Shows only the cluster and its controls, in an iframe of any size.";
     LAST_RUN = "Your last run";
     LAST_RUN_ABOUT = "As you left it in this browser, with its branches.";
@@ -352,6 +362,7 @@ texts! {
     #[deprecated = "The page no longer shows this text."]
     mod top;
 
+    RUNS = "Examples";
     ABOUT = "Amazon’s Dynamo, running in your browser";
 }
 

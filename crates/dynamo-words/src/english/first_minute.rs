@@ -5,7 +5,6 @@ texts! {
     /// Over everything.
     mod top + deprecated;
 
-    RUNS = "Examples";
     SHARE = "Share";
     TOOLS = "Tools";
     UNDO = "Undo";
@@ -40,7 +39,7 @@ texts! {
 
     CHANGE = "Change the cluster";
     LOOK = "Inspect";
-    RUN = "This run";
+    RUN = "Files and help";
     FAULTS = "Faults and partitions";
     SETTINGS = "Settings";
     SEARCH = "Find a counterexample";
@@ -48,7 +47,6 @@ texts! {
     CHECKS = "Checks";
     OPEN = "Open a file";
     SAVE = "Save as a file";
-    RUNS = "Examples";
     HELP = "Help and shortcuts";
     BACK = "Tools";
 }

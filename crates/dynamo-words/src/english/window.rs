@@ -115,8 +115,6 @@ texts! {
          truncate links after 2,000. If it does not open, send the file instead.";
     COPIED = "Copied.";
     NOT_COPIED = "The browser did not allow copying: select the text and copy it.";
-    OPEN_ABOUT =
-        "To load a saved run, open “Script and files” under Tools, or drop the file on this page.";
     LINK = "Link";
     LINK_TO_THIS_RUN = "Link to this run";
     EMBED = "Embed in your page";

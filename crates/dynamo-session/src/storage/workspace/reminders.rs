@@ -21,7 +21,7 @@ pub(super) struct StoredReminders {
     answers: String,
     /// The hash of its lesson as it was opened, which may have been shared from elsewhere.
     first_link: Option<String>,
-    /// The hash that Share has last found to be new.
+    /// The hash that was last shared in place of an earlier one.
     new_link: Option<String>,
 }
 
@@ -79,16 +79,27 @@ impl Workspace {
         );
     }
 
-    /// Notes that the open lesson is being shared. True if an edit has given it a new link.
-    pub fn share(&mut self, session: &Session) -> bool {
-        let source = session.document.identity.trial_of.unwrap_or(session.handle());
-        let (Some(id), Some(link)) = (self.id(source), link(session)) else { return false };
-        let name = format!("{LINKS}{id}");
+    /// Whether an edit has given the open lesson another link than the one that students may have.
+    pub fn has_new_link(&self, session: &Session) -> bool {
+        let Some((name, link)) = self.links_and_link(session) else { return false };
+        let known = self.read(Scope::Browser, &name).unwrap_or_default();
+        let is_unshared = !known.is_empty() && !known.split(' ').any(|old| old == link);
+        is_unshared || self.reminders.new_link == Some(link)
+    }
+
+    /// Notes that the open lesson has been shared.
+    pub fn share(&mut self, session: &Session) {
+        let Some((name, link)) = self.links_and_link(session) else { return };
         let known = self.read(Scope::Browser, &name).unwrap_or_default();
         if !known.split(' ').any(|old| old == link) {
             self.keep(&name, &format!("{known} {link}"));
-            self.reminders.new_link = (!known.is_empty()).then(|| link.clone());
+            self.reminders.new_link = (!known.is_empty()).then_some(link);
         }
-        self.reminders.new_link == Some(link)
+    }
+
+    /// The name under which the shared links of the open lesson are stored, and its present one.
+    fn links_and_link(&self, session: &Session) -> Option<(String, String)> {
+        let source = session.document.identity.trial_of.unwrap_or(session.handle());
+        Some((format!("{LINKS}{}", self.id(source)?), link(session)?))
     }
 }

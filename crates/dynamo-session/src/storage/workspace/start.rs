@@ -21,7 +21,7 @@ const OLD_SHOWN: &str = "run";
 const OLD_SEEN: &str = "run-imported";
 
 const NOT_REOPENED: &str =
-    "The playground stopped twice, so your run was not reopened. It is in Examples, Your work.";
+    "The playground stopped twice, so your run was not reopened. It is under Tools, Your work.";
 
 /// How the page was loaded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -206,7 +206,7 @@ impl Workspace {
             session.say(NOT_REOPENED.into(), true);
         } else if let Some(entry) = closed.filter(|_| is_new_play(&session)) {
             let text =
-                format!("This is a new cluster. “{}” is in Examples, Your work.", entry.name());
+                format!("This is a new cluster. “{}” is under Tools, Your work.", entry.name());
             session.say(text, false);
         }
         self.note(&session);

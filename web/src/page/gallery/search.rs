@@ -1,0 +1,134 @@
+//! The search in Lessons: its field, and its hits.
+
+use dynamo_session::address;
+use dynamo_session::course::search::{self, Entry, Hit, Place, Query};
+use dynamo_session::document::route::Route;
+use dynamo_session::session::{Action, Navigate};
+use dynamo_session::words::{capital, slug};
+use wasm_bindgen_futures::spawn_local;
+
+use crate::adapters::article;
+use crate::kit::fields::on_type;
+use crate::kit::hooks::focus_first;
+use crate::kit::prelude::*;
+use crate::kit::tag;
+use crate::platform::{manual, random};
+use crate::state::store::{Dispatch, use_dispatch};
+
+/// More than this is no term, and every word is compared with every word of the course.
+const MOST_CHARACTERS: &str = "100";
+
+/// The parts of the search.
+pub struct Search {
+    pub field: Html,
+    /// What takes the place of the topics while something is typed.
+    pub results: Option<Html>,
+}
+
+#[hook]
+pub fn use_search() -> Search {
+    let dispatch = use_dispatch();
+    let typed = use_state_eq(String::new);
+    let query = Query::new(&typed);
+    // Most visitors never search, so nothing is parsed or fetched before the first letter.
+    let has_begun = use_mut_ref(|| false);
+    *has_begun.borrow_mut() |= !query.is_empty();
+    let has_begun = *has_begun.borrow();
+    let built_in = use_memo(has_begun, |has_begun| {
+        has_begun.then(|| (search::glossary(), search::lessons_and_examples()))
+    });
+    let sections = use_article(has_begun);
+
+    let mut hits = Vec::new();
+    if let Some((glossary, course)) = &*built_in
+        && !query.is_empty()
+    {
+        let entries: Vec<&Entry> = glossary.iter().chain(&*sections).chain(course).collect();
+        hits = query.find(&entries);
+    }
+    let status = match hits.len() {
+        _ if query.is_empty() => String::new(),
+        0 => "Nothing found. Try fewer words, or browse the glossary.".into(),
+        count => format!("{count} found"),
+    };
+    let results = (!query.is_empty()).then(|| {
+        let rows: Html = hits.iter().map(|hit| row(&dispatch, &query, hit)).collect();
+        html! { <div class="hits">{ tag::hint(status.clone()) }<ul class="plain">{ rows }</ul></div> }
+    });
+    Search { field: field(&typed, status), results }
+}
+
+/// The sections of the article, once they are wanted and have arrived.
+#[hook]
+fn use_article(is_wanted: bool) -> UseStateHandle<Vec<Entry>> {
+    let sections = use_state_eq(Vec::new);
+    let arrived = sections.setter();
+    use_effect_with(is_wanted && manual::has_article(), move |is_due| {
+        if *is_due {
+            spawn_local(async move { arrived.set(article::sections().await) });
+        }
+    });
+    sections
+}
+
+fn field(typed: &UseStateHandle<String>, status: String) -> Html {
+    let changed = typed.setter();
+    // Enter also puts away a phone's keyboard, which covers the hits.
+    let onkeydown = Callback::from(|event: KeyboardEvent| {
+        if event.key() == "Enter" && focus_first(".hit") {
+            event.prevent_default();
+        }
+    });
+    html! {
+        <div class="search" role="search">
+            <input id="search" class="input" type="search" aria-label="Find a term" placeholder="Find a term, such as “virtual nodes”"
+                maxlength={MOST_CHARACTERS} autocomplete="off" value={String::clone(typed)}
+                oninput={on_type(move |text| changed.set(text))} {onkeydown} />
+            <span class="hidden" role="status">{ status }</span>
+        </div>
+    }
+}
+
+fn row(dispatch: &Dispatch, query: &Query, Hit { entry, passage }: &Hit) -> Html {
+    let source = match &entry.place {
+        Place::Term => "Glossary".into(),
+        Place::Article(_) => "Article".into(),
+        Place::Lesson { number, step, .. } => format!("Lesson {number}, step {}", step + 1),
+        Place::Example(_) => "Example".into(),
+    };
+    let word = |word: &str| match query.count_in(word) {
+        0 => Html::from(word),
+        _ => html! { <strong>{ word }</strong> },
+    };
+    let quoted: Html = passage.split_inclusive(' ').map(word).collect();
+    let content = html! {
+        <><small>{ source }</small>{ " " }<b>{ capital(&entry.title) }</b>{ " " }<span>{ quoted }</span></>
+    };
+    let link = match &entry.place {
+        Place::Article(id) => manual::article_link("hit", &passage_in(id, passage), content),
+        _ => {
+            let dispatch = dispatch.clone();
+            let entry = Entry::clone(entry);
+            let open = move |_| opening(&entry).into_iter().for_each(|it| dispatch.dispatch(it));
+            tag::button("hit", content, Callback::from(open))
+        }
+    };
+    html! { <li>{ link }</li> }
+}
+
+/// The fragment that highlights a passage of the article. Older browsers go to its section.
+fn passage_in(section: &str, passage: &str) -> String {
+    // A hyphen has a meaning of its own in a text fragment.
+    let text = String::from(js_sys::encode_uri_component(passage)).replace('-', "%2D");
+    format!("#{section}:~:text={text}")
+}
+
+/// The action that opens an entry on this page.
+fn opening(entry: &Entry) -> Option<Action> {
+    match &entry.place {
+        Place::Term => address::opening(Route::Term(slug(&entry.title)), random::seed),
+        Place::Lesson { name, step, .. } => Some(address::looked_up(name, *step)),
+        Place::Example(example) => Some(Navigate::PlayExample(*example).into()),
+        Place::Article(_) => None,
+    }
+}

@@ -1,0 +1,31 @@
+//! A teacher's controls, which lead the dialog.
+
+use dynamo_session::selection::tool::Tool;
+use dynamo_session::session::Session;
+use dynamo_words as say;
+
+use crate::kit::prelude::*;
+use crate::kit::tag;
+
+/// Present, and the way to the editor if there is one.
+pub fn section(
+    session: &Session,
+    on_present: Callback<MouseEvent>,
+    on_edit: Option<Callback<MouseEvent>>,
+) -> Html {
+    let is_lesson = session.document.study().is_some();
+    // A lesson may have more than the list of steps can show, and then opens as Markdown.
+    let editor = if is_lesson { say::author::EDIT } else { Tool::Steps.name() };
+    html! {
+        <section class="share-teaching">
+            { tag::heading("Teach") }
+            <div class="actions">
+                { tag::button("button", "Present", on_present) }
+                if let Some(on_edit) = on_edit { { tag::button("button", editor, on_edit) } }
+            </div>
+            if !is_lesson {
+                { tag::hint("Show this run in full screen, or add captions, predictions and graded exercises to its steps.") }
+            }
+        </section>
+    }
+}
