@@ -23,7 +23,8 @@ fn buttons(session: &Session) -> Vec<Action> {
     let value = proposal::value(&view, &key, request.client);
     let form = OperationForm { key: key.as_str().into(), value, ..OperationForm::default() };
     let verbs = [Verb::Put, Verb::Put, Verb::Get, Verb::Get, Verb::Delete];
-    let requests = verbs.map(|verb| form.command(verb, request, 1).expect("a request"));
+    let requests =
+        verbs.map(|verb| Command::Operation(form.operation(verb, request, 1).expect("a request")));
     let down = view.nodes.iter().filter(|(_, node)| !node.is_up());
     let mode = match view.settings.strictness {
         Strictness::Sloppy => Strictness::Strict,

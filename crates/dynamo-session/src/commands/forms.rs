@@ -67,17 +67,7 @@ impl OperationForm {
         PutOptions { via: node(&self.via), needed, error }
     }
 
-    /// The command, or the errors in the fields.
-    pub fn command(
-        &self,
-        verb: Verb,
-        request: dynamo_core::RequestId,
-        n: u8,
-    ) -> Result<Command, OperationErrors> {
-        self.operation(verb, request, n).map(Command::Operation)
-    }
-
-    /// The request of that command.
+    /// The request, or the errors in the fields that it uses.
     pub fn operation(
         &self,
         verb: Verb,
@@ -89,21 +79,23 @@ impl OperationForm {
             errors.key = Some(say::form::KEY_MISSING.to_string());
         }
         let key = keep(Key::new(self.key.as_str()), &mut errors.key);
-        let value = keep(Value::new(self.value.as_str()), &mut errors.value);
+        let value = match verb {
+            Verb::Put => keep(Value::new(self.value.as_str()), &mut errors.value),
+            Verb::Get | Verb::Delete => None,
+        };
         let (letter, number) = match verb {
             Verb::Get => ("R", &self.r),
             Verb::Put | Verb::Delete => ("W", &self.w),
         };
         let needed = keep(quorum_number(letter, number, n), &mut errors.needed).flatten();
-        let (Some(key), Some(value)) = (key, value) else { return Err(errors) };
+        let Some(key) = key else { return Err(errors) };
         if errors != OperationErrors::default() {
             return Err(errors);
         }
         let context = if self.forgets { ContextChoice::None } else { ContextChoice::Held };
         let kind = match verb {
             Verb::Get => OperationKind::Get { not_found: None },
-            Verb::Put => OperationKind::Put { value: Some(value), context },
-            Verb::Delete => OperationKind::Put { value: None, context },
+            Verb::Put | Verb::Delete => OperationKind::Put { value, context },
         };
         let via = node(&self.via);
         let strictness = None;
@@ -217,7 +209,7 @@ mod tests {
 
     fn command(form: OperationForm, verb: Verb) -> Result<String, OperationErrors> {
         let request = RequestId { client: ClientId(1), operation: 4 };
-        form.command(verb, request, 3).map(|command| command.to_string())
+        form.operation(verb, request, 3).map(|request| Command::Operation(request).to_string())
     }
 
     fn form() -> OperationForm {
@@ -230,6 +222,14 @@ mod tests {
         let line = "c1.4 put cart \"milk\" via n2 context none w=3";
         assert_eq!(command(put, Verb::Put).as_deref(), Ok(line));
         assert_eq!(command(form(), Verb::Get).as_deref(), Ok("c1.4 get cart"));
+    }
+
+    #[test]
+    fn only_a_put_minds_the_value() {
+        let long = || OperationForm { value: "x".repeat(5000), ..form() };
+        for verb in [Verb::Get, Verb::Delete] {
+            assert_eq!(command(long(), verb), command(form(), verb));
+        }
     }
 
     #[test]

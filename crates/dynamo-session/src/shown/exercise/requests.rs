@@ -122,12 +122,11 @@ impl Row<'_> {
         // Only a client that has read the siblings can merge them.
         let is_offered = |kind| any(&|it| verb(it) == kind) || kind == Verb::Get && asks_for_merge;
         for (label, kind) in verbs.into_iter().filter(|it| is_offered(it.1)) {
-            let action = match form.command(kind, RequestId { client, operation: 0 }, n) {
+            let action = match form.operation(kind, RequestId { client, operation: 0 }, n) {
                 _ if kind == Verb::Put && is_merging && form.value.is_empty() => {
                     Err(format!("{client} has read siblings. Enter the value that replaces them."))
                 }
-                Ok(Command::Operation(request)) => Ok(Action::InTurn(Input::Request(request))),
-                Ok(command) => Ok(Action::in_turn(command)),
+                Ok(request) => Ok(Action::InTurn(Input::Request(request))),
                 Err(wrong) => Err(wrong.key.or(wrong.value).or(wrong.needed).unwrap_or_default()),
             };
             self.add(label, Control::Button(action));
