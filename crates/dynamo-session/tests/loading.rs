@@ -46,3 +46,20 @@ fn a_command_waits_for_the_time_that_is_being_opened() {
     let lines = page.document.tree.script(page.document.place).lines;
     assert!(matches!(lines[..], [Line { trigger: Trigger::At(at), .. }] if at.time >= LATE));
 }
+
+#[test]
+#[ignore = "slow"]
+fn a_waiting_command_outlasts_a_drag_on_the_time_bar() {
+    let put = Action::in_turn("c1 put basket milk".parse::<dynamo_sim::Command>().unwrap());
+    let mut page = opened().reduce(Playback::Aim(Moment::at(LATE))).reduce(put);
+    // The first time has been simulated already, and the second has not.
+    for time in [Time(1), Time(800_000)] {
+        page = page.reduce(Playback::Aim(Moment::at(time)));
+        assert!(page.notice.as_ref().unwrap().text.ends_with("Your action follows."), "{time:?}");
+    }
+    while page.is_loading() {
+        page = page.reduce(Clock::LoadOn);
+    }
+    let lines = page.document.tree.script(page.document.place).lines;
+    assert!(matches!(lines[..], [Line { trigger: Trigger::At(at), .. }] if at.time >= LATE));
+}

@@ -22,7 +22,7 @@ struct Job {
     run: SharedRun,
     /// The number of the notice that shows the progress.
     notice: u32,
-    /// Where the playhead waits. It goes to the bookmark unless the user has moved it.
+    /// Where the playhead waits for the bookmark.
     parked_at: Moment,
     bookmark: Option<Moment>,
     recorded: Option<Recorded>,
@@ -55,9 +55,13 @@ impl Loading {
         self.0.take_if(|job| job.notice == notice);
     }
 
-    /// The bookmark, unless the user has moved the playhead.
+    fn has_waiting_commands(&self) -> bool {
+        self.0.as_ref().is_some_and(|job| !job.waiting.is_empty())
+    }
+
+    /// The bookmark, unless the user has moved the playhead and no command waits.
     fn target(&self, now: Moment) -> Option<Moment> {
-        self.0.as_ref().filter(|job| job.parked_at == now)?.bookmark
+        self.0.as_ref().filter(|job| job.parked_at == now || self.has_waiting_commands())?.bookmark
     }
 
     /// Once the bookmark has been simulated, returns it with the commands that have waited for it.
@@ -74,10 +78,10 @@ impl Loading {
     }
 
     /// The notice that shows the progress.
-    fn notice(&self, run: &SharedRun, now: Moment) -> Option<Notice> {
+    fn notice(&self, run: &SharedRun) -> Option<Notice> {
         let job = self.0.as_ref()?;
         let mut text = String::from("Simulating a large run…");
-        if !job.waiting.is_empty() && self.awaited(run, now).is_some() {
+        if self.has_waiting_commands() {
             text += " Your action follows.";
         }
         let percent = Some(run.percent());
@@ -114,7 +118,10 @@ impl Session {
             return self.pause_at(moment);
         }
         self.player.set_playing(false);
-        self.begin_loading(Some(moment), self.pending.loading.recorded());
+        // A waiting command keeps the moment that it was given for.
+        if !self.pending.loading.has_waiting_commands() {
+            self.begin_loading(Some(moment), self.pending.loading.recorded());
+        }
     }
 
     /// After an action, loads the run that is shown now. Its progress replaces no other notice.
@@ -131,7 +138,7 @@ impl Session {
             self.begin_loading(None, None);
         }
         if self.notice.as_ref().is_none_or(|notice| notice.percent.is_some()) {
-            self.notice = self.pending.loading.notice(&run, self.playhead());
+            self.notice = self.pending.loading.notice(&run);
         }
     }
 
