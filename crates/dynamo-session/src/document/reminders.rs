@@ -35,8 +35,15 @@ impl Reminders {
         if !is_edit {
             return false;
         }
-        let now = Predicted::all(&new.run);
+        let mut now = Predicted::all(&new.run);
         let mut changed = Predicted::all(&old.run);
+        if !changed.is_empty() && has_same_commands(old, new) {
+            self.follow_rewording(new, &changed, &now);
+            // Only a question that has moved to another step can have another result.
+            let asked: Vec<usize> = now.iter().map(|it| it.step).collect();
+            now.retain(|it| changed.iter().all(|earlier| earlier.step != it.step));
+            changed.retain(|earlier| !asked.contains(&earlier.step));
+        }
         changed.retain(|earlier| now.iter().any(|it| earlier.outcome.contradicts(it.outcome)));
         for earlier in &changed {
             self.note(new, earlier.outcome);
@@ -44,23 +51,24 @@ impl Reminders {
         !changed.is_empty()
     }
 
-    /// Moves each reminder to its reworded question. It also keeps the old one for Undo, unless this
-    /// edit `continues` the last.
-    pub fn follow_rewording(
-        &mut self,
-        document: &Document,
-        unchecked: &[Predicted],
-        continues: bool,
-    ) {
-        for old in unchecked {
-            let noted = self.noted(document).find(|noted| noted.contradicts(old.outcome));
-            let all = Predicted::all(&document.run);
-            if let Some((noted, new)) = noted.zip(all.iter().find(|new| new.step == old.step)) {
-                if continues {
-                    self.forget(document, noted.question);
-                }
-                self.note(document, Outcome { question: new.outcome.question, ..noted });
+    /// Keeps each result with its step after only texts have changed. Equal prompts are numbered,
+    /// so rewording one also changes the questions of the later ones.
+    fn follow_rewording(&mut self, document: &Document, earlier: &[Predicted], now: &[Predicted]) {
+        let mut moved = Vec::new();
+        for old in earlier {
+            let question = old.outcome.question;
+            let Some(noted) = self.noted(document).find(|noted| noted.question == question) else {
+                continue;
+            };
+            let successor = now.iter().find(|new| new.step == old.step);
+            moved.extend(successor.map(|new| Outcome { question: new.outcome.question, ..noted }));
+            // The result of a deleted prompt stays for Undo, unless another step would inherit it.
+            if successor.is_some() || now.iter().any(|new| new.outcome.question == question) {
+                self.forget(document, question);
             }
+        }
+        for outcome in moved {
+            self.note(document, outcome);
         }
     }
 
@@ -105,6 +113,12 @@ impl Reminders {
             Rc::make_mut(&mut self.0).push((document.identity.handle, outcome));
         }
     }
+}
+
+fn has_same_commands(old: &Document, new: &Document) -> bool {
+    let old = old.run.get().script().without_comments();
+    let new = new.run.get().script().without_comments();
+    old.setup == new.setup && old.lines == new.lines
 }
 
 fn outcomes(text: &str) -> impl Iterator<Item = Outcome> {

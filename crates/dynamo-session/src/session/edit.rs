@@ -90,9 +90,7 @@ impl Session {
         change(&mut new);
         let script = new.annotated(&old, &self.document.run);
         if script != *self.document.run.get().script() {
-            let unchecked = self.unchecked_answers();
             self.annotate(script, continues);
-            self.reminders.follow_rewording(&self.document, &unchecked, continues);
             self.player.set_playing(false);
             self.follow_look(look);
         }

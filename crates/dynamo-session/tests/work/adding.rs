@@ -119,6 +119,32 @@ fn an_answer_stays_unchecked_until_its_author_says_so() {
 }
 
 #[test]
+fn rewording_one_of_two_equal_prompts_moves_no_reminder_to_the_other() {
+    let script = |value: &str| {
+        let get = "# [step part=predict] What?\nget";
+        let text = format!("setup textbook\nput k {value}\n{get} k\n{get} other");
+        Navigate::Edit(Box::new(text.parse().expect("a script")))
+    };
+    let steps = |session: &Session| -> Vec<usize> {
+        session.unchecked_answers().iter().map(|answer| answer.step).collect()
+    };
+    let written = week().session.reduce(script("a"));
+    for (session, unchecked) in [(written.clone(), vec![]), (written.reduce(script("b")), vec![1])]
+    {
+        assert_eq!(steps(&session), unchecked);
+        for prompt in ["Which?", ""] {
+            let reworded = session
+                .with_outline(&|outline| outline.items[1].question.prompt = prompt.into(), false);
+            assert_eq!(steps(&reworded), if prompt.is_empty() { &[] } else { &unchecked[..] });
+            assert!(!steps(&reworded.reduce(Action::Undo)).contains(&2), "{prompt}");
+            if !prompt.is_empty() {
+                assert_eq!(steps(&reworded.reduce(Action::Undo)), unchecked);
+            }
+        }
+    }
+}
+
+#[test]
 fn share_knows_when_an_edit_has_made_a_new_link() {
     let is_new = |tab: &mut Tab| {
         let is_new = tab.workspace.has_new_link(&tab.session);
