@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use dynamo_check::audit::{Anomaly, Audit, AuditedTallies, Flag};
-use dynamo_check::{Review, Summary, confirmed_findings, findings, report};
+use dynamo_check::{CheckCursor, Review, Summary, confirmed_findings, findings, report};
 use dynamo_lab::health::{Timeline, interval_for};
 use dynamo_lab::measure::{Measure, Sample, measure};
 use dynamo_sim::tally::Counter;
 use dynamo_sim::trace::Ended;
-use dynamo_sim::trace::timeouts::warnings;
+use dynamo_sim::trace::timeouts::{Warnings, warnings};
 use dynamo_sim::{Finding, Moment, Run, Script, Status, Time, TraceEvent, swarm};
 
 use super::citations::assert_cause_is_in_script;
@@ -130,7 +130,7 @@ fn one_pause_does_not_inflate_the_timeout_advice() {
 
 #[test]
 fn a_review_while_playing_agrees_with_one_of_the_finished_trace() {
-    for seed in dynamo_seeds::seeds(5) {
+    for seed in dynamo_seeds::seeds_with(5, &[HAS_CONFIRMED_TIMEOUTS]) {
         let (run, review) = Review::play(swarm::script(seed));
         let whole = Run::new(swarm::script(seed));
         assert_eq!(run.trace().len(), whole.trace().len());
@@ -138,8 +138,37 @@ fn a_review_while_playing_agrees_with_one_of_the_finished_trace() {
             (review.findings, review.summary),
             (confirmed_findings(&whole), Summary::of(&whole))
         );
-        assert_eq!(review.warnings, warnings(run.script(), whole.trace(), run.script().horizon()));
+        let measured = Warnings::of(run.script(), whole.trace(), run.script().horizon());
+        assert_eq!(review.warnings, measured.sentences(confirmed_timeouts(&whole).as_deref()));
     }
+}
+
+/// A seed whose replay confirms other timeouts than its round trips suggest.
+const HAS_CONFIRMED_TIMEOUTS: u64 = 15_200_002;
+
+/// The timeouts that the page confirms for a finished run.
+fn confirmed_timeouts(run: &Run) -> Option<String> {
+    let end = Moment::end_of(run.script().horizon());
+    let mut cursor = CheckCursor::new(run.script());
+    while cursor.confirm(run, end) {}
+    cursor.confirmed_timeouts(run, end)
+}
+
+#[test]
+fn a_report_suggests_only_the_timeouts_that_a_replay_has_confirmed() {
+    let run = Run::new(swarm::script(HAS_CONFIRMED_TIMEOUTS));
+    let confirmed = confirmed_timeouts(&run).expect("a remedy");
+    let estimate = warnings(run.script(), run.trace(), run.script().horizon()).concat();
+    assert!(estimate.contains("Try ") && !estimate.contains(&confirmed), "{estimate}");
+    let text = report(&run);
+    let suggests = |line: &&str| {
+        !line.starts_with("setup")
+            && line.contains("replica-timeout=")
+            && line.contains("deadline=")
+    };
+    let suggestions: Vec<&str> = text.lines().filter(suggests).collect();
+    assert!(suggestions.len() >= 2, "a warning and a finding: {suggestions:?}");
+    assert!(suggestions.iter().all(|line| line.contains(&confirmed)), "{suggestions:?}");
 }
 
 #[test]
