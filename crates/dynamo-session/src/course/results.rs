@@ -1,8 +1,7 @@
 //! What a student has achieved in a lesson or a practice set. Hosts and the browser store it as
 //! JSON, so fields can only be added.
 
-use std::collections::BTreeMap;
-
+use dynamo_core::collections::{Map, read_entries};
 use dynamo_lessons::Act;
 use serde::{Deserialize, Serialize};
 
@@ -25,11 +24,11 @@ pub struct Results {
     /// The tasks that were answered wrongly, or whose solution was shown.
     pub wrong: Vec<usize>,
     /// The hints that were opened before an exercise was solved.
-    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub hints: BTreeMap<usize, usize>,
+    #[serde(skip_serializing_if = "Map::is_empty", deserialize_with = "read_entries")]
+    pub hints: Map<usize, usize>,
     /// The responses to questions and problems.
-    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub responses: BTreeMap<usize, String>,
+    #[serde(skip_serializing_if = "Map::is_empty", deserialize_with = "read_entries")]
+    pub responses: Map<usize, String>,
     /// The stored score, below which the score never falls. Missing if it was stored by a version
     /// that graded predictions.
     pub best: Option<f64>,
@@ -37,8 +36,8 @@ pub struct Results {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub seed: Option<u32>,
     /// The seeds of answered problems that another tab has drawn.
-    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub seeds: BTreeMap<usize, u32>,
+    #[serde(skip_serializing_if = "Map::is_empty", deserialize_with = "read_entries")]
+    pub seeds: Map<usize, u32>,
 }
 
 impl Results {
@@ -132,21 +131,23 @@ impl Results {
     pub fn note(&mut self, task: usize, is_right: bool, response: Option<String>) {
         if !self.is_graded(task) {
             if is_right { &mut self.right } else { &mut self.wrong }.push(task);
-            self.responses.extend(response.map(|it| (task, it)));
+            if let Some(response) = response {
+                self.responses.insert(task, response);
+            }
         }
     }
 
     /// Records that this many hints of an exercise are open.
     pub fn note_hints(&mut self, task: usize, count: usize) {
         if !self.is_graded(task) {
-            let hints = self.hints.entry(task).or_default();
-            *hints = count.max(*hints);
+            let earlier = self.hints.get(&task).copied().unwrap_or(0);
+            self.hints.insert(task, count.max(earlier));
         }
     }
 
     /// These results after those of an earlier visit, whose attempts came first.
     pub fn after(&self, mut earlier: Results) -> Results {
-        for (task, count) in &self.hints {
+        for (task, count) in self.hints.iter() {
             earlier.note_hints(*task, *count);
         }
         for task in self.right.iter().chain(&self.wrong) {

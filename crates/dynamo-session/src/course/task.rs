@@ -1,7 +1,6 @@
 //! The graded tasks of a lesson or a practice set. Predictions are not among them.
 
-use std::collections::BTreeMap;
-
+use dynamo_core::collections::Map;
 use dynamo_lessons::practice::{Kind, Problem, Set};
 use dynamo_lessons::{Act, Answer, Lesson};
 use itertools::Itertools;
@@ -90,7 +89,7 @@ pub struct Practice {
     /// The seed of the problems.
     pub seed: u32,
     /// The problems that have another seed, by their task number.
-    pub seeds: BTreeMap<usize, u32>,
+    pub seeds: Map<usize, u32>,
     /// Present if each student is to get another seed. It tells two assignments of one set apart.
     pub salt: Option<u32>,
     /// The problems, one for each step.
@@ -100,11 +99,11 @@ pub struct Practice {
 impl Practice {
     /// Generates the problems.
     pub fn new(set: Set, seed: u32, salt: Option<u32>) -> Self {
-        Practice::mixed(set, seed, BTreeMap::new(), salt)
+        Practice::mixed(set, seed, Map::new(), salt)
     }
 
     /// Generates the problems, of which some have another seed.
-    pub fn mixed(set: Set, seed: u32, seeds: BTreeMap<usize, u32>, salt: Option<u32>) -> Self {
+    pub fn mixed(set: Set, seed: u32, seeds: Map<usize, u32>, salt: Option<u32>) -> Self {
         let problems = (1..).zip(set.entries()).map(|(task, (kind, index))| {
             (kind, kind.problem(*seeds.get(&task).unwrap_or(&seed), index))
         });

@@ -4,7 +4,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::collections::Map;
+use dynamo_core::collections::{Map, sorted};
 use dynamo_core::{Duration, Endpoint, MessageKind, RequestId, Subject};
 use dynamo_words::mismatch as say;
 
@@ -17,7 +17,8 @@ use crate::time::{Moment, Time};
 #[derive(Default)]
 struct Trips {
     all: u64,
-    late: Vec<Duration>,
+    /// The late ones, in microseconds.
+    late: Vec<u64>,
     /// The timeout that the last late one exceeded.
     timeout: Duration,
 }
@@ -26,17 +27,17 @@ impl Trips {
     fn add(&mut self, trip: Duration, timeout: Duration) {
         self.all += 1;
         if trip > timeout {
-            self.late.push(trip);
+            self.late.push(trip.as_micros());
             self.timeout = timeout;
         }
     }
 
     /// The median of the late ones in milliseconds, if most were late. One pause would inflate a
     /// mean.
-    fn typical(&mut self) -> Option<u64> {
+    fn typical(&self) -> Option<u64> {
         let late = self.late.len();
         (2 * late as u64 > self.all)
-            .then(|| self.late.select_nth_unstable((late - 1) / 2).1.as_micros().div_ceil(1_000))
+            .then(|| sorted(self.late.clone())[(late - 1) / 2].div_ceil(1_000))
     }
 }
 
@@ -192,7 +193,7 @@ impl RoundTrips {
 
     fn advice(self) -> Option<Advice> {
         // The round trips of one request say nothing about those of others.
-        let RoundTrips { settings, only, mut replicas, mut clients, .. } = self;
+        let RoundTrips { settings, only, replicas, clients, .. } = self;
         let (ms, deadline) = (Duration::millis, settings.config.deadline);
         let (mut symptoms, mut better) = (Vec::new(), Vec::new());
         let mut client_timeout = None;
