@@ -45,6 +45,15 @@ pub struct Diagnosis {
     /// The notes on a wrong result, as values.
     #[doc(hidden)]
     pub grounds: Vec<Ground>,
+    quorum_notes: Vec<String>,
+}
+
+impl Diagnosis {
+    /// Whether a note only names the two quorums, or says that they are sloppy.
+    #[doc(hidden)]
+    pub fn is_about_quorums(&self, note: &String) -> bool {
+        self.quorum_notes.contains(note)
+    }
 }
 
 /// Answers a question about a run that the audit has followed. `version` names the version that a
@@ -115,6 +124,8 @@ struct Inquiry<'a> {
     notes: Vec<String>,
     /// Those of the notes that explain a wrong result, as values.
     grounds: Vec<Ground>,
+    /// See [`Diagnosis::is_about_quorums`].
+    quorum_notes: Vec<String>,
     /// Further events for the chain.
     events: Vec<EventId>,
 }
@@ -140,6 +151,7 @@ impl<'a> Inquiry<'a> {
             proposed,
             notes,
             grounds,
+            quorum_notes: Vec::new(),
             events,
         }
     }

@@ -64,7 +64,14 @@ impl Inquiry<'_> {
                 steps.insert(at, Step { id, role: Role::Cause, messages: Vec::new() });
             }
         }
-        Diagnosis { faults, possible, notes: self.notes, steps, grounds: self.grounds }
+        Diagnosis {
+            faults,
+            possible,
+            notes: self.notes,
+            steps,
+            grounds: self.grounds,
+            quorum_notes: self.quorum_notes,
+        }
     }
 
     /// The fault that an event is, or that lost its message or raised its suspicion.

@@ -82,7 +82,11 @@ pub(super) fn stores(record: &Record, node: NodeId, put: RequestId) -> bool {
 
 impl Inquiry<'_> {
     pub(super) fn state(&mut self, ground: Ground) {
-        self.note(self.sentence(&ground));
+        let note = self.sentence(&ground);
+        if matches!(ground, Ground::Quorums { .. } | Ground::Sloppy) {
+            self.quorum_notes.push(note.clone());
+        }
+        self.note(note);
         self.grounds.push(ground);
     }
 

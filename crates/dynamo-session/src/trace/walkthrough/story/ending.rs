@@ -9,7 +9,6 @@ use dynamo_scene::steps::naming::{Naming, Style};
 use dynamo_sim::account::{Account, Attempt, Contact};
 use dynamo_sim::explain::Question;
 use dynamo_sim::{EventId, Moment, View};
-use dynamo_words::root_cause::SLOPPY_QUORUM;
 
 use super::{Author, sentence};
 use crate::trace::asked;
@@ -17,8 +16,6 @@ use crate::trace::walkthrough::{Line, Step};
 
 /// The list of events has the rest.
 const MOST_NOTES: usize = 2;
-/// A part of the diagnosis's note that names both quorums.
-const BOTH_QUORUMS: &str = "but the get used";
 
 impl Author<'_> {
     /// `faults` are those of its very moment. Its picture does not come before `earliest`.
@@ -34,8 +31,8 @@ impl Author<'_> {
                 .unwrap_or_else(|| self.at_result("The result".into(), Some(*id))),
         };
         step.lines.extend(self.sentences(faults));
-        // The steps have said what these two notes say.
-        let is_news = |note: &&String| !note.contains(BOTH_QUORUMS) && *note != SLOPPY_QUORUM;
+        // The steps have said what the notes about the quorums say.
+        let is_news = |note: &&String| !self.diagnosis.is_about_quorums(note);
         let notes = self.diagnosis.notes.iter().filter(is_news).take(MOST_NOTES);
         step.lines.extend(notes.map(|note| sentence(note)));
         if step.lines.is_empty() {
