@@ -26,6 +26,7 @@ texts! {
     #[deprecated = "The page no longer shows this text."]
     mod controls;
 
+    CLUSTER = "Cluster";
     blocked(change, nodes) =
         "{change} is waiting for {nodes}. Every member must be reachable, or be removed.";
     NO_SIBLINGS_WITH_LWW =

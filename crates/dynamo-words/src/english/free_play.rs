@@ -10,7 +10,6 @@ texts! {
     R = "R: responses per get";
     W = "W: acknowledgements per put";
     SLOPPY = "Sloppy quorum";
-    CLUSTER = "Cluster";
     ADD_NODE = "Add node";
     CRASH = "Crash a replica";
     PARTITION = "Partition";

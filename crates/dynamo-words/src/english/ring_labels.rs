@@ -45,7 +45,6 @@ texts! {
     listed(rank) = "{rank} in list";
     CLIENT = "client";
     FAILED = "failed";
-    UNKNOWN = "unknown";
     NO_VALUE = "no value";
     ISOLATED = "reaches no node";
     BOTH_SIDES = "reaches both sides";

@@ -62,7 +62,6 @@ texts! {
         "Of {requests} requests, {failed} failed. {stale} of reads were stale. Lost writes: {lost}.";
     named(run, summary) = "With {run}: {summary}";
     SELECT = "Select a spike in the chart to open one of its requests with \"Why?\".";
-    TABLE = "Chart as a table";
     FROM = "From";
     FAULTS = "Faults and changes";
     SVG = "Save SVG";
