@@ -50,186 +50,234 @@ pub struct StepProps {
 /// The step beside the ring.
 #[component]
 pub fn LessonStep(props: &StepProps) -> Html {
-    let StepProps {
-        study,
-        is_aside,
-        results,
-        is_over: is_step_over,
-        is_playing,
-        credit,
-        children,
-        after,
-    } = props;
-    let dispatch = use_dispatch();
-    let lesson = &study.lesson;
-    let page = study.pages.number(study.step);
-    let count = study.pages.count();
-    let interlude = study.pages.interlude(study.step);
+    let StepProps { study, results, .. } = props;
+    let dispatch = &use_dispatch();
+    use_noted_progress(study, results);
     // The steps of an interlude are one text, which is neither announced nor scrolled again.
-    let first = interlude.as_ref().map_or(study.step, |steps| steps.start);
-    let first_unplayed = study.step + usize::from(*is_step_over);
+    let first = study.pages.interlude(study.step).map_or(study.step, |steps| steps.start);
+    let first_unplayed = study.step + usize::from(props.is_over);
     // An interlude is over only when all of its steps are.
     let is_over = first_unplayed == study.pages.step_after(study.step);
+    let is_first_lesson = *use_memo(study.name.clone(), |name| {
+        name.as_ref() == lessons().first().map(|first| &first.name)
+    });
+    let is_copy = *use_memo((), |()| location::parameter(score::UNGRADED).is_some());
+    let credit = if is_copy { Credit::None } else { props.credit };
+    let node = use_node_ref();
+    let has_response = results.responses.contains_key(&(study.step + 1));
+    use_reading_place(
+        &node,
+        ((study.id.clone(), first, has_response), is_over, study.prediction.is_some(), study.hints),
+    );
+
+    let place = AttrValue::from(format!("{} {first}", study.id));
+    let drawing = Drawing { props, dispatch, node, place, first, is_over, is_first_lesson, credit };
+    if props.is_aside {
+        let label = say::lesson::back_to(study.pages.number(study.step));
+        return tag::button("link lesson-back", label, drawing.reader(Reader::PlaysFreely(false)));
+    }
+    let Some(step) = study.lesson.steps.get(study.step) else {
+        let (body, buttons) =
+            ending(dispatch, study, results, drawing.has_points().then_some(credit));
+        return drawing.framed(body, buttons, Html::default());
+    };
+    if let Some(steps) = study.pages.interlude(study.step) {
+        return drawing.interlude(step, interlude::captions(study, steps, first_unplayed));
+    }
+    drawing.problem(step).unwrap_or_else(|| drawing.written(step))
+}
+
+/// Notes in the course's progress how far the reader has come.
+#[hook]
+fn use_noted_progress(study: &Study, results: &Results) {
     let is_done = study.is_at_review() && results.is_complete(study);
-    let followed = if study.is_skipped_to { None } else { study.name.clone() };
-    use_effect_with((followed, study.step, is_done), |(name, step, is_done)| {
+    use_effect_with((study.name.clone(), study.step, is_done), |(name, step, is_done)| {
         if let Some(name) = name {
             progress::change(&|progress| progress.note_lesson(name, *step, *is_done));
         }
     });
-    let text = use_node_ref();
-    // Points would deter a newcomer, so the first lesson has them only where they count.
-    let is_first = *use_memo(study.name.clone(), |name| {
-        name.as_ref() == lessons().first().map(|first| &first.name)
-    });
-    let is_copy = *use_memo((), |()| location::parameter(score::UNGRADED).is_some());
-    let credit = if is_copy { Credit::None } else { *credit };
-    let has_points = credit == Credit::Reported || credit == Credit::Private && !is_first;
-    let points = if has_points { score::points(study, results) } else { Html::default() };
-    let place = AttrValue::from(format!("{} {first}", study.id));
-    let response = results.responses.get(&(study.step + 1));
-    use_reading_place(
-        &text,
-        (
-            (study.id.clone(), first, response.is_some()),
-            is_over,
-            study.prediction.is_some(),
-            study.hints,
-        ),
-    );
+}
 
-    let reader = |reader: Reader| dispatch.callback::<MouseEvent>(Action::Read(reader));
-    if *is_aside {
-        return tag::button(
-            "link lesson-back",
-            say::lesson::back_to(page),
-            reader(Reader::PlaysFreely(false)),
-        );
-    }
-    let head = html! {
-        <>
-        <div class="lesson-head" data-say="off">
-            <p class="lesson-place">{ &lesson.title }{ " · " }{ say::lesson::place(page, count) }</p>
-            <progress max={count.to_string()} value={page.to_string()} aria-hidden="true" />
-        </div>
-        if credit == Credit::None && !study.tasks.is_empty() {
-            <p class="lesson-ungraded"><b>{ "Not graded." }</b>{ " Work in this copy is not sent to your course." }</p>
-        }
-        </>
-    };
-    let is_still = study.practice.is_none()
-        && lesson.steps.get(study.step).is_some_and(|step| step.act == Act::Read);
-    let class = classes!(
-        "lesson",
-        is_still.then_some("plays-nothing"),
-        (is_first && study.step == 0).then_some("is-opening")
-    );
-    let article = |content: Html| html! { <article ref={&text} class={class.clone()} data-say="text" data-say-id={&place}>{ content }</article> };
-    let framed = |body: Html, buttons: Html, exit: Html| {
-        // `shell.css` shows the exit in one of its two places.
-        let body = html! { <>{ head.clone() }{ body }<div class="lesson-end" />{ exit.clone() }{ after.clone() }</> };
-        article(pane(
-            "lesson-body",
-            body,
-            html! { <div class="actions lesson-actions">{ buttons }{ exit }</div> },
-        ))
-    };
-    let Some(step) = lesson.steps.get(study.step) else {
-        let (body, buttons) = ending(&dispatch, study, results, has_points.then_some(credit));
-        return framed(body, buttons, Html::default());
-    };
-    let leave = {
-        let dispatch = dispatch.clone();
-        Callback::from(move |_: MouseEvent| {
-            progress::leave();
-            dispatch.dispatch(Action::Read(Reader::Leaves));
-        })
-    };
-    let back = study
-        .pages
-        .previous(study.step)
-        .map(|before| tag::button("button", say::lesson::BACK, reader(Reader::Turns(before))));
-    let exit = match first == 0 || study.problem().is_some() {
-        _ if !Surface::of(&dispatch.session()).navigation => Html::default(),
-        true => tag::button("link lesson-free", say::lesson::SKIP, leave),
-        false => tag::button(
-            "link lesson-free",
-            "Leave for free play",
-            reader(Reader::PlaysFreely(true)),
-        ),
-    };
-    let heading = |text: &str| html! { <h2 tabindex="-1" data-focus={&place}>{ text }</h2> };
-    let introduction = html! {
-        if study.pages.has_introduction(study.step) { <Text blocks={lesson.about.clone()} /> }
-    };
-    if let Some(steps) = interlude {
-        let title = heading(match (first, lesson.about.is_empty()) {
+/// What the parts of a page are drawn from.
+struct Drawing<'a> {
+    props: &'a StepProps,
+    dispatch: &'a Dispatch,
+    node: NodeRef,
+    /// Tells this page from others, for speech and the focus.
+    place: AttrValue,
+    /// The open step, or the first one of its interlude.
+    first: usize,
+    is_over: bool,
+    is_first_lesson: bool,
+    credit: Credit,
+}
+
+impl Drawing<'_> {
+    fn interlude(&self, step: &Step, captions: Html) -> Html {
+        let StepProps { study, is_playing, .. } = self.props;
+        let title = self.heading(match (self.first, study.lesson.about.is_empty()) {
             (0, false) => "Introduction",
             (0, true) => "What happens first",
             _ => "What happens next",
         });
-        let captions = interlude::captions(study, steps, first_unplayed);
-        let next = main_button(&dispatch, step, study, is_over, *is_playing);
-        return framed(
-            html! { <>{ title }{ introduction }{ captions }</> },
-            html! { <>{ back.unwrap_or_default() }{ Html::default() }{ next }</> },
-            exit,
-        );
+        let next = main_button(self.dispatch, step, study, self.is_over, *is_playing);
+        self.framed(
+            html! { <>{ title }{ self.introduction() }{ captions }</> },
+            // Next keeps the slot that it has in a written step, and so the focus.
+            html! { <>{ self.back().unwrap_or_default() }{ Html::default() }{ next }</> },
+            self.exit(),
+        )
     }
-    let title = heading(&step.title);
-    if let (Some(practice), Some(problem)) = (study.practice.clone(), study.problem()) {
-        if !results.is_graded(study.step + 1) {
-            let head = html! { <>{ head }{ title }</> };
-            return article(html! {
-                <ProblemForm key={place.as_str()} {practice} step={study.step} rule={points} {head} {exit}>{ back.unwrap_or_default() }</ProblemForm>
-            });
+
+    /// The form of a practice problem, or its result.
+    fn problem(&self, step: &Step) -> Option<Html> {
+        let StepProps { study, results, .. } = self.props;
+        let practice = study.practice.clone()?;
+        let problem = study.problem()?;
+        let title = self.heading(&step.title);
+        let task = study.step + 1;
+        if !results.is_graded(task) {
+            let head = html! { <>{ self.head() }{ title }</> };
+            return Some(self.article(html! {
+                <ProblemForm key={self.place.as_str()} {practice} step={study.step} rule={self.points()} {head} exit={self.exit()}>{ self.back().unwrap_or_default() }</ProblemForm>
+            }));
         }
-        let is_right = results.right.contains(&(study.step + 1));
-        let result = problem::result(problem, response.map_or("", |it| it), is_right, points);
-        let replay = tag::button("button", "Replay", reader(Reader::GoesOn));
-        let next = main_button(&dispatch, step, study, true, false);
-        return framed(
+        let response = results.responses.get(&task).map_or("", String::as_str);
+        let result =
+            problem::result(problem, response, results.right.contains(&task), self.points());
+        let replay = tag::button("button", "Replay", self.reader(Reader::GoesOn));
+        let next = main_button(self.dispatch, step, study, true, false);
+        Some(self.framed(
             html! { <>{ title }{ result }</> },
-            html! { <>{ back }{ replay }{ next }</> },
-            exit,
-        );
+            html! { <>{ self.back() }{ replay }{ next }</> },
+            self.exit(),
+        ))
     }
-    // A finished attempt is not stored, so an exercise that has its result is open again after a return.
-    let is_goal = matches!(step.act, Act::Goal(_));
-    let is_passed = is_over || is_goal && results.is_graded(study.step + 1);
-    let is_solved = is_goal && results.right.contains(&(study.step + 1));
-    let lead_in = study.pages.lead_in(study.step);
-    let opening = if lead_in.is_empty() {
-        html! { <>{ title }{ introduction }</> }
-    } else {
+
+    /// A step with its author's text, and its prediction or exercise.
+    fn written(&self, step: &Step) -> Html {
+        let Drawing { props, dispatch, is_over, .. } = *self;
+        let StepProps { study, results, is_playing, children, .. } = props;
+        let is_goal = matches!(step.act, Act::Goal(_));
+        // A finished attempt is not stored, so an exercise that has its result is open again after a return.
+        let is_passed = is_over || is_goal && results.is_graded(study.step + 1);
+        let is_solved = is_goal && results.right.contains(&(study.step + 1));
+        let is_open = is_goal && !is_over;
+        let help = || help::offer(dispatch, step, study, self.has_points().then_some(&**results));
+        let body = html! {
+            <>
+                { self.opening(step) }
+                // Keyed, so that an opened `<details>` does not stay open in the next step.
+                if is_over || !study.has_automatic_text(study.step) {
+                    <Text key={study.step} blocks={step.text.clone()} />
+                }
+                { prediction(dispatch, step, study, is_over, self.has_points()) }
+                if is_solved && !is_over { <p class="lesson-reached">{ "You have already solved this exercise." }</p> }
+                if is_open { { goal(dispatch, step, study, children.clone(), html! { <>{ help() }{ self.points() }</> }) } }
+                if is_over {
+                    if is_goal { <p class="lesson-reached">{ say::lesson::REACHED }</p>{ self.points() } }
+                    <Text blocks={step.after.clone()} />
+                }
+            </>
+        };
+        let to_help = (is_open && !is_passed).then(help::pointer);
+        let next = main_button(dispatch, step, study, is_passed, *is_playing);
+        let buttons = html! { <>{ self.back().unwrap_or_default() }{ to_help.unwrap_or_default() }{ next }</> };
+        self.framed(body, buttons, self.exit())
+    }
+
+    /// The title of a written step, after the captions of what has led to it.
+    fn opening(&self, step: &Step) -> Html {
+        let study = &self.props.study;
+        let title = self.heading(&step.title);
+        let lead_in = study.pages.lead_in(study.step);
+        if lead_in.is_empty() {
+            return html! { <>{ title }{ self.introduction() }</> };
+        }
         let captions = interlude::captions(study, lead_in, study.step);
-        html! { <><div class="lesson-lead-in" data-say="off">{ introduction }{ captions }</div>{ title }</> }
-    };
-    let is_open = is_goal && !is_over;
-    let help = || help::offer(&dispatch, step, study, has_points.then_some(&**results));
-    let body = html! {
-        <>
-            { opening }
-            // Keyed, so that an opened `<details>` does not stay open in the next step.
-            if is_over || !study.has_automatic_text(study.step) {
-                <Text key={study.step} blocks={step.text.clone()} />
+        html! { <><div class="lesson-lead-in" data-say="off">{ self.introduction() }{ captions }</div>{ title }</> }
+    }
+
+    fn framed(&self, body: Html, buttons: Html, exit: Html) -> Html {
+        // `shell.css` shows the exit in one of its two places.
+        let body = html! { <>{ self.head() }{ body }<div class="lesson-end" />{ exit.clone() }{ self.props.after.clone() }</> };
+        let foot = html! { <div class="actions lesson-actions">{ buttons }{ exit }</div> };
+        self.article(pane("lesson-body", body, foot))
+    }
+
+    fn article(&self, content: Html) -> Html {
+        let study = &self.props.study;
+        let is_still = study.practice.is_none()
+            && study.lesson.steps.get(study.step).is_some_and(|step| step.act == Act::Read);
+        let class = classes!(
+            "lesson",
+            is_still.then_some("plays-nothing"),
+            (self.is_first_lesson && study.step == 0).then_some("is-opening")
+        );
+        html! { <article ref={&self.node} {class} data-say="text" data-say-id={&self.place}>{ content }</article> }
+    }
+
+    fn head(&self) -> Html {
+        let study = &self.props.study;
+        let page = study.pages.number(study.step);
+        let count = study.pages.count();
+        html! {
+            <>
+            <div class="lesson-head" data-say="off">
+                <p class="lesson-place">{ &study.lesson.title }{ " · " }{ say::lesson::place(page, count) }</p>
+                <progress max={count.to_string()} value={page.to_string()} aria-hidden="true" />
+            </div>
+            if self.credit == Credit::None && !study.tasks.is_empty() {
+                <p class="lesson-ungraded"><b>{ "Not graded." }</b>{ " Work in this copy is not sent to your course." }</p>
             }
-            { prediction(&dispatch, step, study, is_over, has_points) }
-            if is_solved && !is_over { <p class="lesson-reached">{ "You have already solved this exercise." }</p> }
-            if is_open { { goal(&dispatch, step, study, children.clone(), html! { <>{ help() }{ points.clone() }</> }) } }
-            if is_over {
-                if is_goal { <p class="lesson-reached">{ say::lesson::REACHED }</p>{ points } }
-                <Text blocks={step.after.clone()} />
-            }
-        </>
-    };
-    let to_help = (is_open && !is_passed).then(help::pointer);
-    let next = main_button(&dispatch, step, study, is_passed, *is_playing);
-    framed(
-        body,
-        html! { <>{ back.unwrap_or_default() }{ to_help.unwrap_or_default() }{ next }</> },
-        exit,
-    )
+            </>
+        }
+    }
+
+    fn heading(&self, text: &str) -> Html {
+        html! { <h2 tabindex="-1" data-focus={&self.place}>{ text }</h2> }
+    }
+
+    fn introduction(&self) -> Html {
+        let study = &self.props.study;
+        html! { if study.pages.has_introduction(study.step) { <Text blocks={study.lesson.about.clone()} /> } }
+    }
+
+    /// Points would deter a newcomer, so the first lesson has them only where they count.
+    fn has_points(&self) -> bool {
+        self.credit == Credit::Reported || self.credit == Credit::Private && !self.is_first_lesson
+    }
+
+    fn points(&self) -> Html {
+        let StepProps { study, results, .. } = self.props;
+        if self.has_points() { score::points(study, results) } else { Html::default() }
+    }
+
+    fn back(&self) -> Option<Html> {
+        let study = &self.props.study;
+        let before = study.pages.previous(study.step)?;
+        Some(tag::button("button", say::lesson::BACK, self.reader(Reader::Turns(before))))
+    }
+
+    fn exit(&self) -> Html {
+        if !Surface::of(&self.dispatch.session()).navigation {
+            return Html::default();
+        }
+        if self.first > 0 && self.props.study.problem().is_none() {
+            let put_aside = self.reader(Reader::PlaysFreely(true));
+            return tag::button("link lesson-free", "Leave for free play", put_aside);
+        }
+        let dispatch = self.dispatch.clone();
+        let leave = Callback::from(move |_: MouseEvent| {
+            progress::leave();
+            dispatch.dispatch(Action::Read(Reader::Leaves));
+        });
+        tag::button("link lesson-free", say::lesson::SKIP, leave)
+    }
+
+    fn reader(&self, reader: Reader) -> Callback<MouseEvent> {
+        self.dispatch.callback(Action::Read(reader))
+    }
 }
 
 /// The button that leads on: to the event of the step, or to the next step.
