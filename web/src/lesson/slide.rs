@@ -16,8 +16,8 @@ use crate::state::store::use_dispatch;
 /// The slide of a lesson that is being presented.
 pub fn presented(session: &Session) -> Option<Html> {
     let (slide, study) = (session.slide()?, session.document.study()?);
-    let (title, is_wide) =
-        (study.lesson.title.clone(), session.deck().is_some_and(|deck| deck.is_text_only()));
+    let title = study.lesson.title.clone();
+    let is_wide = session.deck().is_some_and(|deck| deck.is_text_only());
     let is_solved = slide.is_answered && session.is_solvable_slide();
     // In the other modes, and after a click on the ring, the stage says something else.
     let has_caption = !slide.caption.is_empty()

@@ -24,7 +24,8 @@ pub struct Label {
 /// The labels of a run's steps. Only the versions of the focused key have names.
 pub fn of(shared: &SharedRun, focus: Option<&Key>) -> Vec<Label> {
     let (index, run, audit) = (shared.index(), shared.get(), shared.audit());
-    let (names, puts) = (Names::of_run(&run), index.puts(focus));
+    let names = Names::of_run(&run);
+    let puts = index.puts(focus);
     let mut flags = audit.flags().iter().peekable();
     let labels = index.steps.all().iter().map(|step| {
         let name = step.name(run.trace());

@@ -139,7 +139,8 @@ fn working(view: &View, inventory: &Inventory, outage: &Outage, dispatch: &Dispa
         };
         button(dispatch, "button", "Get one of them".into(), key, Some(request))
     });
-    let (send, is_free) = (dispatch.clone(), dispatch.session().offers().shortcuts);
+    let send = dispatch.clone();
+    let is_free = dispatch.session().offers().shortcuts;
     let set = Callback::from(move |it| send.dispatch(Action::in_turn(Command::Set(it))));
     let choice = |label: &'static str, about: &'static str, now: u8, setting: fn(u8) -> Setting| {
         html! { <NumberChoice {label} {about} {now} most={n.min(requested)} on_choose={set.reform(setting)} /> }

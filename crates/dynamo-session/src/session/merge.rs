@@ -76,8 +76,8 @@ impl Session {
 
     /// The put of a merged value, with the options of the request form.
     pub fn merge_put(&self, client: ClientId, key: &Key, value: Option<Value>) -> Command {
-        let (mut command, PutOptions { via, needed, .. }) =
-            (put(client, key, value), self.put_options());
+        let mut command = put(client, key, value);
+        let PutOptions { via, needed, .. } = self.put_options();
         if let Command::Operation(request) = &mut command {
             (request.via, request.needed) = (via, needed);
         }

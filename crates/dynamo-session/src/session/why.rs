@@ -134,7 +134,8 @@ impl Session {
 
     /// Returns from the steps of a request to their story, or else closes the explanation.
     pub(super) fn leave_why(&mut self) {
-        let (run, now) = (self.pictured_run().clone(), self.playhead());
+        let run = self.pictured_run().clone();
+        let now = self.playhead();
         let Some(asked) = &mut self.selection_mut().why else { return };
         let Subject::Request { story: Some(question), .. } = asked.subject.clone() else {
             return self.close_why();

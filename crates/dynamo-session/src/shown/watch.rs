@@ -46,7 +46,8 @@ impl Watch {
             *self = Watch::default();
             return None;
         }
-        let (run, now) = (session.pictured_run(), on_screen.moment);
+        let run = session.pictured_run();
+        let now = on_screen.moment;
         let inputs = Inputs {
             run: run.clone(),
             events: run.events_at(now),

@@ -161,11 +161,11 @@ pub(in crate::stage) fn paint(scene: &Scene<'_>, trail: &Trail, items: &mut Vec<
         // The line ends inside its head, which would otherwise be blunt.
         let size = if scene.plan.detail.has_values() { 12.0 } else { 9.0 };
         let line = way.line(way.before(tip, 0.8 * size));
-        let (class, d) = (format!("way done {hue}{look}{}", scene.mark(&pick)), line.clone());
-        items.push(Item::new(id.clone(), class, Shape::Path { d }));
+        let class = format!("way done {hue}{look}{}", scene.mark(&pick));
+        items.push(Item::new(id.clone(), class, Shape::Path { d: line.clone() }));
         if let [first, _, ..] = &carried[..] {
-            let (class, d) = (format!("way done second {}{look}", first.hue), line);
-            items.push(Item::new(format!("{id}.second"), class, Shape::Path { d }));
+            let class = format!("way done second {}{look}", first.hue);
+            items.push(Item::new(format!("{id}.second"), class, Shape::Path { d: line }));
         }
         let d = way.arrow(tip, size) + "Z";
         items.push(Item::new(id + ".head", format!("way head {hue}{look}"), Shape::Path { d }));

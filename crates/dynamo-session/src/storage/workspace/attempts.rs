@@ -33,8 +33,8 @@ impl Workspace {
                 // Frames of playback change nothing that is stored.
                 Some(open) if session.player.is_playing() && !has_acted => open,
                 Some(mut open) => {
-                    let (moves, is_solved) =
-                        (session.attempt_moves(), session.reading().has_solved());
+                    let moves = session.attempt_moves();
+                    let is_solved = session.reading().has_solved();
                     if moves != open.moves || is_solved && !open.is_solved {
                         self.keep(&name, &session.attempt_text().unwrap_or_default());
                         (open.moves, open.is_solved) = (moves, is_solved);
