@@ -37,6 +37,7 @@ use crate::shown::health::Report;
 use crate::shown::pair::Beside;
 use crate::sort::InOrder;
 use crate::status::Status;
+use crate::trace::index::FIRST_WORKLOAD_KEY;
 use crate::trace::shared::{SharedRun, Viewer};
 use crate::trace::walkthrough::Picture;
 use crate::words;
@@ -217,6 +218,11 @@ impl Shown {
     /// order in which the key's puts were stored.
     pub fn version(&self, key: &Key, request: RequestId) -> Option<usize> {
         self.view.minted.get(key)?.iter().position(|minted| *minted == request)
+    }
+
+    /// The key in focus, or else the one that the form starts with.
+    pub fn form_key(&self) -> Option<Key> {
+        self.focus.clone().or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok())
     }
 
     /// The name of a version, once a disk has stored it.

@@ -10,8 +10,8 @@ use crate::kit::tag;
 use crate::lesson::score::Credit;
 use crate::lesson::slide::presented;
 use crate::lesson::step::LessonStep;
-use crate::page::story::Story;
-use crate::panels::cluster::{ClusterControls, Part};
+use crate::page::story::story;
+use crate::panels::cluster::{self, ClusterProps, Part};
 use crate::panels::exercise;
 use crate::panels::modes::{ModeControls, Modes};
 use crate::panels::totals::Totals;
@@ -49,7 +49,7 @@ pub fn desk(
                 </LessonStep>
             }
             if let Some(chapter) = session.chapter() { <Tour shown={shown.clone()} {chapter} {is_playing} after={after.clone()} /> }
-            if is_free { { controls(session, shown, is_wide, leading, after) } }
+            if is_free { { controls(session, shown, dispatch, is_wide, leading, after) } }
         </>
     }
 }
@@ -61,19 +61,22 @@ pub fn totals(shown: &Shown) -> Option<Html> {
 fn controls(
     session: &Session,
     shown: &Shown,
+    dispatch: &Dispatch,
     is_wide: bool,
     totals: Option<Html>,
     after: Html,
 ) -> Html {
     let is_over = session.playhead().time >= session.document.run.horizon();
     let title = session.document.title().filter(|_| session.document.study().is_none());
-    let mut story = title.map(|title| html! { <Story shown={shown.clone()} {title} {is_over} /> });
+    let mut story = title.map(|title| story(shown, &title, is_over, dispatch));
     // Two rings are there to be watched, so their story comes before the form on a phone, too.
     let leading =
         story.take_if(|_| is_wide || shown.comparison.as_ref().is_some_and(|it| it.is_variant));
     let topic = session.selection.topic();
-    let cluster =
-        |part| html! { <ClusterControls shown={shown.clone()} can_reset=true {part} {topic} /> };
+    let cluster = |part| {
+        let props = ClusterProps { shown: shown.clone(), can_reset: true, part, topic, bar: None };
+        cluster::controls(&props, session)
+    };
     // Under traffic the faults are the main action, so they precede the totals.
     let mut faults = (!is_wide).then(|| cluster(Part::Faults));
     let totals = totals.map(|it| html! { <>{ faults.take() }{ it }</> });
@@ -84,7 +87,7 @@ fn controls(
             { leading.unwrap_or_default() }
             { totals.unwrap_or_default() }
             if topic != Topic::OneKey { <ModeControls shown={shown.in_turn()} {topic} /> }
-            <Write shown={shown.clone()} {faults} can_fold={topic != Topic::OneKey} />
+            <Write shown={shown.clone()} {faults} {is_wide} can_fold={topic != Topic::OneKey} />
             { story.unwrap_or_default() }
             { cluster(if is_wide { Part::All } else { Part::Rest }) }
             if !is_wide { { after } }

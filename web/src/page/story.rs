@@ -9,24 +9,10 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::tag;
-use crate::state::store::use_dispatch;
+use crate::state::store::Dispatch;
 
-/// The props of [`Story`].
-#[derive(Clone, PartialEq, Properties)]
-pub struct StoryProps {
-    /// The run at the current moment.
-    pub shown: Shown,
-    /// Its title.
-    pub title: String,
-    /// Whether it has been played to its end.
-    pub is_over: bool,
-}
-
-/// Title and story.
-#[component]
-pub fn Story(props: &StoryProps) -> Html {
-    let StoryProps { shown, title, is_over } = props;
-    let dispatch = use_dispatch();
+/// Title and story. The run `is_over` once it has been played to its end.
+pub fn story(shown: &Shown, title: &str, is_over: bool, dispatch: &Dispatch) -> Html {
     let is_true = dispatch.session().document.is_as_described();
     let about = if is_true { outline::description(shown.tree.trunk()) } else { String::new() };
     let activity = &dispatch.session().document.activity;
@@ -40,11 +26,11 @@ pub fn Story(props: &StoryProps) -> Html {
         <section class="story" data-say="text">
             <h2>{ title }</h2>
             if !about.is_empty() {
-                if *is_over { { tag::heading(say::watch::SEEN) } }
+                if is_over { { tag::heading(say::watch::SEEN) } }
                 <p>{ about }</p>
             }
             { for alternatives.iter().map(|(label, run)| button(label, *run)) }
-            if let Some(next) = next.filter(|_| *is_over) {
+            if let Some(next) = next.filter(|_| is_over) {
                 { button(&say::watch::next(next.title()), next) }
             }
         </section>

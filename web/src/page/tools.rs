@@ -134,8 +134,8 @@ impl PartialEq for KeptProps {
 fn Kept(props: &KeptProps) -> Html {
     let (shown, dispatch) = (props.shown.clone(), use_dispatch());
     let body = match props.tool {
-        Tool::Faults => html! { <faults::Faults shown={shown.in_turn()} /> },
-        Tool::Settings => html! { <settings::Settings shown={shown.in_turn()} /> },
+        Tool::Faults => faults::faults(&shown.in_turn(), &dispatch),
+        Tool::Settings => settings::settings(&shown.in_turn(), &dispatch),
         Tool::Log => {
             let footer =
                 html! { <>{ selection_bar(&shown, true) }{ time_tools(&shown, &dispatch) }</> };

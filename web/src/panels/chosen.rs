@@ -3,7 +3,6 @@
 use dynamo_core::Key;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::shown::Shown;
-use dynamo_session::trace::index::FIRST_WORKLOAD_KEY;
 use dynamo_words as say;
 
 use super::cluster::breaking::{self, Traffic};
@@ -28,7 +27,7 @@ pub struct ChosenProps {
 #[component]
 pub fn ChosenControls(ChosenProps { shown, controls }: &ChosenProps) -> Html {
     let dispatch = &use_dispatch();
-    let Some(key) = &shown.focus.clone().or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok()) else {
+    let Some(key) = &shown.form_key() else {
         return Html::default();
     };
     let group = |control: Control| {

@@ -7,11 +7,10 @@ pub(super) mod settings;
 pub mod shortcut;
 
 use breaking::Breaking;
-use dynamo_core::Key;
 use dynamo_session::commands::premise;
 use dynamo_session::selection::topic::Topic;
+use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
-use dynamo_session::trace::index::FIRST_WORKLOAD_KEY;
 use dynamo_words as say;
 use settings::Settings;
 
@@ -31,8 +30,7 @@ pub enum Part {
     Rest,
 }
 
-/// The props of [`ClusterControls`].
-#[derive(PartialEq, Properties)]
+/// What the [`controls`] are drawn from.
 pub struct ClusterProps {
     /// The run at the current moment.
     pub shown: Shown,
@@ -44,14 +42,11 @@ pub struct ClusterProps {
     /// The mode of free play.
     pub topic: Topic,
     /// In an embed, it decides which part a button belongs to.
-    #[prop_or_default]
     pub(crate) bar: Option<Bar>,
 }
 
 /// The controls. They are rendered again only when what they show changes.
-#[component]
-pub fn ClusterControls(props: &ClusterProps) -> Html {
-    let session = use_dispatch().session();
+pub fn controls(props: &ClusterProps, session: &Session) -> Html {
     // A wide page has the offer in place of the result, which elsewhere is out of view.
     let offer =
         (props.part == Part::Rest).then(|| session.replay_offer(&props.shown.in_turn().view));
@@ -70,7 +65,7 @@ pub(crate) struct Groups {
 
 impl Groups {
     pub(crate) fn of(props: &ClusterProps) -> Option<Groups> {
-        let key = props.shown.focus.clone().or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok())?;
+        let key = props.shown.form_key()?;
         let turn = &ClusterProps { shown: props.shown.in_turn(), ..*props };
         let settings = turn.has_quorum().then(|| Settings::of(&turn.shown, &key, turn.can_reset));
         Some(Groups { settings, offer: None, breaking: Breaking::of(turn, &key), part: props.part })

@@ -20,10 +20,7 @@ use crate::panels::commands::AnyCommand;
 use crate::panels::link::LinkForm;
 
 /// The panel of faults.
-#[component]
-pub fn Faults(props: &PanelProps) -> Html {
-    let shown = &props.shown;
-    let dispatch = &use_dispatch();
+pub fn faults(shown: &Shown, dispatch: &Dispatch) -> Html {
     // The ring leaves out nodes that have departed, and the Merkle mode has no ring.
     let nodes = shown.view.nodes.keys().map(|id| node(dispatch, *id));
     html! {

@@ -4,11 +4,9 @@ pub(super) mod members;
 pub(super) mod merkle;
 pub(super) mod ring;
 
-use dynamo_core::Key;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::Select;
 use dynamo_session::shown::Shown;
-use dynamo_session::trace::index::FIRST_WORKLOAD_KEY;
 
 use crate::kit::fields::Choice;
 use crate::kit::prelude::*;
@@ -98,7 +96,7 @@ impl Place {
 #[component]
 pub fn ModeControls(ModeProps { shown, topic, place, has_tokens }: &ModeProps) -> Html {
     let (dispatch, place) = (use_dispatch(), *place);
-    let Some(key) = shown.focus.clone().or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok()) else {
+    let Some(key) = shown.form_key() else {
         return Html::default();
     };
     let (class, question, groups) = match topic {

@@ -8,7 +8,6 @@ use dynamo_core::{Key, Replica, RequestId};
 use dynamo_scene::letters::hue;
 use dynamo_scene::replicas::{Row, rows};
 use dynamo_session::shown::Shown;
-use dynamo_session::trace::index::FIRST_WORKLOAD_KEY;
 use dynamo_sim::account::{Account, Attempt, Contact};
 use itertools::Itertools;
 use yew::prelude::*;
@@ -21,15 +20,10 @@ const MOST_VERSIONS: usize = 3;
 /// The style sheet has widths for groups of up to this many nodes. Larger ones wrap.
 const WIDEST: usize = 5;
 
-/// The key in focus, or else the one that the form starts with.
-pub fn key_of(shown: &Shown) -> Option<Key> {
-    shown.focus.clone().or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok())
-}
-
 /// The nodes that confirmed the key's latest put, and those that replied to the latest get after it.
 /// A dashed bracket is the worst case, for a request that has not happened with these settings.
 pub fn drawing(shown: &Shown, has_verdict: bool) -> Html {
-    let Some(key) = key_of(shown) else { return Html::default() };
+    let Some(key) = shown.form_key() else { return Html::default() };
     let (run, view) = (shown.run.get(), &shown.view);
     let meeting = Meeting::of(&run, view, &key);
     let (sum, verdict) = meeting.verdict(&run, view, &key);

@@ -18,7 +18,7 @@ use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::view::RequestView;
 use wasm_bindgen::JsValue;
 
-use super::quorums::{self, key_of};
+use super::quorums;
 use super::search::FindCounterexample;
 use crate::kit::hooks::find;
 use crate::kit::pane::reveal_start;
@@ -149,7 +149,7 @@ fn show(dispatch: &Dispatch, shown: &Shown, risk: Risk, last: &RefCell<Last>) {
 
 /// The demonstration of a risk after the end of the user's run, with the key and value of the form.
 fn plan(dispatch: &Dispatch, shown: &Shown, risk: Risk) -> Option<Plan> {
-    let (session, key) = (dispatch.session().at_end(), key_of(shown)?);
+    let (session, key) = (dispatch.session().at_end(), shown.form_key()?);
     let (run, start) = (session.document.run.get(), session.playhead());
     let field = find("#put-value");
     let typed = field.and_then(|it| js_sys::Reflect::get(&it, &JsValue::from_str("value")).ok());

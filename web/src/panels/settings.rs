@@ -7,6 +7,7 @@ use std::rc::Rc;
 
 use dynamo_session::commands::settings::{Values, help, is_live, matches};
 use dynamo_session::session::{Action, Input, Navigate, Replaying};
+use dynamo_session::shown::Shown;
 use dynamo_session::trace::timeouts::{Misfit, misfit};
 use dynamo_sim::Command;
 use dynamo_sim::script::{Line, SETTINGS, SettingGroup, SettingSpec, standard_term};
@@ -17,7 +18,6 @@ use crate::kit::pane::pane;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::length;
-use crate::state::shown::PanelProps;
 use crate::state::store::{Dispatch, use_dispatch};
 use draft::{Draft, use_draft};
 use row::{in_words, row};
@@ -41,9 +41,9 @@ const PRESETS: [(&str, [&str; 3]); 3] = [
 ];
 
 /// The settings as they are at the current moment.
-#[component]
-pub fn Settings(PanelProps { shown }: &PanelProps) -> Html {
-    let (session, run) = (use_dispatch().session(), shown.run.get());
+pub fn settings(shown: &Shown, dispatch: &Dispatch) -> Html {
+    let session = dispatch.session();
+    let run = shown.run.get();
     let is_step = |line: &Line| !matches!(line.command, Command::Set(_));
     let props = FormProps {
         initial: Rc::new(Values::initial(&run.script().setup)),

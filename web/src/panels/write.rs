@@ -47,6 +47,9 @@ pub struct WriteProps {
     /// Whether it has only Put and Get until the user asks for its fields.
     #[prop_or_default]
     pub can_fold: bool,
+    /// Whether it is in the column of a wide page.
+    #[prop_or_default]
+    pub is_wide: bool,
 }
 
 impl Piece {
@@ -129,8 +132,8 @@ impl Drawing<'_> {
     fn result_pane(&self) -> Html {
         let Drawing { props, state, dispatch, .. } = *self;
         // Only the wide page has the quorum's controls in view together with the result.
-        let is_wide = props.faults.is_none();
-        let what_if = if is_wide { dispatch.session().replay_offer(&self.turn.view) } else { None };
+        let what_if =
+            if props.is_wide { dispatch.session().replay_offer(&self.turn.view) } else { None };
         let (change, foot) = match what_if {
             None => (Html::default(), self.merge.clone()),
             Some(offer) if self.merge.is_some() || props.can_fold => {

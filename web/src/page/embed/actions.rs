@@ -17,7 +17,7 @@ use crate::page::regions;
 use crate::page::shell::region;
 use crate::panels::bar::Width;
 use crate::panels::chosen::ChosenControls;
-use crate::panels::cluster::{ClusterControls, Part};
+use crate::panels::cluster::{self, ClusterProps, Part};
 use crate::panels::exercise;
 use crate::panels::modes::{ModeControls, Modes, Place};
 use crate::panels::write::{Row, Write};
@@ -81,7 +81,11 @@ fn free_play(situation: Situation<'_>, row: Row, dispatch: &Dispatch) -> Html {
     let Situation { session, shown, surface, .. } = situation;
     let topic = session.selection.topic();
     let bar = row.bar;
-    let cluster = |part| html! { <ClusterControls shown={shown.clone()} can_reset=false {bar} {part} {topic} /> };
+    let cluster = |part| {
+        let props =
+            ClusterProps { shown: shown.clone(), can_reset: false, part, topic, bar: Some(bar) };
+        cluster::controls(&props, session)
+    };
     let faults = html! {
         <>
             <ModeControls shown={shown.in_turn()} topic={bar.topic} place={Place::Bar} has_tokens={bar.has_tokens} />

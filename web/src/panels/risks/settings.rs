@@ -11,7 +11,6 @@ use dynamo_words::controls as say;
 use yew::prelude::*;
 
 use crate::kit::fields::{NumberChoice, switch};
-use crate::panels::quorums::key_of;
 use crate::state::store::Dispatch;
 
 pub fn controls(dispatch: &Dispatch, shown: &Shown) -> Html {
@@ -20,7 +19,7 @@ pub fn controls(dispatch: &Dispatch, shown: &Shown) -> Html {
     let set = send.reform(|setting| Action::in_turn(Command::Set(setting)));
     let ((n, r, w), [most_n, most]) = (view.quorum().into(), quorum_limits(view));
     let other_n = Preset::Replicas(if n == 1 { 2 } else { 1 });
-    let obstacle = key_of(shown).and_then(|key| obstacle(&shown.run, view, &key, other_n));
+    let obstacle = shown.form_key().and_then(|key| obstacle(&shown.run, view, &key, other_n));
     let is_sloppy =
         matches!(view.settings.strictness, Strictness::Sloppy | Strictness::Primaries(_));
     let mode = |is_on| Setting::Mode(if is_on { Strictness::Sloppy } else { Strictness::Strict });
