@@ -5,10 +5,10 @@ globalThis.dynamoArticleText = async () => {
   const page = await (await fetch("chapter.html")).text();
   // The head has a style element, which the page's policy would report.
   const article = new DOMParser().parseFromString(page.slice(page.indexOf("<main")), "text/html");
-  for (const aside of article.querySelectorAll("figure, nav, footer, cite, .price > strong")) aside.remove();
+  for (const aside of article.querySelectorAll("figure, nav, footer, thead, .price > strong")) aside.remove();
   /** @type {string[]} */
   const sections = [];
-  for (const block of article.querySelectorAll("h1, h2, p, dt, dd, td")) {
+  for (const block of article.querySelectorAll("h1, h2, p, dt, dd, th, td")) {
     const text = block.textContent?.replace(/[ \n]+/g, " ").trim();
     if (block.matches("h1, h2")) sections.push(`${block.id}\n${text}`);
     else sections[sections.length - 1] += `\n${text}`;

@@ -38,6 +38,29 @@ fn each_term_is_the_first_hit_for_its_name() {
 }
 
 #[test]
+fn the_papers_word_for_a_term_finds_it() {
+    let index = Index::new();
+    for (typed, term) in [
+        ("divergent versions", "sibling"),
+        ("hinted replica", "hint"),
+        ("hash tree", "Merkle tree"),
+        ("SLA", "percentile"),
+        ("DHT", "ring"),
+        ("optimistic replication", "eventual consistency"),
+        ("always writeable", "availability"),
+        ("top N nodes", "primary"),
+        ("alternate node", "fallback"),
+        ("timestamp based reconciliation", "last write wins"),
+        ("replica synchronization", "anti-entropy"),
+        ("heterogeneity", "virtual node"),
+        ("data center", "zone"),
+    ] {
+        let hits = index.find(typed);
+        assert!(hits.iter().take(3).any(|hit| hit.1 == term), "{typed}: {hits:?}");
+    }
+}
+
+#[test]
 fn case_plurals_hyphens_spelling_and_questions_do_not_matter() {
     let index = Index::new();
     for (typed, term) in [
@@ -47,6 +70,8 @@ fn case_plurals_hyphens_spelling_and_questions_do_not_matter() {
         ("What is a sloppy quorum?", "sloppy quorum"),
         ("merk", "Merkle tree"),
         ("hashes", "hash"),
+        ("latencies", "latency"),
+        ("keys", "key"),
         ("w", "W"),
     ] {
         assert_eq!(index.first_term(typed).as_deref(), Some(term), "{typed}");

@@ -22,8 +22,8 @@ pub struct HeaderProps {
     pub can_undo: bool,
     /// Whether there is something to redo.
     pub can_redo: bool,
-    /// Whether the user is in free play, where undo and redo are always shown.
-    pub is_free: bool,
+    /// Whether the run has the controls of free play, with which undo and redo are always shown.
+    pub has_controls: bool,
     /// Whether the user's own run is open.
     pub is_own: bool,
     /// Whether the tour is open.
@@ -33,7 +33,7 @@ pub struct HeaderProps {
     /// The open tool.
     pub tool: Option<Tool>,
     /// The mode of free play, if its menu takes the place of the title.
-    pub menu: Option<Topic>,
+    pub mode_menu: Option<Topic>,
     /// Where the skip links lead.
     pub skips: Vec<skip::Target>,
     /// Opens a dialog.
@@ -56,19 +56,20 @@ pub fn use_free_play() -> Callback<MouseEvent> {
 /// The header. On a phone, the menu has the entries of class `is-wide`.
 #[component]
 pub fn Header(props: &HeaderProps) -> Html {
-    let HeaderProps { can_undo, can_redo, is_free, is_own, is_tour, tool, skips, on_open, .. } =
-        props;
+    let HeaderProps {
+        can_undo, can_redo, has_controls, is_own, is_tour, tool, skips, on_open, ..
+    } = props;
     let dispatch = use_dispatch();
     let free_play = use_free_play();
-    // The entry that leads to what fills the page.
-    let section = match tool {
+    // The tool whose entry is marked as current. Without one, that is Tour or Free play.
+    let current_tool = match tool {
         Some(Tool::Laboratory) => Some(Tool::All),
         Some(tool) if tool.is_gallery() => Some(Tool::Lessons),
-        _ => (!is_free && !is_tour).then_some(Tool::Lessons),
+        _ => (!has_controls && !is_tour).then_some(Tool::Lessons),
     };
     let opener = |name: Html, of: Tool| {
         let is_open = tool.is_some_and(|open| open == of || open.tabs().contains(&of));
-        let current = (section == Some(of)).then_some("page");
+        let current = (current_tool == Some(of)).then_some("page");
         let onclick = dispatch.callback::<MouseEvent>(Select::Tool((!is_open).then_some(of)));
         html! {
             <button type="button" class="nav-item" aria-current={current}
@@ -93,21 +94,21 @@ pub fn Header(props: &HeaderProps) -> Html {
                     <circle class="v1" cx="17.5" cy="15" r="3.5" />
                     <circle class="v2" cx="4.5" cy="15" r="3.5" />
                 </svg>
-                <span class={props.menu.map(|_| "hidden")}>{ name }<span class="is-wide">{ " " }{ rest }</span></span>
+                <span class={props.mode_menu.map(|_| "hidden")}>{ name }<span class="is-wide">{ " " }{ rest }</span></span>
             </h1>
-            if let Some(topic) = props.menu { <Modes {topic} is_menu=true /> }
+            if let Some(topic) = props.mode_menu { <Modes {topic} is_menu=true /> }
             if let Some(name) = props.editing.clone().filter(|_| !tool.is_some_and(Tool::is_full_width)) {
                 <p class="editing" title={name.clone()}><span>{ "Editing" }</span>{ " " }<b>{ name }</b></p>
             }
-            if *is_free || *can_undo || *can_redo {
+            if *has_controls || *can_undo || *can_redo {
                 <div class="history">
                     { history(say::top::UNDO, Icon::Undo, say::keyboard::CTRL_Z, Action::Undo, *can_undo) }
                     { history(say::controls::REDO, Icon::Redo, say::controls::REDO_KEYS, Action::Redo, *can_redo) }
                 </div>
             }
             <nav class="nav">
-                <button type="button" class="nav-item is-wide" aria-current={(section.is_none() && *is_tour).then_some("page")} onclick={dispatch.callback::<MouseEvent>(Touring::Return)}>{ "Tour" }</button>
-                <button type="button" class="nav-item is-wide" aria-current={(section.is_none() && *is_own).then_some("page")} onclick={free_play}>{ FREE_PLAY }</button>
+                <button type="button" class="nav-item is-wide" aria-current={(current_tool.is_none() && *is_tour).then_some("page")} onclick={dispatch.callback::<MouseEvent>(Touring::Return)}>{ "Tour" }</button>
+                <button type="button" class="nav-item is-wide" aria-current={(current_tool.is_none() && *is_own).then_some("page")} onclick={free_play}>{ FREE_PLAY }</button>
                 { opener(say::lesson::LESSONS.into(), Tool::Lessons) }
                 { tag::button("nav-item is-wide", say::top::SHARE, on_open.reform(|_: MouseEvent| Open::Share)) }
                 { opener(tools, Tool::All) }

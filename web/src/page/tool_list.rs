@@ -67,7 +67,7 @@ pub fn ToolList(props: &ToolListProps) -> Html {
         let dispatch = dispatch.clone();
         overflow.push(("Present", Callback::from(move |_| present(&dispatch))));
     }
-    // Elsewhere, the tabs are beneath this list. A comparison has no view but Traffic.
+    // With a full header, the tabs are beneath this list. A comparison has no view but Traffic.
     let is_compared = session.document.comparison.is_some();
     let has_views = session.offers().controls && (!has_full_header || is_compared);
     let views = Tab::of_free_play(*mode, is_compared).into_iter().map(|view| {
@@ -77,7 +77,7 @@ pub fn ToolList(props: &ToolListProps) -> Html {
             dispatch.callback::<MouseEvent>(Select::WholeView(view)),
         )
     });
-    let wear = {
+    let on_theme_change = {
         let theme = theme.clone();
         on_choose(move |name| theme.set(Theme::named(&name).unwrap_or(Theme::System)))
     };
@@ -101,7 +101,7 @@ pub fn ToolList(props: &ToolListProps) -> Html {
             }) }
             <label class="theme">
                 <span>{ say::header::THEME }</span>
-                <select class="input" onchange={wear}>
+                <select class="input" onchange={on_theme_change}>
                     { for Theme::ALL.iter().map(|it| html! {
                         <option value={it.name()} selected={*it == **theme}>{ it.label() }</option>
                     }) }

@@ -29,6 +29,12 @@ pub enum Place {
     Example(Famous),
 }
 
+impl Place {
+    fn lesson(&self) -> Option<&str> {
+        if let Place::Lesson { name, .. } = self { Some(name) } else { None }
+    }
+}
+
 /// A place with its text.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Entry {
@@ -147,23 +153,20 @@ impl Query {
 
     /// The hits, the best first, and otherwise in the order of the entries. A lesson has at most one.
     pub fn find<'a>(&self, entries: &[&'a Entry]) -> Vec<Hit<'a>> {
-        let found = entries.iter().filter_map(|entry| self.look_at(entry));
+        let found = entries.iter().filter_map(|entry| self.best_hit_in(entry));
         let mut hits: Vec<Hit> = Vec::new();
         for (_, hit) in found.in_order(|(fit, _)| *fit) {
-            let is_same_lesson = |other: &Hit| {
-                let is_lesson = |hit: &Hit| matches!(hit.entry.place, Place::Lesson { .. });
-                is_lesson(&hit) && is_lesson(other) && other.entry.title == hit.entry.title
-            };
-            if !hits.iter().any(is_same_lesson) {
+            let lesson = hit.entry.place.lesson();
+            if lesson.is_none() || hits.iter().all(|other| other.entry.place.lesson() != lesson) {
                 hits.push(hit);
             }
         }
         hits
     }
 
-    fn look_at<'a>(&self, entry: &'a Entry) -> Option<(Fit, Hit<'a>)> {
-        let wanted = self.stems.len();
-        if self.count_in(&format!("{} {}", entry.title, entry.passages.join(" "))) < wanted {
+    fn best_hit_in<'a>(&self, entry: &'a Entry) -> Option<(Fit, Hit<'a>)> {
+        let stem_count = self.stems.len();
+        if self.count_in(&format!("{} {}", entry.title, entry.passages.join(" "))) < stem_count {
             return None;
         }
         let mut passage = entry.passages.first()?;
@@ -174,9 +177,9 @@ impl Query {
         }
         let fit = if Query::new(&entry.title).stems == self.stems {
             Fit::IsTitle
-        } else if self.count_in(&entry.title) == wanted {
+        } else if self.count_in(&entry.title) == stem_count {
             Fit::InTitle
-        } else if self.count_in(passage) == wanted {
+        } else if self.count_in(passage) == stem_count {
             Fit::InOnePassage
         } else {
             Fit::Scattered
@@ -184,26 +187,27 @@ impl Query {
         Some((fit, Hit { entry, passage }))
     }
 
-    /// How many of its words a text has.
+    /// How many of the typed words are in a text.
     pub fn count_in(&self, text: &str) -> usize {
         let words = words(text);
         // A single letter is a word of its own, such as N, R or W.
         let is_found = |stem: &&String| {
-            words.iter().any(|word| word == *stem || stem.len() > 1 && word.starts_with(*stem))
+            words.iter().any(|word| word == *stem || (stem.len() > 1 && word.starts_with(*stem)))
         };
         self.stems.iter().filter(is_found).count()
     }
 }
 
-/// The words of a text in lower case, and with one spelling for "-ise" and "-ize".
+/// The words of a text in lower case. Every "iz" becomes "is", so that British spelling matches.
 fn words(text: &str) -> Vec<String> {
     let text = text.to_ascii_lowercase().replace("iz", "is");
     let words = text.split(|letter: char| !letter.is_alphanumeric());
     words.filter(|word| !word.is_empty()).map(String::from).collect()
 }
 
-/// What the singular and the plural of a word both begin with: "hash" for "hashes", "nod" for "node".
+/// What the singular and the plural of a word both begin with, such as "hash" or "latenc".
 fn stem(word: &str) -> &str {
-    let stem = word.trim_end_matches('s').trim_end_matches('e');
-    if stem.len() > 2 { stem } else { word }
+    let stems = ["ies", "es", "s", "y", "e"].map(|ending| word.strip_suffix(ending));
+    // A shorter one would begin too many other words.
+    stems.into_iter().flatten().find(|stem| stem.len() > 2).unwrap_or(word)
 }

@@ -42,13 +42,13 @@ impl Drawing<'_> {
         let Drawing { session, surface, layout, dispatch, .. } = *self;
         // A compact window has no column for the switch of modes.
         let has_menu = surface.modes && !layout.is_wide() && layout.regions.is_timed();
-        let menu = has_menu.then(|| session.selection.topic());
+        let mode_menu = has_menu.then(|| session.selection.topic());
         let editing = dispatch.workspace().editing(session.handle()).map(String::from);
         let title = if self.is_presented_run() { session.document.title() } else { None };
         html! {
             <>
-                <Header skips={layout.skips()} can_undo={session.can_undo()} can_redo={session.can_redo()} is_free={session.offers().controls}
-                    is_tour={session.chapter().is_some()} is_own={session.is_own()} {editing} tool={layout.visible_tool()} {menu} {on_open} />
+                <Header skips={layout.skips()} can_undo={session.can_undo()} can_redo={session.can_redo()} has_controls={session.offers().controls}
+                    is_tour={session.chapter().is_some()} is_own={session.is_own()} {editing} tool={layout.visible_tool()} {mode_menu} {on_open} />
                 { interruption::bar(session, dispatch) }
                 if let Some(title) = title { <h1 class="present-title">{ title }</h1> }
             </>

@@ -35,13 +35,15 @@ pub struct LessonsProps {
 pub fn Lessons(props: &LessonsProps) -> Html {
     let dispatch = &use_dispatch();
     let search = use_search();
-    let are_examples_unfolded = use_examples_address();
+    let are_examples_unfolded = use_were_examples_requested();
     let forget = use_forget_button(dispatch);
     let surface = Surface::of(&dispatch.session());
     let progress = &progress::read();
     let cards = Cards { dispatch, progress, are_examples_unfolded };
-    let author = dispatch.clone();
-    let create = Callback::from(move |_: MouseEvent| create_lesson(&author));
+    let create = {
+        let dispatch = dispatch.clone();
+        Callback::from(move |_: MouseEvent| create_lesson(&dispatch))
+    };
     let is_searching = search.results.is_some();
     html! {
         <div class={classes!("gallery", "contents", is_searching.then_some("is-searching"))}>
@@ -54,7 +56,7 @@ pub fn Lessons(props: &LessonsProps) -> Html {
                 { continuation(dispatch, progress) }
             </div>
             { search.results }
-            // They stay, so that they keep their pictures and folds.
+            // A search only hides the cards, so that they keep their pictures and folds.
             { for topics().iter().map(|topic| cards.card(topic)) }
             { tag::hint(ABOUT) }
             <div class="actions">
@@ -69,7 +71,7 @@ pub fn Lessons(props: &LessonsProps) -> Html {
 
 /// Whether the address has asked for the examples since the lessons were first opened.
 #[hook]
-fn use_examples_address() -> bool {
+fn use_were_examples_requested() -> bool {
     let is_asked = || route::part(&location::hash(), "page") == Some("examples");
     let was_asked = use_state_eq(is_asked);
     let asked = was_asked.setter();
@@ -85,24 +87,24 @@ fn use_examples_address() -> bool {
 #[hook]
 fn use_forget_button(dispatch: &Dispatch) -> Html {
     let is_asking = use_state_eq(|| false);
-    let ask = is_asking.setter().to_callback();
+    let set_asking = is_asking.setter().to_callback();
     let forget = {
         let dispatch = dispatch.clone();
-        let ask = ask.clone();
+        let set_asking = set_asking.clone();
         Callback::from(move |_: MouseEvent| {
             progress::forget();
             // In an embed, the results belong to the host.
             if Surface::of(&dispatch.session()).stores {
                 dispatch.dispatch(Action::ForgetResults);
             }
-            ask.emit(false);
+            set_asking.emit(false);
         })
     };
     html! {
         <>
-            { tag::button("button is-small", say::lesson::FORGET, ask.reform(|_: MouseEvent| true)) }
+            { tag::button("button is-small", say::lesson::FORGET, set_asking.reform(|_: MouseEvent| true)) }
             if *is_asking {
-                <Dialog id="forget" title="Reset lesson progress?" on_close={ask.reform(|()| false)}>
+                <Dialog id="forget" title="Reset lesson progress?" on_close={set_asking.reform(|()| false)}>
                     { tag::hint(FORGOTTEN) }
                     { tag::button("button is-main", "Erase all progress", forget) }
                 </Dialog>

@@ -15,7 +15,7 @@ use crate::kit::tag;
 use crate::platform::{manual, random};
 use crate::state::store::{Dispatch, use_dispatch};
 
-/// More than this is no term, and every word is compared with every word of the course.
+/// Limits the work for each keystroke. No term is longer.
 const MOST_CHARACTERS: &str = "100";
 
 /// The parts of the search.
@@ -37,7 +37,7 @@ pub fn use_search() -> Search {
     let built_in = use_memo(has_begun, |has_begun| {
         has_begun.then(|| (search::glossary(), search::lessons_and_examples()))
     });
-    let sections = use_article(has_begun);
+    let sections = use_article(!query.is_empty());
 
     let mut hits = Vec::new();
     if let Some((glossary, course)) = &*built_in
@@ -46,10 +46,12 @@ pub fn use_search() -> Search {
         let entries: Vec<&Entry> = glossary.iter().chain(&*sections).chain(course).collect();
         hits = query.find(&entries);
     }
-    let status = match hits.len() {
-        _ if query.is_empty() => String::new(),
-        0 => "Nothing found. Try fewer words, or browse the glossary.".into(),
-        count => format!("{count} found"),
+    let status = if query.is_empty() {
+        String::new()
+    } else if hits.is_empty() {
+        "Nothing found. Try fewer words, or browse the glossary.".into()
+    } else {
+        format!("{} found", hits.len())
     };
     let results = (!query.is_empty()).then(|| {
         let rows: Html = hits.iter().map(|hit| row(&dispatch, &query, hit)).collect();
@@ -58,13 +60,14 @@ pub fn use_search() -> Search {
     Search { field: field(&typed, status), results }
 }
 
-/// The sections of the article, once they are wanted and have arrived.
+/// The sections of the article, once they have arrived. After a failure, the next search tries again.
 #[hook]
-fn use_article(is_wanted: bool) -> UseStateHandle<Vec<Entry>> {
+fn use_article(is_searching: bool) -> UseStateHandle<Vec<Entry>> {
     let sections = use_state_eq(Vec::new);
     let arrived = sections.setter();
-    use_effect_with(is_wanted && manual::has_article(), move |is_due| {
-        if *is_due {
+    let should_fetch = is_searching && sections.is_empty() && manual::has_article();
+    use_effect_with(should_fetch, move |should_fetch| {
+        if *should_fetch {
             spawn_local(async move { arrived.set(article::sections().await) });
         }
     });
@@ -96,11 +99,11 @@ fn row(dispatch: &Dispatch, query: &Query, Hit { entry, passage }: &Hit) -> Html
         Place::Lesson { number, step, .. } => format!("Lesson {number}, step {}", step + 1),
         Place::Example(_) => "Example".into(),
     };
-    let word = |word: &str| match query.count_in(word) {
+    let highlight = |word: &str| match query.count_in(word) {
         0 => Html::from(word),
         _ => html! { <strong>{ word }</strong> },
     };
-    let quoted: Html = passage.split_inclusive(' ').map(word).collect();
+    let quoted: Html = passage.split_inclusive(' ').map(highlight).collect();
     let content = html! {
         <><small>{ source }</small>{ " " }<b>{ capital(&entry.title) }</b>{ " " }<span>{ quoted }</span></>
     };
@@ -109,7 +112,11 @@ fn row(dispatch: &Dispatch, query: &Query, Hit { entry, passage }: &Hit) -> Html
         _ => {
             let dispatch = dispatch.clone();
             let entry = Entry::clone(entry);
-            let open = move |_| opening(&entry).into_iter().for_each(|it| dispatch.dispatch(it));
+            let open = move |_| {
+                if let Some(action) = opening(&entry) {
+                    dispatch.dispatch(action);
+                }
+            };
             tag::button("hit", content, Callback::from(open))
         }
     };

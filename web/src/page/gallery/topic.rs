@@ -56,9 +56,11 @@ impl Cards<'_> {
     }
 
     fn chapter(&self, chapter: Chapter) -> Html {
-        let status = match self.progress.stop(chapter) {
-            _ if self.progress.has_finished(chapter) => Some(mark(say::lesson::DONE.into(), true)),
-            stop => stop.map(|text| mark(format!("continue at “{text}”"), false)),
+        let status = if self.progress.has_finished(chapter) {
+            Some(progress_badge(say::lesson::DONE.into(), true))
+        } else {
+            let stop = self.progress.stop(chapter);
+            stop.map(|question| progress_badge(format!("continue at “{question}”"), false))
         };
         let next = Next::Chapter(chapter);
         let label = label("Tour", &onward::title(&next), status);
@@ -112,7 +114,7 @@ fn button(label: Html, tooltip: Option<String>, onclick: Callback<MouseEvent>) -
     html! { <button type="button" class="topic-link" title={tooltip} {onclick}>{ label }</button> }
 }
 
-fn mark(text: String, is_done: bool) -> Html {
+fn progress_badge(text: String, is_done: bool) -> Html {
     html! { <span class={if is_done { "lesson-progress is-done" } else { "lesson-progress" }}>{ text }</span> }
 }
 
@@ -125,8 +127,16 @@ fn status(progress: &Progress, name: &str) -> Option<Html> {
     let lesson = dynamo_lessons::named(name)?.ok()?;
     let results = progress::results(name).unwrap_or_default();
     let standing = Standing::of_stored(&Task::of_lesson(&lesson), &results);
-    let score = standing.text().map(|score| format!("score {score}"));
-    let step = step.filter(|_| standing.open > 0);
-    let text = step.map(|step| say::lesson::at_step(step + 1)).into_iter().chain(score).join(" · ");
-    Some(mark(if text.is_empty() { "read, no score yet".into() } else { text }, standing.open == 0))
+    let is_complete = standing.open == 0;
+    let mut parts = Vec::new();
+    if let Some(step) = step
+        && !is_complete
+    {
+        parts.push(say::lesson::at_step(step + 1));
+    }
+    if let Some(score) = standing.text() {
+        parts.push(format!("score {score}"));
+    }
+    let text = if parts.is_empty() { "read, no score yet".into() } else { parts.join(" · ") };
+    Some(progress_badge(text, is_complete))
 }
