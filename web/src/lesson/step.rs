@@ -91,7 +91,8 @@ pub fn LessonStep(props: &StepProps) -> Html {
 #[hook]
 fn use_noted_progress(study: &Study, results: &Results) {
     let is_done = study.is_at_review() && results.is_complete(study);
-    use_effect_with((study.name.clone(), study.step, is_done), |(name, step, is_done)| {
+    let name = if study.is_skipped_to { None } else { study.name.clone() };
+    use_effect_with((name, study.step, is_done), |(name, step, is_done)| {
         if let Some(name) = name {
             progress::change(&|progress| progress.note_lesson(name, *step, *is_done));
         }
