@@ -49,7 +49,7 @@ pub(crate) use handoff::is_handoff;
 pub use messages::purpose;
 use naming::{Naming, Style};
 pub(crate) use narrator::Narrator;
-pub use narrator::{noted, versions};
+pub use narrator::{counted_fallbacks, noted, versions};
 pub use passages::{Passage, Plot, Recovery};
 pub use repair::Repair;
 pub use sentences::state;

@@ -100,7 +100,7 @@ pub fn noted(record: &Record) -> Option<(Endpoint, &Fact)> {
 
 /// The fallbacks that counted for a successful request. A primary of one ring that fills a slot on
 /// another stores no hint, and is not called a fallback.
-pub(super) fn counted_fallbacks(account: &Account) -> Vec<Replica> {
+pub fn counted_fallbacks(account: &Account) -> Vec<Replica> {
     let Some(attempt) = account.success() else { return Vec::new() };
     let has_hint = |slot: &Replica| {
         let contact = attempt.contact(slot.node);

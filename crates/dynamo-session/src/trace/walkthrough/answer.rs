@@ -2,6 +2,7 @@
 
 use dynamo_check::audit::{Discard, Flag};
 use dynamo_core::{Refusal, RequestId, Versioning};
+use dynamo_scene::steps::counted_fallbacks;
 use dynamo_scene::steps::explanation::opening;
 use dynamo_scene::steps::naming::{Naming, Style};
 use dynamo_scene::words::{refusal, setback_predicate};
@@ -52,8 +53,7 @@ impl Writer<'_> {
         }
         let rivals = self.audit.concurrent(put).iter().filter(|rival| rival.replaced_by.is_none());
         let rivals: Vec<RequestId> = rivals.map(|rival| rival.with).collect();
-        let quorum = self.attempt.map(|attempt| self.account.quorum(attempt)).unwrap_or_default();
-        match quorum.iter().filter(|replica| replica.hint().is_some()).count() {
+        match counted_fallbacks(self.account).len() {
             _ if let Some(lost) = rivals.iter().find(|rival| self.overwrites(**rival)) => {
                 format!(
                     "overwrote {} unread because its plain clock is higher",

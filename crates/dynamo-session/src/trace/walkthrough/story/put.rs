@@ -2,6 +2,7 @@
 
 use dynamo_core::{Replica, RequestId};
 use dynamo_scene::stage::Counted;
+use dynamo_scene::steps::counted_fallbacks;
 use dynamo_scene::words::setback_predicate;
 use dynamo_sim::account::Account;
 use dynamo_sim::trace::Ended;
@@ -80,7 +81,7 @@ impl Author<'_> {
 
     fn outcome(&self, writer: &Writer<'_>, quorum: &[Replica], is_over: bool) -> Line {
         let needed = writer.account.started.needed;
-        let fallbacks = quorum.iter().filter(|replica| replica.hint().is_some()).count();
+        let fallbacks = counted_fallbacks(writer.account).len();
         let text = match &writer.account.ended {
             None => "It is still in flight".into(),
             Some((_, Ended::Stored)) if !is_over && !quorum.is_empty() => {
