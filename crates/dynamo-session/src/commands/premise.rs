@@ -148,8 +148,13 @@ impl Premise {
         }
         let (operation, own) =
             all.iter().find(|(it, _)| Some(it.request) == shown).or(all.first())?;
-        let verb = if matches!(operation.kind, OperationKind::Get { .. }) { "get" } else { "put" };
-        let others = if all.len() > 1 { ", and other requests keep theirs" } else { "" };
+        let verb = match operation.kind {
+            OperationKind::Get { .. } => "get",
+            OperationKind::Put { value: None, .. } => "delete",
+            _ => "put",
+        };
+        let has_others = all.iter().any(|(other, _)| other.request != operation.request);
+        let others = if has_others { ", and other requests keep theirs" } else { "" };
         Some(format!("{}’s {verb} keeps its own setting, {own}{others}.", operation.request.client))
     }
 
