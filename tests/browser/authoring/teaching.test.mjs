@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { button, tool } from "../helpers/page.mjs";
+import { button, text, tool } from "../helpers/page.mjs";
 import { field, teach } from "../helpers/step-list.mjs";
 
 const WITH_CLIPBOARD = { hash: "#free", permissions: ["clipboard-read", "clipboard-write"] };
@@ -28,6 +28,15 @@ journey("Present and Edit steps lead Share, and share nothing", WITH_CLIPBOARD, 
 
   await button(dialog, "Copy").first().click();
   await dialog.getByText("Copied.").waitFor();
-  assert.match(await clipboard(page), /#md=/);
+  assert.match(await clipboard(page), /#run=/);
   assert.equal(await sharedLinks(page), 1);
+});
+
+journey("Edit steps takes a chapter out of the tour, so that steps can be added", { hash: "" }, async ({ page }) => {
+  await button(page, "Crash n2 and n3").click();
+  await tool(page, "Edit steps");
+  await button(page, "Add steps").click();
+  await button(page, "Get").click();
+  await button(page, "Done").click();
+  assert.match(await text(page), /crash n3\n.* get basket/s);
 });

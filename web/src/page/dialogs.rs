@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Select, Session};
+use dynamo_session::session::{Select, Session, Touring};
 use dynamo_session::shown::Shown;
 
 use super::help::Help;
@@ -13,6 +13,7 @@ use crate::kit::dialog;
 use crate::kit::prelude::*;
 use crate::panels::run_text::RunText;
 use crate::panels::share::{Share, SharePractice};
+use crate::platform::progress;
 use crate::state::store::Dispatch;
 use crate::timeline::transport::present;
 use crate::views::figure;
@@ -59,6 +60,11 @@ pub fn dialog(
                 return show(Open::Lesson, &open, &dispatch);
             }
             open.set(None);
+            // Adding steps needs the controls of free play, which the tour does not have.
+            if dispatch.session().chapter().is_some() {
+                progress::leave();
+                dispatch.dispatch(Touring::Leave);
+            }
             dispatch.dispatch(Select::Tool(Some(Tool::Steps)));
         })
     };

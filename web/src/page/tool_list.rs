@@ -23,6 +23,8 @@ use crate::timeline::transport::present;
 pub struct ToolListProps {
     /// The mode, whose views it offers.
     pub mode: Mode,
+    /// Whether the run has a branch.
+    pub has_branches: bool,
     /// The selected theme.
     pub theme: UseStateHandle<Theme>,
     /// Opens a dialog.
@@ -32,7 +34,7 @@ pub struct ToolListProps {
 /// The tools in three groups, and the theme.
 #[component]
 pub fn ToolList(props: &ToolListProps) -> Html {
-    let ToolListProps { mode, theme, on_open } = props;
+    let ToolListProps { mode, has_branches, theme, on_open } = props;
     let dispatch = use_dispatch();
     let tool =
         |tool: Tool| (tool.name(), dispatch.callback::<MouseEvent>(Select::Tool(Some(tool))));
@@ -42,7 +44,7 @@ pub fn ToolList(props: &ToolListProps) -> Html {
     let changing = [Tool::Faults, Tool::Settings].map(tool).to_vec();
     let mut inspecting =
         [Tool::Risks, Tool::Log, Tool::Checks, Tool::Laboratory].map(tool).to_vec();
-    if !session.document.tree.branches().is_empty() {
+    if *has_branches {
         inspecting.push(tool(Tool::Branches));
     }
     let mut files = vec![dialog(say::toolbox::SCRIPT, Open::Text)];

@@ -102,7 +102,9 @@ pub fn Tools(props: &ToolsProps) -> Html {
                 { size.map(|size| size_button(&dispatch, size)) }
                 { tag::button("button is-small is-quiet", say::common::CLOSE, to(None)) }
             </div>
-            if is_open && tool == Tool::All { <ToolList mode={shown.mode} theme={theme.clone()} on_open={on_open.clone()} /> }
+            if is_open && tool == Tool::All {
+                <ToolList mode={shown.mode} has_branches={!shown.tree.branches().is_empty()} theme={theme.clone()} on_open={on_open.clone()} />
+            }
             <div id={PANEL} class="tool-room" hidden={tool == Tool::All} role={selected.map(|_| "tabpanel")}
                 aria-labelledby={selected.map(tab_id)}>
                 { for opened.into_iter().map(|other| html! {
