@@ -9,7 +9,7 @@ use super::Document;
 use crate::document::activity::Activity;
 
 const TIMES_DECIDE: &str = "Commands run in the order of their times, not of their lines. \
-    Change the times, or move a step with Edit steps.";
+    Change the times, or move a step under Share, Edit steps.";
 
 /// The notice when a change leaves the other branches in the old document.
 pub const BRANCHES_STAY: &str =

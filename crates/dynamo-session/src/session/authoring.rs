@@ -133,7 +133,7 @@ impl Session {
             *next.document_mut().identity_mut() = self.document.identity;
         } else if has_list {
             let text = "The list of steps cannot show all of this file, so it stays Markdown. \
-                To change it, choose Lessons, Edit lesson.";
+                To change it, choose Share, Edit lesson.";
             next.say(text.into(), false);
         }
         if next.unused_lines().is_empty() { next } else { next.with_author_warned() }
