@@ -32,10 +32,9 @@ use gestures::Gestures;
 use hand::{hand_bar, use_hand};
 use layers::Layers;
 use magnifier::{node_list, use_magnifier};
-use wasm_bindgen::JsCast;
-use web_sys::HtmlDialogElement;
 
-use crate::kit::hooks::{find, use_size};
+use crate::kit::dialog;
+use crate::kit::hooks::use_size;
 use crate::kit::prelude::*;
 use crate::kit::shapes::element;
 use crate::state::store::use_dispatch;
@@ -165,9 +164,7 @@ fn other_nodes(gestures: &Rc<Gestures>) -> Html {
     let Gestures { sight, frame, hand, .. } = &**gestures;
     let on_press = gestures.on(|gestures, (node, button)| {
         // Closed by the browser, it returns the keyboard focus to its link.
-        if let Some(dialog) = find("#other-nodes") {
-            dialog.unchecked_into::<HtmlDialogElement>().close();
-        }
+        dialog::close("other-nodes");
         gestures.press_node(node, button);
     });
     let on_close = gestures.on(|gestures, ()| gestures.is_listing.set(false));

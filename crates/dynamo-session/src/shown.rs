@@ -19,7 +19,6 @@ use std::rc::Rc;
 
 use dynamo_core::{Key, NodeId, RequestId, Zone};
 use dynamo_scene::Pick;
-pub use dynamo_scene::letters::letter;
 use dynamo_scene::replicas::latest_request;
 use dynamo_scene::stage::{Counted, Quorums};
 use dynamo_scene::words::Names;
@@ -37,7 +36,7 @@ use crate::shown::health::Report;
 use crate::shown::pair::Beside;
 use crate::sort::InOrder;
 use crate::status::Status;
-use crate::trace::index::FIRST_WORKLOAD_KEY;
+use crate::trace::index::key_or_first;
 use crate::trace::shared::{SharedRun, Viewer};
 use crate::trace::walkthrough::Picture;
 use crate::words;
@@ -191,7 +190,7 @@ impl Shown {
         self.why.as_ref().map_or(&[], |why| &why.events)
     }
 
-    /// The step of the open explanation whose picture this is.
+    /// What the open explanation adds to the ring at this moment.
     pub fn reason(&self) -> Option<Picture> {
         self.why.as_ref()?.picture(self.view.moment)
     }
@@ -222,7 +221,7 @@ impl Shown {
 
     /// The key in focus, or else the one that the form starts with.
     pub fn form_key(&self) -> Option<Key> {
-        self.focus.clone().or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok())
+        key_or_first(self.focus.as_ref())
     }
 
     /// The name of a version, once a disk has stored it.
@@ -242,7 +241,7 @@ impl Shown {
         written(&self.view, request)
     }
 
-    /// The display names of the nodes.
+    /// The display names of the nodes and versions.
     pub fn names(&self) -> Names<'_> {
         Names::of(&self.view)
     }

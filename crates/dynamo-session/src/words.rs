@@ -57,10 +57,7 @@ pub fn slug(title: &str) -> String {
 
 /// The text with a capital at the start.
 pub fn capital(text: &str) -> String {
-    let mut letters = text.chars();
-    let first =
-        letters.next().map(|first| first.to_ascii_uppercase().to_string()).unwrap_or_default();
-    first + letters.as_str()
+    say::capitalized(text.into())
 }
 
 /// A key in a sentence.

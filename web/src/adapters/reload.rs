@@ -50,7 +50,7 @@ pub fn note_panic() {
 }
 
 /// Whether this is a reload that restores the run.
-pub fn is_resumed() -> bool {
+fn is_resumed() -> bool {
     IS_RESUMED.get()
 }
 

@@ -6,7 +6,7 @@ use dynamo_words as say;
 use yew::prelude::*;
 
 /// The placeholder of an element in a text. No language uses this character.
-pub const HOLE: char = '\u{E000}';
+const HOLE: char = '\u{E000}';
 const HOLES: [char; 3] = [HOLE, '\u{E001}', '\u{E002}'];
 
 /// A text that contains elements. `text` gets a placeholder for each of them.
@@ -24,7 +24,7 @@ pub fn woven<const MANY: usize>(
 }
 
 /// The same for a text that already has its placeholders.
-pub fn weave(text: &str, mut things: Vec<Html>) -> Html {
+fn weave(text: &str, mut things: Vec<Html>) -> Html {
     let hole = |c: char| HOLES.iter().position(|hole| *hole == c);
     let mut holes = text.chars().filter_map(hole);
     let mut woven = Vec::new();

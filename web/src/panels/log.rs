@@ -172,7 +172,7 @@ fn row_html(shown: &Shown, dispatch: &Dispatch, row: LogRow) -> Html {
 }
 
 /// The CSS class of a style.
-pub fn look_class(look: Look) -> &'static str {
+fn look_class(look: Look) -> &'static str {
     match look {
         Look::Act => "look-act",
         Look::Begin => "look-begin",

@@ -96,6 +96,8 @@ impl Place {
 #[component]
 pub fn ModeControls(ModeProps { shown, topic, place, has_tokens }: &ModeProps) -> Html {
     let (dispatch, place) = (use_dispatch(), *place);
+    let has_settings = *topic == Topic::AllKeys && place != Place::Bar;
+    let needs_tokens = ring::use_needs_tokens(shown, has_settings);
     let Some(key) = shown.form_key() else {
         return Html::default();
     };
@@ -110,7 +112,7 @@ pub fn ModeControls(ModeProps { shown, topic, place, has_tokens }: &ModeProps) -
                     if place == Place::Bar {
                         if *has_tokens { <div class="chosen">{ ring::token_choice(shown, &key, &dispatch) }</div> }
                     } else if !has_traffic {
-                        <ring::RingSettings shown={shown.clone()} focus={key} has_tokens={*has_tokens} />
+                        { ring::settings(shown, &key, &dispatch, *has_tokens, needs_tokens) }
                     }
                 </>
             };

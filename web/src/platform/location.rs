@@ -28,6 +28,12 @@ pub fn is_embedded() -> bool {
     parameter("embed").is_some()
 }
 
+/// Whether the page is part of a site, and not a single file.
+pub fn is_hosted() -> bool {
+    let program = gloo_utils::document().query_selector("meta[name=program][data-wasm$=wasm]");
+    program.is_ok_and(|tag| tag.is_some())
+}
+
 /// The form in which the page is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {

@@ -3,8 +3,7 @@
 
 use yew::prelude::*;
 
-use crate::kit::hooks::find;
-use crate::platform::location::is_embedded;
+use crate::platform::location::{is_embedded, is_hosted};
 
 /// The address of a section such as `embedding.html#iframe`, if this copy has a manual.
 pub fn address(section: &str) -> Option<String> {
@@ -20,7 +19,7 @@ pub fn link(section: &'static str, text: &'static str) -> Html {
 
 /// Whether this copy has the article. A single file has nothing beside it.
 pub fn has_article() -> bool {
-    find("meta[data-wasm$=wasm]").is_some()
+    is_hosted()
 }
 
 /// A link to the start of the article, if this copy has it.

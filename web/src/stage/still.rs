@@ -1,4 +1,4 @@
-//! A stage that reacts to nothing, for galleries and for paper.
+//! A stage that reacts to nothing, for a topic's card and for a replay.
 
 use dynamo_scene::layout::Size;
 use dynamo_scene::stage::Trail;

@@ -1,5 +1,5 @@
-//! Display names of nodes and versions. They are looked up by ID, never substituted in finished text, because
-//! a key or value may look like a node ID.
+//! Display names of nodes and versions. They are looked up by ID, never substituted in finished
+//! text, because a key or value may look like a node ID.
 
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -11,7 +11,7 @@ use dynamo_sim::{Command, Run, Setup, View};
 use super::text::listed;
 use crate::letters::{Letters, letter};
 
-/// The display names of a run's nodes. The default uses node IDs, such as `n3`.
+/// The display names of a run's nodes and versions. The default uses node IDs, such as `n3`.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Names<'a> {
     layout: Option<&'a Layout>,

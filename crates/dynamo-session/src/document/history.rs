@@ -3,14 +3,13 @@
 
 use std::rc::Rc;
 
-use dynamo_core::Key;
 use dynamo_sim::{Bookmark, Saved};
 
 use super::player::Position;
 use super::{Handle, Shelved};
 use crate::selection::Selection;
 use crate::selection::opening::plain_mode;
-use crate::trace::index::FIRST_WORKLOAD_KEY;
+use crate::trace::index::key_or_first;
 use crate::trace::order::Way;
 
 /// The maximum number of changes that can be undone.
@@ -41,7 +40,7 @@ impl Snapshot {
         let Bookmark { moment, key, .. } = saved.bookmark.unwrap_or_default();
         let script = saved.tree.script(saved.shown);
         let mode = plain_mode(&script, key.is_some());
-        let focus = key.or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok());
+        let focus = key_or_first(key.as_ref());
         Snapshot {
             document: Shelved::own(saved.tree, saved.shown, moment.time, opened),
             position: moment.into(),

@@ -22,7 +22,7 @@ use crate::document::{Document, Edit, Handle};
 use crate::selection::{Mode, Selection};
 use crate::tour::chapter::free_play;
 use crate::tour::famous::{Famous, Staging};
-use crate::trace::index::FIRST_WORKLOAD_KEY;
+use crate::trace::index::key_or_first;
 use crate::trace::problems;
 
 /// A way to another document.
@@ -161,7 +161,7 @@ impl Session {
 
     /// The key that one-click actions apply to: the focused one, or else one of the workload.
     pub(super) fn preset_key(&self) -> Option<Key> {
-        self.selection.focus.clone().or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok())
+        key_or_first(self.selection.focus.as_ref())
     }
 
     /// Starts again with so many nodes, in the same mode.

@@ -113,7 +113,7 @@ fn interest(view: &View, key: Option<&Key>) -> usize {
 }
 
 /// The most interesting of the states before each command and at the end.
-pub fn of_script(script: Script, most_records: usize) -> Sight {
+fn of_script(script: Script, most_records: usize) -> Sight {
     let (key, end, mode) = (first_key(&script), script.horizon(), default_mode(&script, false));
     let commands = script.lines.iter().filter_map(|line| match line.trigger {
         Trigger::At(moment) => moment.time.as_micros().checked_sub(1).map(Time),

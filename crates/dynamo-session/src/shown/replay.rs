@@ -7,7 +7,6 @@ use dynamo_scene::Pick;
 use dynamo_scene::words::{Tone, setback, tone};
 use dynamo_sim::View;
 use dynamo_sim::trace::Ended;
-use dynamo_words::capitalized;
 
 use super::sight::{Magnifier, Sight};
 use crate::document::replay::{Difference, Replayed, Verdict, latency, returned};
@@ -161,7 +160,7 @@ fn result(run: &SharedRun, view: &View, id: RequestId) -> Option<(Tone, String)>
     let text = match (ended, returned(view, id)) {
         (_, Some(versions)) => format!("Returned {versions} in {took}"),
         (Ended::Stored, _) => format!("Succeeded in {took}"),
-        _ => format!("{} after {took}", capitalized(setback(ended)?.into())),
+        _ => format!("{} after {took}", capital(setback(ended)?)),
     };
     Some(match flag {
         Some(anomaly) => (Tone::Unknown, format!("{}. {text}", flags::title(anomaly))),

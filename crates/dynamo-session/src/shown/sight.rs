@@ -14,7 +14,7 @@ use crate::selection::{Mode, Selection};
 use crate::session::Session;
 use crate::tour::chapter::Chapter;
 use crate::trace::flags;
-use crate::trace::index::FIRST_WORKLOAD_KEY;
+use crate::trace::index::key_or_first;
 use crate::trace::shared::{SharedRun, Viewer};
 
 /// A view of the run, and how it is drawn.
@@ -166,7 +166,7 @@ impl Sight {
             is_to_scale: magnifier.is_to_scale,
         });
         // Without a key in focus, the buttons apply to the one that the form starts with.
-        let key = key.cloned().or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok());
+        let key = key_or_first(key);
         if let (Mode::Key, Some(key)) = (self.mode, key) {
             size.seats = seats::of(&self.run, &self.drawn(), self.events, &key, size);
         }

@@ -336,7 +336,7 @@ mod tests {
     }
 
     #[test]
-    fn every_run_of_the_gallery_is_a_script_with_a_short_title_and_a_story() {
+    fn every_example_is_a_script_with_a_short_title_and_a_story() {
         for run in all() {
             let script: Script = run.script.parse().expect("a script");
             assert_eq!(script.title(), Some(run.title()));

@@ -22,6 +22,11 @@ pub use dynamo_sim::trace::loads::{FIRST_WORKLOAD_KEY, Loads, has_workload, work
 pub use keys::request_of;
 use keys::{Reader, operation_key};
 
+/// The key in focus, or else the one that the form and a workload start with.
+pub(crate) fn key_or_first(focus: Option<&Key>) -> Option<Key> {
+    focus.cloned().or_else(|| Key::new(FIRST_WORKLOAD_KEY).ok())
+}
+
 /// What the page has read from a trace.
 #[derive(Clone, Debug, Default)]
 pub struct RunIndex {

@@ -1,7 +1,7 @@
-//! The gallery of examples.
+//! The buttons that lead from an example to its variants.
 
 texts! {
-    /// The gallery of examples.
+    /// The buttons that lead from an example to its variants.
     #[doc(hidden)]
     mod examples;
 

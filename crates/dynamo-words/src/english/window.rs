@@ -227,7 +227,7 @@ texts! {
 }
 
 texts! {
-    /// Branches and the gallery.
+    /// Branches.
     mod runs;
 
     BRANCH_NAME = "Branch name";

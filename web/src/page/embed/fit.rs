@@ -1,5 +1,6 @@
 //! How the ring and a view share the stage of an embed.
 
+use dynamo_session::course::study::Study;
 use dynamo_session::selection::tab::Tab;
 use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
@@ -88,7 +89,5 @@ impl Fit {
 
 /// Whether the student is working on an exercise.
 pub fn is_exercise(session: &Session) -> bool {
-    let step = session.document.study().and_then(|study| study.lesson.steps.get(study.step));
-    step.is_some_and(|step| matches!(step.act, dynamo_lessons::Act::Goal(_)))
-        && !session.is_step_over()
+    session.document.study().is_some_and(Study::is_at_exercise) && !session.is_step_over()
 }

@@ -11,7 +11,6 @@ use crate::platform::frame::text_option;
 use crate::state::surface::Surface;
 
 /// What the author has written in the fragment of the address.
-#[derive(Default)]
 pub struct Authored {
     pub heading: Option<String>,
     pub description: Option<String>,

@@ -52,7 +52,7 @@ impl Drawing<'_> {
                         { quiet_button(say::top::UNDO, self.dispatch.callback(Action::Undo)) }
                     }
                     if surface.chosen.is_some() { { quiet_button(say::controls::RESET, reset(self.dispatch)) } }
-                if !head::has_points_at_stake(session, self.credit) {
+                    if !head::has_points_at_stake(session, self.credit) {
                         <OpenLink is_graded={self.credit != Credit::Private} />
                     }
                 </>

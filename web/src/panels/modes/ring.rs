@@ -19,25 +19,30 @@ use crate::state::store::{Dispatch, use_dispatch};
 const TOKENS: [u16; 4] = [1, 8, 32, MANY_TOKENS];
 const MOST_WEIGHT: u8 = 4;
 
-#[derive(PartialEq, Properties)]
-pub struct RingProps {
-    pub shown: Shown,
-    pub focus: Key,
-    /// False if an embed has them in its row.
-    pub has_tokens: bool,
+/// Whether a node has too few tokens for its weight to count. That takes a ring for each heavy node,
+/// so it is worked out only if it `is_wanted`.
+#[hook]
+pub fn use_needs_tokens(shown: &Shown, is_wanted: bool) -> bool {
+    let needs_tokens = use_memo(is_wanted.then(|| shown.view.ring.clone()), |ring| match ring {
+        Some(ring) => ring.members().iter().any(|member| poor_gain(ring, member).is_some()),
+        None => false,
+    });
+    *needs_tokens
 }
 
-#[component]
-pub fn RingSettings(RingProps { shown, focus, has_tokens }: &RingProps) -> Html {
-    let dispatch = &use_dispatch();
-    let needs_tokens = use_memo(shown.view.ring.clone(), |ring| {
-        ring.members().iter().any(|member| poor_gain(ring, member).is_some())
-    });
+/// The groups of settings. `has_tokens` is false if an embed has those in its row.
+pub fn settings(
+    shown: &Shown,
+    focus: &Key,
+    dispatch: &Dispatch,
+    has_tokens: bool,
+    needs_tokens: bool,
+) -> Html {
     if chosen(shown).and_then(|node| shown.view.ring.member(node)).is_none() {
         return Html::default();
     }
     // The remedy follows the result on screen.
-    let remedy = (*needs_tokens && shown.rest.is_none()).then(|| {
+    let remedy = (needs_tokens && shown.rest.is_none()).then(|| {
         let onclick = dispatch.callback::<MouseEvent>(Action::in_turn(Preset::Tokens(MANY_TOKENS)));
         tag::button("link is-remedy", format!("Use {MANY_TOKENS} tokens"), onclick)
     });
@@ -49,7 +54,7 @@ pub fn RingSettings(RingProps { shown, focus, has_tokens }: &RingProps) -> Html 
     };
     html! {
         <>
-            if *has_tokens { { token_group(shown, focus, dispatch) } }
+            if has_tokens { { token_group(shown, focus, dispatch) } }
             { group("Capacity, copies", remedy.unwrap_or_default(), numbers) }
         </>
     }

@@ -8,9 +8,9 @@ use super::choices::choices;
 use super::copy::{Copied, line};
 use crate::adapters::embed_code::{Embedding, Kind, Options};
 use crate::kit::fields::{Choice, Field, typed};
-use crate::kit::hooks::find;
 use crate::kit::prelude::*;
 use crate::kit::tag;
+use crate::platform::location;
 use crate::state::store::use_dispatch;
 
 const CODE: &str = "share-embed";
@@ -86,7 +86,7 @@ fn use_preview(url: Option<String>) -> Html {
         move || drop(timer)
     });
     // The policy of the single file allows no iframe.
-    let is_hosted = find("meta[name=program][data-wasm$=wasm]").is_some();
+    let is_hosted = location::is_hosted();
     html! {
         if is_hosted {
             if let Some(url) = &*previewed {

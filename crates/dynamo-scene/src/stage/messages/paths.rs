@@ -55,8 +55,8 @@ fn is_repaired(trail: &Trail, reply: &Hop) -> bool {
     matches!(*reply.message, Message::ReadReply(_)) && trail.hops.iter().any(is_repair)
 }
 
-/// A hop on the way to the coordinator in a round trip: a put has entered at a node, which has forwarded it and
-/// then got it back from the coordinator. Three lines of one colour meet at that node.
+/// A hop on the way to the coordinator in a round trip: a put has entered at a node, which has
+/// forwarded it and then got it back from the coordinator. Three lines of one colour meet there.
 #[derive(Clone, Copy, PartialEq)]
 enum Leg {
     Entry,

@@ -14,7 +14,7 @@ use dynamo_sim::{Command, EventId, TraceEvent};
 use super::{Author, puts_in};
 use crate::trace::walkthrough::line::left_by_crash;
 
-/// From this many steps before the result on, a story leaves out the ends of its faults.
+/// With at least this many steps before its result, a story leaves out the ends of its faults.
 const DROP_RECOVERIES_FROM: usize = 6;
 /// The puts beyond those that the answer names are left out from here on.
 const MOST_PUTS: usize = 3;
