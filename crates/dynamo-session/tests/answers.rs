@@ -102,6 +102,20 @@ fn a_rejected_forward_is_not_called_a_timeout_but_keeps_its_stored_label() {
 }
 
 #[test]
+fn a_primary_of_the_new_ring_is_not_counted_as_a_fallback() {
+    let session = opened(
+        "setup nodes=5 w=3 seed=1 positions=even client-timeout=500ms deadline=120ms
+        at 22ms crash n2
+        at 23ms leave n3
+        at 661ms c1.1 put basket tea via n1
+        until 1s",
+    );
+    let session = session.reduce(Playback::GoTo(labels(&session).len() - 1));
+    // n4 stands in for n2 on the old ring, but only n5 stores a hint.
+    assert_says(&explanation(&session, "c1.1"), "succeeded because a fallback counted toward W");
+}
+
+#[test]
 fn why_names_retries_rings_and_returned_tombstones() {
     let retry = explanation(&case("why-names-a-retry"), "c1.1");
     assert_says(&retry, "n1’s response was lost\nOne of them coordinates: c1 retried");

@@ -155,6 +155,17 @@ fn a_request_with_its_own_r_has_that_changed_or_is_said_to_keep_it() {
 }
 
 #[test]
+fn a_delete_that_keeps_its_own_w_is_called_a_delete() {
+    let lines = ["c1 put basket a", "c1 get basket", "c1 delete basket w=1", "set w=3"];
+    let raised = clicked(&lines);
+    let offer = raised.replay_offer(&view(&raised)).expect("an offer");
+    assert_says(
+        &shown(&replayed(&raised, &offer.premise)),
+        "c1’s delete keeps its own setting, W = 1.",
+    );
+}
+
+#[test]
 fn other_results_get_the_setting_that_changes_them() {
     assert_eq!(suggested(&played(RESURRECTION), "c1.3").0, "gc-grace had been off");
     let conflict = ["c1 put basket a", "c2 put basket b", "c1 get basket"];
