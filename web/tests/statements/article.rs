@@ -2,6 +2,7 @@
 
 use dynamo_core::collections::sorted;
 use dynamo_session::address::options::with_options;
+use dynamo_session::course::topics::topics;
 use dynamo_session::host::RequestResult;
 use dynamo_session::host::queue::{Next, Queue};
 use dynamo_session::session::Session;
@@ -97,4 +98,24 @@ fn the_script_of_the_figures_knows_every_field_of_a_setup() {
     let fields = dynamo_sim::script::SETTINGS.iter().filter(|spec| spec.field.is_some());
     let expected = fields.flat_map(|spec| spec.keywords()).chain(["sloppy"]);
     assert_eq!(sorted(list.split_whitespace().collect()), sorted(expected.collect()));
+}
+
+#[test]
+fn each_topic_has_sections_that_the_article_has() {
+    assert_eq!(topics().len(), dynamo_lessons::syllabus().len());
+    for topic in topics() {
+        for (id, title) in topic.sections {
+            assert!(ARTICLE.contains(&format!("<h2 id=\"{id}\">{title}</h2>")), "{title}");
+        }
+    }
+}
+
+#[test]
+fn the_contents_of_the_article_list_its_headings() {
+    let between = |start: &'static str, end: &'static str| {
+        ARTICLE.split(start).skip(1).map(move |rest| rest.split(end).next().unwrap_or_default())
+    };
+    let headings: Vec<_> = between("<h2 id=\"", "</h2>").collect();
+    assert!(headings.len() > 5);
+    assert_eq!(between("<li><a href=\"#", "</a>").collect::<Vec<_>>(), headings);
 }
