@@ -73,7 +73,7 @@ fn gossip(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
         ),
         (_, [_, ..], [node]) if step.kind == Kind::Request => Insight::new(
             format!("Only {} has noticed", view.name(*node)),
-            "It coordinated the request, and waited in vain for a reply. *Failure detection* is local: each node decides from its own timeouts whom to avoid. Dynamo’s gossip carries joins, departures and the nodes’ tokens, but no suspicions.",
+            "It coordinated the request, and got no reply. *Failure detection* is local: each node decides from its own timeouts whom to avoid. Dynamo’s gossip carries joins, departures and tokens, but no suspicions.",
         ),
         (Subject::Restart, [], []) => Insight::new(
             format!("{} {} back in use", scene.names(&step.nodes), form(&step.nodes, "is", "are")),
