@@ -40,3 +40,11 @@ journey("Edit steps takes a chapter out of the tour, so that steps can be added"
   await button(page, "Done").click();
   assert.match(await text(page), /crash n3\n.* get basket/s);
 });
+
+journey("Tools repeats no entry of the header, and has those that it leaves out", { hash: "#free" }, async ({ page }) => {
+  await button(page.getByRole("banner"), "Tools").click();
+  for (const [width, height] of [[980, 700], [1000, 700], [1280, 420], [1280, 700]]) {
+    await page.setViewportSize({ width, height });
+    await expect(page.getByRole("button", { name: "Share", exact: true }), `${width}×${height}`).toHaveCount(1);
+  }
+});

@@ -18,6 +18,9 @@ use crate::state::store::use_dispatch;
 use crate::state::surface::Surface;
 use crate::timeline::transport::present;
 
+/// The width from which `main.css` gives the header all of its entries.
+const FULL_HEADER: &str = "(width >= 62rem)";
+
 /// The props of [`ToolList`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct ToolListProps {
@@ -55,7 +58,7 @@ pub fn ToolList(props: &ToolListProps) -> Html {
     let groups =
         [(say::tool::CHANGE, changing), (say::tool::LOOK, inspecting), (say::tool::RUN, files)];
     // A narrow header has room only for Lessons, and an embed has no header.
-    let has_full_header = use_media(WIDE) && !surface.is_embed;
+    let has_full_header = use_media(FULL_HEADER) && !surface.is_embed;
     let free_play = use_free_play();
     let mut overflow = Vec::new();
     if !has_full_header {
@@ -69,9 +72,10 @@ pub fn ToolList(props: &ToolListProps) -> Html {
         let dispatch = dispatch.clone();
         overflow.push(("Present", Callback::from(move |_| present(&dispatch))));
     }
-    // With a full header, the tabs are beneath this list. A comparison has no view but Traffic.
+    // On a wide page, the tabs are beneath this list. A comparison has no view but Traffic.
+    let has_tabs = use_media(WIDE) && !surface.is_embed;
     let is_compared = session.document.comparison.is_some();
-    let has_views = session.offers().controls && (!has_full_header || is_compared);
+    let has_views = session.offers().controls && (!has_tabs || is_compared);
     let views = Tab::of_free_play(*mode, is_compared).into_iter().map(|view| {
         tag::button(
             "button",
