@@ -78,8 +78,8 @@ impl Board {
         }
         scale::paint_switch(scene, &mut room, labels);
         scale::paint_tags(scene, trail, tiles, &mut room, labels);
-        if let Some(tile) = coordinator {
-            labels::paint_coordinator_note(scene, tile, &mut room, labels);
+        if let Some((tile, quorum)) = coordinator.zip(quorum.as_ref()) {
+            labels::paint_distant_coordinator(scene, tile, quorum.at, &mut room, labels);
         }
         held::paint(scene, &mut room, labels);
         overlap::paint_labels(scene, tiles, &mut room, labels);

@@ -4,7 +4,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::{Ring, Strategy};
+use dynamo_core::{Endpoint, Ring, Strategy};
 use dynamo_words as say;
 
 use super::parts::belief::Difference;
@@ -12,6 +12,7 @@ use super::parts::room::{Room, beside, edges, inward, touching};
 use super::parts::scene::Scene;
 use super::parts::text::{REGULAR, SMALLEST, centred, text_width};
 use super::ring::{walk, zones};
+use super::scale::{paint_tag, tag_size};
 use super::tiles::content::State;
 use super::tiles::tile::Tile;
 use crate::layout::Size;
@@ -64,18 +65,35 @@ pub(super) fn paint_coordinator(
     let [far, near] = if y > 0.0 { [below, above] } else { [above, below] };
     // Flush with one side of the tile, it may pass a neighbour.
     let flush = (far.width - tile.area.width).copysign(x) / 2.0;
-    let shifted = [(far, flush), (near, flush), (near, 0.0), (far, -flush), (near, -flush)]
-        .map(|(it, by)| Area::new(it.at.shifted(by, 0.0), size));
-    if let Some(area) = room.take([outer, far].into_iter().chain(shifted).chain([inner])) {
+    let low = (tile.area.height - outer.height) / 2.0;
+    let shifts = [
+        (outer, 0.0, 0.0),
+        (far, 0.0, 0.0),
+        (far, flush, 0.0),
+        (near, flush, 0.0),
+        (near, 0.0, 0.0),
+        (far, -flush, 0.0),
+        (near, -flush, 0.0),
+        (inner, 0.0, 0.0),
+        (outer, 0.0, low),
+        (outer, 0.0, -low),
+        (inner, 0.0, low),
+        (inner, 0.0, -low),
+    ];
+    let mut places = shifts.iter().map(|(place, x, y)| Area::new(place.at.shifted(*x, *y), size));
+    // Across a partition, the tag would seem to belong to a node on the other side.
+    if let Some(area) = places.find(|place| room.is_open(place)) {
+        room.reserve(area);
         items.push(Item::new("coordinator", "gather tag", area.shape(6.0)));
         items.push(Item::new("coordinator.word", "ack", centred(area.at, text.into(), SMALLEST)));
     }
 }
 
-/// Names it at the edge, if it has no word yet. A tag there would seem to belong to another node.
-pub(super) fn paint_coordinator_note(
+/// Names it in the nearest free place, if it has no word yet. A line leads from there to its tile.
+pub(super) fn paint_distant_coordinator(
     scene: &Scene<'_>,
     tile: &Tile,
+    node: Endpoint,
     room: &mut Room<'_>,
     items: &mut Vec<Item>,
 ) {
@@ -83,6 +101,12 @@ pub(super) fn paint_coordinator_note(
     if is_named || tile.content.is_client() {
         return;
     }
+    let text = format!("{} {}", tile.content.name, say::card::COORDINATOR);
+    if let Some(area) = room.near(tile.area.at, tag_size(&text), [node; 2]) {
+        room.reserve(area);
+        return paint_tag(tile, area, ("coordinator", "gather tag", "ack"), &text, items);
+    }
+    // A tag at the edge would seem to belong to another node, so this is a sentence.
     let text = format!("{} coordinates", tile.content.name);
     let places = || edges(scene.plan, Font::Plain.size(&text));
     if let Some(area) = room.take_clear(places()).or_else(|| room.take(places())) {

@@ -202,38 +202,36 @@ pub(super) fn paint_tags(
         let from = tile.area.at;
         let own = format!("tag.{}", tile.content.id);
         let mut place = |text: &str| {
-            let size = (text_width(text, SMALLEST * 0.95) + 8.0, 18.0);
+            let size = tag_size(text);
             room.take_in_sight(from, size).or_else(|| room.take(inward(plan, from, size)))
         };
-        // A dot's name alone is enough for a note at the edge to say that it coordinates.
-        let (area, text, is_whole) = match place(text) {
-            Some(area) => (area, text, true),
-            None if tile.detail == Detail::Dot
-                && *part == Part::Coordinator
-                && let Some(area) = place(&tile.content.name) =>
-            {
-                (area, &tile.content.name, false)
-            }
-            None => continue,
-        };
+        let Some(area) = place(text) else { continue };
         let (id, plate, word) =
             match (part, tile.content.groups.first().and_then(|group| group.chips.first())) {
-                (Part::Coordinator, _) => (
-                    if is_whole { "coordinator" } else { &*own },
-                    "gather tag".into(),
-                    "ack".into(),
-                ),
+                (Part::Coordinator, _) => ("coordinator", "gather tag".into(), "ack".into()),
                 (_, Some(chip)) => (&*own, chip.class("chip tag"), chip.class("chip-letter")),
                 (Part::Faulty, _) => (&*own, "count tag".into(), "count-number down-word".into()),
                 _ => (&*own, "count tag".into(), "count-number".into()),
             };
-        let to = area.nearest(from);
-        items.push(Item::new(
-            format!("{id}.tether"),
-            "tether",
-            Shape::Line { from: tile.area.nearest(to), to },
-        ));
-        items.push(Item::new(id, plate, area.shape(6.0)).picking(tile.content.pick.clone()));
-        items.push(Item::new(format!("{id}.word"), word, centred(area.at, text.clone(), SMALLEST)));
+        paint_tag(tile, area, (id, &plate, &word), text, items);
     }
+}
+
+pub(super) fn tag_size(text: &str) -> (f64, f64) {
+    (text_width(text, SMALLEST * 0.95) + 8.0, 18.0)
+}
+
+/// Draws a tag with a line to its tile, given its ID and the classes of its plate and its text.
+pub(super) fn paint_tag(
+    tile: &Tile,
+    area: Area,
+    (id, plate, word): (&str, &str, &str),
+    text: &str,
+    items: &mut Vec<Item>,
+) {
+    let to = area.nearest(tile.area.at);
+    let tether = Shape::Line { from: tile.area.nearest(to), to };
+    items.push(Item::new(format!("{id}.tether"), "tether", tether));
+    items.push(Item::new(id, plate, area.shape(6.0)).picking(tile.content.pick.clone()));
+    items.push(Item::new(format!("{id}.word"), word, centred(area.at, text.into(), SMALLEST)));
 }

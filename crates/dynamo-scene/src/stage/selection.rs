@@ -27,7 +27,11 @@ const NAMED: f64 = 130.0;
 pub(super) fn paint_timers(scene: &Scene<'_>, room: &mut Room<'_>, items: &mut Vec<Item>) {
     let node = match scene.pick {
         Some(Pick::Node(node)) => Some(*node),
-        Some(Pick::Request(id)) => scene.view.requests.get(id).and_then(|it| it.coordinator),
+        // A coordinator still waits for late replies, which would look like a failure of the request.
+        Some(Pick::Request(id)) => {
+            let open = scene.view.requests.get(id).filter(|request| request.ended.is_none());
+            open.and_then(|request| request.coordinator)
+        }
         _ => None,
     };
     let Some((node, state)) = node.and_then(|it| Some((it, scene.view.nodes.get(&it)?))) else {

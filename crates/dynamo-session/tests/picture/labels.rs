@@ -1,20 +1,25 @@
 //! What the stage must not leave out: values on a phone, contexts, and labels where they belong.
 
 use dynamo_core::Key;
+use dynamo_scene::Pick;
 use dynamo_scene::layout::Size;
-use dynamo_session::session::{Navigate, Playback, Session, Touring};
+use dynamo_session::session::{Navigate, Playback, Select, Session, Touring};
 use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_sim::{Moment, Time};
 
 use super::shapes::{Bounds, Picture, has};
 use super::{SIZES, check_room};
-use crate::integration::driver::{after, after_all, command, opened};
+use crate::integration::driver::{after, after_all, command, opened, view};
 
 const PHONES: [Size; 2] = [Size::new(390.0, 320.0), Size::new(440.0, 300.0)];
 
 fn free_play(lines: &str) -> Session {
     lines.split("; ").fold(Session::default(), |session, line| after(&session, command(line)))
+}
+
+fn drawn(sight: Sight, size: Size) -> Picture {
+    Picture { items: sight.items(Frame { size, has_power: true }), size }
 }
 
 fn contexts(session: &Session, size: Size, prefix: &str) -> String {
@@ -103,8 +108,8 @@ fn a_phone_shows_the_value_and_names_a_coordinator_that_is_no_replica() {
         for tile in ["node.n1", "node.n2", "node.n3", "client.c1"] {
             assert_eq!(text(&format!("{tile}.value0.value")), Some("milk"), "{size:?}");
         }
-        let word = text("coordinator.word").or(text("coordinator"));
-        assert!(matches!(word, Some("coordinator" | "n4 coordinates")), "{word:?} at {size:?}");
+        let word = text("coordinator.word");
+        assert!(matches!(word, Some("coordinator" | "n4 coordinator")), "{word:?} at {size:?}");
         for node in 1..=5 {
             let power = picture.find(&format!("power.n{node}")).expect("a power button");
             assert!(!has(power, "corner"), "n{node} hides its power button at {size:?}");
@@ -191,4 +196,31 @@ fn only_nodes_are_down() {
             }
         }
     }
+}
+
+#[test]
+fn the_name_of_a_coordinator_touches_its_tile_or_has_a_line_to_it() {
+    for key in ["exam", "cart", "tea", "lunch", "wallet"] {
+        let session = free_play(&format!("c1 put {key} milk"));
+        let put = view(&session).requests.values().find_map(|put| put.coordinator);
+        let tile = format!("node.{}", put.expect("a coordinator"));
+        let picture = drawn(Sight::of(&session, session.playhead()), Size::new(390.0, 287.0));
+        assert!(picture.find("coordinator.word").is_some(), "{key}");
+        let touches = picture.bounds(&tile).shrunk(-4.0).overlaps(picture.bounds("coordinator"));
+        assert!(touches || picture.find("coordinator.tether").is_some(), "{key}");
+    }
+}
+
+#[test]
+fn a_request_that_has_its_result_shows_no_timeout() {
+    let session = free_play("crash n2; c1 put basket milk via n1");
+    let put = view(&session).requests.values().next().expect("a put").clone();
+    let end = put.ended.as_ref().expect("a result").0;
+    let picked = session.reduce(Select::Pick(Some(Pick::Request(put.started.request))));
+    let timer = |time| {
+        let sight = Sight::of(&picked, Moment::end_of(time));
+        drawn(sight, Size::new(900.0, 600.0)).find("timer.0.name").is_some()
+    };
+    assert!(timer(Time(end.as_micros() / 2)));
+    assert!(!timer(end));
 }

@@ -176,12 +176,7 @@ fn faults_and_requests_name_small_nodes_and_move_none() {
         let [before, tagged, divided] =
             [&start, &far, &split].map(|it| check_at(it, &view(it), size));
         assert_eq!(text(&tagged, "tag.node.n12.word"), "n12 down");
-        let words =
-            ["coordinator.word", "tag.node.n20.word", "coordinator"].map(|id| text(&tagged, id));
-        assert!(
-            matches!(words, ["n20 coordinator", ..] | [_, "n20", "n20 coordinates"]),
-            "{words:?}"
-        );
+        assert_eq!(text(&tagged, "coordinator.word"), "n20 coordinator");
         for node in (1..=30).map(NodeId) {
             assert_eq!([tagged.node(node), divided.node(node)], [before.node(node); 2]);
             assert!(divided.find(&format!("stop.{node}")).unwrap().is_stop);
