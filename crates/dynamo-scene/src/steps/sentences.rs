@@ -220,7 +220,7 @@ pub(crate) fn decision(it: &Narrator<'_>, actor: Endpoint, fact: &Fact) -> Optio
         Fact::RangesConfirmed { from, ranges } => {
             say::ranges_confirmed(by, number::ranges(*ranges), name(from))
         }
-        Fact::RangesGiven { keys } => say::ranges_given(by, number::keys(*keys)),
+        Fact::RangesGiven { keys } => say::ranges_given(by, number::replicas(*keys)),
         Fact::NotMine { key, .. } => say::not_mine(by, key_words(key)),
         Fact::ReplicaDropped { key } => say::replica_dropped(by, key_words(key)),
         Fact::HintRerouted { owner, key } => say::hint_rerouted(by, key_words(key), name(owner)),
