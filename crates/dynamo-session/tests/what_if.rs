@@ -108,8 +108,8 @@ fn the_replay_opens_at_the_request_and_says_whether_it_differs() {
         &strict("c1.1"),
         "Same result: put A. The result is the same. The runs differ at step 4, put B.",
     );
-    assert_says(&strict("c1.2"), "Another result: put B. In the replay, the put timed out");
-    assert_says(&strict("c1.3"), "Another result: c1 get. In the replay, the get failed");
+    assert_says(&strict("c1.2"), "Your result changes: put B. In the replay, the put timed out");
+    assert_says(&strict("c1.3"), "Your result changes: c1 get. In the replay, the get failed");
     assert_eq!(suggested(&session, "c1.2").0, "the quorum had been strict");
     assert_eq!(session.find_replay(&question(&session, "c1.1")), None);
 }

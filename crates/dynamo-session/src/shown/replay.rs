@@ -95,7 +95,10 @@ fn answer(
 ) -> (String, String) {
     let change = match difference {
         Some(difference) if !difference.is_stored => {
-            return ("Another result".into(), format!("In the replay, {}.", difference.clause));
+            return (
+                "Your result changes".into(),
+                format!("In the replay, {}.", difference.clause),
+            );
         }
         Some(difference) => Some(difference.clause.clone()),
         None => replayed.change_of_latency(&replayed.turns[index]),
