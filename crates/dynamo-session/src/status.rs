@@ -155,7 +155,8 @@ impl Status {
         let needs_time = problems.first().is_some_and(|first| {
             !is_playing && first.concern <= Concern::Stale && first.remedies.is_empty()
         });
-        let offers_recovery = has_shortcuts && (clicks > 1 || needs_time);
+        // While a recovery plays, the last survey still counts the repairs that it includes.
+        let offers_recovery = has_shortcuts && !problems.is_empty() && (clicks > 1 || needs_time);
         Status { problems, offers_recovery, is_converged: damage.is_converged }
     }
 

@@ -143,6 +143,18 @@ fn a_full_disk_blocks_only_a_change_that_gives_it_keys() {
 }
 
 #[test]
+fn recover_all_is_not_offered_again_while_it_plays() {
+    let broken = clicked(&["set mode=strict", PUT, "crash n2", "crash n3", PUT]);
+    let mut watch = Watch::default();
+    assert!(watch.status(&broken, &view(&broken)).unwrap().offers_recovery);
+    let mut session = broken.reduce(RECOVER);
+    while session.player.is_playing() {
+        assert!(!watch.status(&session, &view(&session)).unwrap().offers_recovery);
+        session = session.reduce(Clock::Tick(100.0));
+    }
+}
+
+#[test]
 fn recover_all_is_one_change_that_plays_within_the_limit_of_an_action() {
     let broken = clicked(&[PUT, "wipe n2", "pause n3", "c1 put user ada", "fill n5", "join n6"]);
     assert!(status(&broken).offers_recovery);
