@@ -6,6 +6,7 @@ use dynamo_sim::until::Condition;
 use dynamo_sim::{EventId, Moment, Time};
 
 use super::Session;
+use crate::course::paging::Phase;
 use crate::document::player::{Speed, Watched};
 use crate::trace::order::{self, Way, nearest_event};
 use crate::trace::search::{Progress, Search};
@@ -68,6 +69,7 @@ impl Session {
             Playback::Advance(way) if self.chapter().is_none() => self.advance(way),
             Playback::Advance(way) | Playback::Page(way) => self.page(way),
             Playback::GoTo(step) => self.go_to(step),
+            Playback::Rewind if self.deck().is_some() => self.open_slide((0, 0), Phase::Start),
             Playback::Rewind => self.pause_at(Moment::default()),
             Playback::Toggle if !was_playing => self.play(),
             Playback::Toggle | Playback::Pause => self.player.set_playing(false),

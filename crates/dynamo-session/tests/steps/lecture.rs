@@ -270,3 +270,12 @@ fn every_key_solves_its_exercises_and_every_question_has_its_picture_and_ends_it
         }
     }
 }
+
+#[test]
+fn home_returns_to_the_first_slide() {
+    let slides = walk(&reading(&own(), 0), Presenter::Teacher);
+    for slide in &slides {
+        let home = slide.reduce(Playback::Rewind);
+        assert_eq!((home.slide(), home.playhead()), (slides[0].slide(), slides[0].playhead()));
+    }
+}
