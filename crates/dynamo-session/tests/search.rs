@@ -82,6 +82,15 @@ fn case_plurals_hyphens_spelling_and_questions_do_not_matter() {
 }
 
 #[test]
+fn a_number_is_found_as_a_whole() {
+    let index = Index::new();
+    assert_eq!(index.first_term("99.9").as_deref(), Some("percentile"));
+    let query = Query::new("(3,2,2)");
+    assert_eq!(query.count_in("The common choice was (3, 2, 2)."), 1);
+    assert_eq!(query.count_in("in strategies 2 and 3, §2.3"), 0);
+}
+
+#[test]
 fn each_example_and_each_lesson_is_found_once_by_its_title() {
     let index = Index::new();
     for example in RUNS {

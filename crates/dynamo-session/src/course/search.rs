@@ -199,10 +199,25 @@ impl Query {
 }
 
 /// The words of a text in lower case. Every "iz" becomes "is", so that British spelling matches.
+/// Numbers that only punctuation separates are one word, such as "99.9" or "3, 2, 2".
 fn words(text: &str) -> Vec<String> {
     let text = text.to_ascii_lowercase().replace("iz", "is");
-    let words = text.split(|letter: char| !letter.is_alphanumeric());
-    words.filter(|word| !word.is_empty()).map(String::from).collect()
+    let mut words: Vec<String> = Vec::new();
+    for word in text.split(|letter: char| !letter.is_alphanumeric()) {
+        match words.last_mut() {
+            _ if word.is_empty() => {}
+            Some(last) if is_digit(last.bytes().last()) && is_digit(word.bytes().next()) => {
+                last.push('.');
+                last.push_str(word);
+            }
+            _ => words.push(word.into()),
+        }
+    }
+    words
+}
+
+fn is_digit(byte: Option<u8>) -> bool {
+    byte.is_some_and(|byte| byte.is_ascii_digit())
 }
 
 /// What the singular and the plural of a word both begin with, such as "hash" or "latenc".
