@@ -20,6 +20,7 @@ journey("Present and Edit steps lead Share, and share nothing", WITH_CLIPBOARD, 
   await page.locator("[data-presenting]").waitFor();
   await button(page, "Exit").click();
   await tool(page, "Edit steps");
+  await expect(page.getByText("Presentation paused.")).toHaveCount(0);
   await field(page, "Title").fill("Week 8");
   await button(page.getByRole("banner"), "Share").click();
   assert.deepEqual((await dialog.locator(".share button").allTextContents()).slice(0, 3), ["Present", "Edit steps", "Copy"]);
@@ -28,7 +29,7 @@ journey("Present and Edit steps lead Share, and share nothing", WITH_CLIPBOARD, 
 
   await button(dialog, "Copy").first().click();
   await dialog.getByText("Copied.").waitFor();
-  assert.match(await clipboard(page), /#run=/);
+  assert.match(await clipboard(page), /#md=/);
   assert.equal(await sharedLinks(page), 1);
 });
 

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Select, Session, Touring};
+use dynamo_session::session::{Presenting, Select, Session, Touring};
 use dynamo_session::shown::Shown;
 
 use super::help::Help;
@@ -42,6 +42,28 @@ pub fn show(what: Open, open: &UseStateSetter<Option<Open>>, dispatch: &Dispatch
     list.into_iter().for_each(|it| dispatch.replace(it));
 }
 
+/// Leads from Share to the editor of the open run or lesson.
+fn open_editor(open: &UseStateSetter<Option<Open>>, dispatch: &Dispatch) {
+    open.set(None);
+    // The copy of a slide lacks the questions and the later steps of what was presented.
+    if dispatch.session().is_slide_copy() {
+        dispatch.dispatch(Presenting::Abandon);
+        // A document that was presented from Your work is not open, and has its Edit button there.
+        if dispatch.session().selection.tool == Some(Tool::Work) {
+            return;
+        }
+    }
+    if dispatch.session().document.study().is_some() {
+        return show(Open::Lesson, open, dispatch);
+    }
+    // Adding steps needs the controls of free play, which the tour does not have.
+    if dispatch.session().chapter().is_some() {
+        progress::leave();
+        dispatch.dispatch(Touring::Leave);
+    }
+    dispatch.dispatch(Select::Tool(Some(Tool::Steps)));
+}
+
 /// The open dialog, if any.
 pub fn dialog(
     session: &Rc<Session>,
@@ -55,18 +77,7 @@ pub fn dialog(
     };
     let on_edit = {
         let (open, dispatch) = (open.setter(), dispatch.clone());
-        Callback::from(move |_| {
-            if dispatch.session().document.study().is_some() {
-                return show(Open::Lesson, &open, &dispatch);
-            }
-            open.set(None);
-            // Adding steps needs the controls of free play, which the tour does not have.
-            if dispatch.session().chapter().is_some() {
-                progress::leave();
-                dispatch.dispatch(Touring::Leave);
-            }
-            dispatch.dispatch(Select::Tool(Some(Tool::Steps)));
-        })
+        Callback::from(move |_| open_editor(&open, &dispatch))
     };
     let on_present = {
         let dispatch = dispatch.clone();
