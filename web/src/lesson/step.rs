@@ -181,7 +181,7 @@ impl Drawing<'_> {
                 }
             </>
         };
-        let to_help = (is_open && !is_passed).then(help::pointer);
+        let to_help = (is_open && !is_passed && !step.hints.is_empty()).then(help::pointer);
         let next = main_button(dispatch, step, study, is_passed, *is_playing);
         let buttons = html! { <>{ self.back().unwrap_or_default() }{ to_help.unwrap_or_default() }{ next }</> };
         self.framed(body, buttons, self.exit())
