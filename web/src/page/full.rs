@@ -96,15 +96,18 @@ fn use_dialogs(open: &UseStateHandle<Option<Open>>, dispatch: &Dispatch) -> Call
     })
 }
 
-/// On a phone the user has scrolled down to the views, which then leave the panel. A new mode begins
-/// with its own controls.
+/// On a phone the user has scrolled down to the views, which then leave the panel. A new mode or run
+/// begins with its own controls.
 #[hook]
 fn use_desk_at_top(session: &Session, wanted: Wanted) {
-    use_effect_with((wanted.is_staged, session.selection.topic()), move |_| {
-        if wanted.is_staged || wanted.desk == Some(Desk::Controls) {
-            find(".desk .pane-body").inspect(|body| body.set_scroll_top(0));
-        }
-    });
+    use_effect_with(
+        (wanted.is_staged, session.selection.topic(), session.document.opened),
+        move |_| {
+            if wanted.is_staged || wanted.desk == Some(Desk::Controls) {
+                find(".desk .pane-body").inspect(|body| body.set_scroll_top(0));
+            }
+        },
+    );
 }
 
 /// With hundreds of messages in flight, a view would change faster than anyone can read it.
