@@ -29,13 +29,6 @@ async function everywhere(page, look) {
   await tool(page, "Lessons");
   await page.getByRole("searchbox").fill("seed");
   await look("the search", ".tool");
-  await page.evaluate(() => {
-    dynamo.seek(5_100_000);
-    dynamo.act("crash n5");
-    dynamo.seek(6_000_000);
-  });
-  await tool(page, "Branches");
-  await look("Branches", ".tool");
   await menu(page).click();
   await look("Tools", ".tool");
   await page.getByRole("region", { name: "Tools" }).getByRole("button", { name: "Close" }).click();
@@ -54,6 +47,13 @@ async function everywhere(page, look) {
     await page.keyboard.press("Escape");
     await page.getByRole("dialog").waitFor({ state: "detached" });
   }
+  await page.evaluate(() => {
+    dynamo.seek(5_100_000);
+    dynamo.act("crash n5");
+    dynamo.seek(6_000_000);
+  });
+  await tool(page, "Branches");
+  await look("Branches", ".tool");
 }
 
 journey("axe finds nothing anywhere, in both themes", ({ page }) =>

@@ -87,7 +87,10 @@ journey("#chapter and #page links open what they name", FREE, async ({ page }) =
   });
   for (const hash of distinctLines("pages.txt")) {
     await go(page, hash);
-    await expect(page.getByRole("heading", { name: new RegExp(`^${hash.split("=")[1]}$`, "i") })).toBeAttached();
+    const name = hash.split("=")[1];
+    // The examples are unfolded in Lessons.
+    const place = name === "examples" ? page.locator(".topic-examples[open]").first() : page.getByRole("heading", { name: new RegExp(`^${name}$`, "i") });
+    await expect(place).toBeAttached();
   }
 });
 
