@@ -113,6 +113,6 @@ fn aspect_row(aspect: &Aspect, shown: &Shown, beside: &Beside, dispatch: &Dispat
         None => html! { &name },
     };
     html! {
-        <tr key={format!("{aspect:?}")}><th scope="row">{ what }</th><td>{ first }</td><td>{ second }</td></tr>
+        <tr><th scope="row">{ what }</th><td>{ first }</td><td>{ second }</td></tr>
     }
 }
