@@ -8,8 +8,8 @@ import { fileURLToPath } from "node:url";
 const SEQUENCE = 6;
 /** A sequence in more functions than this is in every window anyway. */
 const MOST_USERS = 6_000;
-/** The next function is compared with this many bytes before it. */
-const WINDOW = 32_000;
+/** The next function is compared with this many bytes before it. Near repetitions have shorter codes. */
+const WINDOWS = [{ size: 32_000, weight: 1 }, { size: 500, weight: 0.2 }];
 const CODE_SECTION = 10;
 
 /**
@@ -35,19 +35,24 @@ function bodies(module) {
 }
 
 /**
- * Repeatedly takes the function of which the window already has the largest share.
- * @param {Buffer[]} functions
- * @returns {number[]} Their indices in the new order.
+ * @typedef {object} Sequence
+ * @property {number[]} users The indices of the functions that contain it.
+ * @property {number[]} inWindows How many of them each window has.
  */
-function bySimilarity(functions) {
-  /** @type {Map<number, { users: number[], inWindow: number }>} */
+
+/**
+ * @param {Buffer[]} functions
+ * @returns {Sequence[][]} For each function, the sequences that make it similar to others.
+ */
+function sharedSequences(functions) {
+  /** @type {Map<number, Sequence>} */
   const sequences = new Map();
   const contents = functions.map((body, index) => {
     const own = [];
     for (let start = 0; start + SEQUENCE <= body.length; start += 1) {
       let hash = 0;
       for (let at = start; at < start + SEQUENCE; at += 1) hash = Math.imul(hash ^ body[at], 16_777_619);
-      const sequence = sequences.get(hash >> 1) ?? { users: [], inWindow: 0 };
+      const sequence = sequences.get(hash >> 1) ?? { users: [], inWindows: WINDOWS.map(() => 0) };
       sequences.set(hash >> 1, sequence);
       if (sequence.users.at(-1) === index) continue;
       sequence.users.push(index);
@@ -55,29 +60,42 @@ function bySimilarity(functions) {
     }
     return own;
   });
+  return contents.map((own) => own.filter(({ users }) => users.length > 1 && users.length <= MOST_USERS));
+}
+
+/**
+ * Repeatedly takes the function of which the windows already have the largest share.
+ * @param {Buffer[]} functions
+ * @returns {number[]} Their indices in the new order.
+ */
+function bySimilarity(functions) {
+  const contents = sharedSequences(functions);
   // Both exponents are fitted: rare sequences and, mildly, long functions count for more.
-  const weights = Float64Array.from(functions, (body) => body.length ** -0.6);
+  const weights = Float64Array.from(functions, (body) => body.length ** -0.7);
   const scores = new Float64Array(functions.length);
-  /** @type {(index: number, change: number) => number} Adds or removes a function, and returns its bytes. */
-  const move = (index, change) => {
-    for (const sequence of contents[index]) {
-      const { users, inWindow } = sequence;
-      sequence.inWindow += change;
-      if (users.length > MOST_USERS || (inWindow > 0 && sequence.inWindow > 0)) continue;
-      const gain = change / users.length ** 0.3;
+  const windows = WINDOWS.map((window, number) => ({ ...window, number, oldest: 0, bytes: 0 }));
+  /** @type {(window: typeof windows[0], index: number, change: 1 | -1) => void} Adds or removes a function. */
+  const move = (window, index, change) => {
+    window.bytes += change * functions[index].length;
+    for (const { users, inWindows } of contents[index]) {
+      const wasInWindow = inWindows[window.number] > 0;
+      inWindows[window.number] += change;
+      if (wasInWindow && inWindows[window.number] > 0) continue;
+      const gain = window.weight * change / users.length ** 0.3;
       for (const user of users) scores[user] += gain * weights[user];
     }
-    return change * functions[index].length;
   };
   /** @type {number[]} */
   const order = [];
-  for (let [oldest, bytes] = [0, 0]; order.length < functions.length;) {
+  while (order.length < functions.length) {
     let best = 0;
     for (let index = 1; index < scores.length; index += 1) if (scores[index] > scores[best]) best = index;
     scores[best] = -Infinity;
-    bytes += move(best, 1);
     order.push(best);
-    while (bytes > WINDOW && oldest < order.length - 1) bytes += move(order[oldest++], -1);
+    for (const window of windows) {
+      move(window, best, 1);
+      while (window.bytes > window.size && window.oldest < order.length - 1) move(window, order[window.oldest++], -1);
+    }
   }
   return order;
 }
