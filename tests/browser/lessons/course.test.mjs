@@ -24,7 +24,7 @@ journey("the contents remember chapters and scores, and lead to drills", { hash:
   await expect(page.getByText("Nobody is in charge")).toBeInViewport(WHOLE);
   await tool(page, "Lessons");
   await expect(page.locator("button.topic-link").first()).toContainText("done");
-  await expect(page.getByRole("link", { name: /Dynamo paper/ })).toHaveAttribute("href", /\.pdf$/);
+  await expect(page.getByRole("link", { name: "The paper (PDF)" })).toHaveAttribute("href", /\.pdf$/);
   await expect(page.getByRole("button", { name: /^8\. / })).toBeInViewport(WHOLE);
   await button(page, "Continue: Chapter 2, N, R and W").click();
   await rested(page);
