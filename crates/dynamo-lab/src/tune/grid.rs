@@ -76,11 +76,13 @@ impl Tuning {
         let is_excused = it.mode == Strictness::Local && !it.harms(Scenario::None, inputs).is_stale;
         let is_split = matches!(scenario, Scenario::Partition | Scenario::DataCentreLost);
         let remote = observed.pop_if(|it| it.0 == Tone::Stale && is_excused && !is_split);
+        let is_above_target = self.tail(trial) > Some(inputs.target.as_micros());
         let (tone, text) = observed.first().cloned().unwrap_or_else(|| match harms {
             _ if harms.loses => (Tone::Possible, "Loss possible".into()),
             _ if harms.fails => (Tone::Possible, "Errors possible".into()),
             _ if harms.is_stale => (Tone::Possible, "Stale possible".into()),
             _ if self.punctuality(trial) == Punctuality::Misses => (Tone::Slow, "Too slow".into()),
+            _ if is_above_target => (Tone::Possible, "May be too slow".into()),
             _ if is_excused => (Tone::Holds, "OK locally".into()),
             _ if is_split && it.needs_locations(inputs) => {
                 (Tone::Holds, "OK with locations".into())

@@ -147,3 +147,16 @@ fn compared_rows_use_one_percentile() {
     let plot = tuned("nodes=2&percentile=99", 3, Depth::Plot).plot().expect("a plot");
     assert_eq!(plot.chart.y.title, "p99 latency (ms)");
 }
+
+#[test]
+fn a_latency_just_above_the_target_is_not_called_ok() {
+    let healthy = |target: f64| {
+        let advice = advice(&format!("nodes=3&target={target:.1}&percentile=95"), 1);
+        advice.picks[0].outcomes[0].clone().expect("a cell")
+    };
+    let cell = healthy(300.0);
+    let millis: f64 = cell.detail.split(' ').nth(1).unwrap().parse().unwrap();
+
+    assert_eq!(cell.text, "OK");
+    assert_eq!(healthy(millis - 0.1).text, "May be too slow");
+}
