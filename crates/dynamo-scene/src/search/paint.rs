@@ -253,7 +253,9 @@ impl Painter<'_> {
             ([_], []) => format!("{} is copied", list(&kept)),
             (_, []) => format!("{} siblings are kept", kept.len()),
             ([_], _) => format!("{} replaces {}", list(&kept), list(&replaced)),
-            _ => format!("{} replace {}", list(&kept), list(&replaced)),
+            // The sets do not record which of several siblings superseded a version.
+            (_, [_]) => format!("{} is superseded", list(&replaced)),
+            _ => format!("{} are superseded", list(&replaced)),
         };
         let heading = match view.settings.config.versions {
             _ if had.iter().any(Versions::is_empty) => "One node lacks it",

@@ -241,3 +241,17 @@ fn a_change_to_another_key_is_told_once_with_its_reason() {
         assert!(press(&first.at_result()).notice.is_none());
     }
 }
+
+#[test]
+fn a_sibling_is_not_said_to_replace_a_concurrent_version() {
+    let conflict = played(&["c1 put basket a", "c2 put basket b"], Topic::Merkle);
+    let session = steps(&conflict, &[MissWrite, Compare]);
+    let sight = Sight::of(&session, session.playhead());
+    let (search, _) = shown(&session, Scope::Cluster);
+
+    let picture =
+        search.picture(sight.run.get().trace(), &sight.view, sight.events, (800.0, 500.0));
+
+    let drawn = format!("{picture:?}");
+    assert!(drawn.contains(" is superseded") && !drawn.contains(" replace"), "{drawn}");
+}
