@@ -4,6 +4,7 @@ mod merkle;
 mod shares;
 
 use dynamo_scene::layout::Size;
+use dynamo_scene::overview::Rumour;
 use dynamo_session::commands::merkle::MerkleStep;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
@@ -177,4 +178,20 @@ fn a_new_cluster_has_the_chosen_size_and_is_undone() {
     assert_eq!(new.document.run.get().script().setup.nodes, 9);
     assert_eq!(new.selection.topic(), Topic::Gossip);
     assert!(new.reduce(Action::Undo).document.tree == used.document.tree);
+}
+
+#[test]
+fn a_lost_disk_does_not_change_how_the_news_spread() {
+    let spread = |lines: &[&str]| {
+        let session = waited(&played(lines, Topic::Gossip), 5_000);
+        match session.document.run.rumour(&view(&session), None, session.playhead()) {
+            Rumour::Change(_, tellings, _) => tellings,
+            other => panic!("{other:?}"),
+        }
+    };
+
+    assert_eq!(
+        spread(&["join n6", "wipe n2", "restart n2", "gossip n1 with n2"]),
+        spread(&["join n6"])
+    );
 }

@@ -129,8 +129,10 @@ impl Rumour {
                 let mut first = None;
                 for (_, step) in chronicle.steps(spread.stamp, events) {
                     if let Step::Learned { node, from, at } = *step {
-                        // A node that has lost its disk learns it again.
-                        tellings.retain(|it| it.node != node);
+                        // A node that has lost its disk learns it again, but that is not how it spread.
+                        if tellings.iter().any(|it| it.node == node) {
+                            continue;
+                        }
                         let (from, message) = from.unzip();
                         let after = at.since(*first.get_or_insert(at));
                         tellings.push(Telling { node, from, message, at, after });
