@@ -105,7 +105,7 @@ fn a_phone_shows_the_client_of_a_partition_and_what_works_for_it() {
     let (wide, phone) =
         (items(&session, Size::new(900.0, 640.0)), items(&session, Size::new(360.0, 290.0)));
     assert_eq!([&wide, &phone].map(|it| words(it, "reach.client")), ["client c1", "c1"]);
-    for (verb, ability) in [("put", " writable"), ("get", " readable")] {
+    for (verb, ability) in [("put", " writable"), ("get", " read fresh")] {
         let count = |kind| words(&phone, &format!("legend.{kind}.{verb}")).replace(ability, "");
         let expected =
             format!("{verb}: {} if sloppy, {} if strict", count("sloppy"), count("strict"));

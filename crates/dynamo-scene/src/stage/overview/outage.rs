@@ -124,7 +124,7 @@ pub(in crate::stage) fn paint_availability(
         let mut lines = block(
             SMALLEST,
             format!("if {}", ids[0]),
-            ["writable", "readable"],
+            ["writable", "read fresh"],
             &|ability, predictions| format!("{} {ability}", predictions[column].working()),
         );
         lines.iter_mut().zip(ids).for_each(|(line, id)| line.id = id);
