@@ -148,3 +148,13 @@ journey("in a short laptop window Restart is in view, also below a long value", 
     await expect(button(page, "Restart n3")).toBeInViewport({ ratio: 1 });
   }
 });
+
+journey("Settings warns of a change that another setting leaves without effect", FREE, async ({ page }) => {
+  await tool(page, "Settings");
+  await page.getByRole("searchbox").fill("truncation");
+  await page.locator("#set-clock-pairs").fill("1");
+  await expect(page.locator(".settings-warning")).toContainText("no effect without versions=clocks");
+  await page.getByRole("searchbox").fill("versions");
+  await page.locator("#set-versions").selectOption({ label: "Plain vector clocks" });
+  await expect(page.locator(".settings-warning")).toHaveCount(0);
+});

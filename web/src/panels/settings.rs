@@ -10,7 +10,9 @@ use dynamo_session::session::{Action, Input, Navigate, Replaying};
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::timeouts::{Misfit, misfit};
 use dynamo_sim::Command;
-use dynamo_sim::script::{Line, SETTINGS, SettingGroup, SettingSpec, standard_term};
+use dynamo_sim::script::{
+    Line, SETTINGS, Script, SettingGroup, SettingSpec, standard_term, unused_settings,
+};
 use dynamo_words as say;
 
 use crate::kit::fields::{Choice, Field, on_submit, on_type};
@@ -168,6 +170,7 @@ fn Form(FormProps { initial, current, members, has_steps }: &FormProps) -> Html 
             // The wrong field may be out of view.
             { for errors }
             { timeout_warning(&draft).unwrap_or_default() }
+            { unused_warning(&draft).unwrap_or_default() }
             { help_box(&draft, *focused) }
             <div class="actions">{ button(APPLY, Use::Apply) }{ can_replay.then(|| button("Replay", Use::Replay)) }{ button(say::new_run::START, Use::Start) }</div>
         </>
@@ -227,6 +230,15 @@ fn help_box(draft: &Draft, focused: Option<&'static str>) -> Html {
             </div>
         </div>
     }
+}
+
+/// Warns of changes that have no effect, because another setting turns their mechanism off.
+fn unused_warning(draft: &Draft) -> Option<Html> {
+    let warnings_of = |setup| unused_settings(&Script::new(setup), &[]);
+    let known = warnings_of(draft.current.setup.clone());
+    let mut warnings = warnings_of(draft.applied(draft.current.setup.clone()).ok()?);
+    warnings.retain(|warning| !known.contains(warning));
+    (!warnings.is_empty()).then(|| html! { <p class="settings-warning">{ warnings.join(" ") }</p> })
 }
 
 /// Warns that the network in the form is too slow for its timeouts, and offers longer ones.

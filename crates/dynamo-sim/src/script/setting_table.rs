@@ -171,7 +171,7 @@ pub static SETTINGS: &[SettingSpec] = &[
     setting!("versions", config.versions, OneOf(&Versioning::ALL), "lww")
         .about(Storage, text::VERSIONS, text::VERSIONS_ABOUT, text::VERSIONS_PAPER),
     setting!("clock-pairs", config.clock_pairs, Number(1, 64), "3")
-        .about(Storage, "Vector clock limit",
+        .about(Storage, "Clock truncation threshold",
             "A plain vector clock with more (node, counter) pairs is truncated.",
             "In the paper (section 4.4): 10."),
     setting!("tombstone-life", config.tombstone_life, INTERVAL, "30s",
