@@ -198,7 +198,7 @@ texts! {
     EXCHANGE_EVERY_ABOUT = "Interval between Merkle tree comparisons, such as 5s, or “off”.";
     EXCHANGE_EVERY_PAPER = "Not specified in the paper (4.7); default: 5s.";
     GOSSIP_EVERY = "Gossip interval";
-    GOSSIP_EVERY_ABOUT = "Interval between gossip rounds while a membership update is spreading.";
+    GOSSIP_EVERY_ABOUT = "Interval between gossip rounds while a membership update is spreading. A node forwards a new update after a tenth of this time.";
     GOSSIP_EVERY_PAPER = "In the paper (section 4.8.1): every second.";
     TRANSFER_RETRY = "Transfer retry interval";
     TRANSFER_RETRY_ABOUT =
