@@ -95,6 +95,9 @@ journey("the inputs of the advice are checked, and travel in a link", { hash: "#
   await press(page, "Copy link");
   const link = await page.getByLabel("Link with these inputs").inputValue();
   assert.match(link, /&p50=20\.5&p99=80&.*&measured-at=2\/2\/2$/);
+  await page.getByRole("button", { name: "Share", exact: true }).click();
+  await page.getByText("This shares your run, not the Laboratory.").waitFor();
+  await page.keyboard.press("Escape");
 
   const other = await context.newPage();
   await opened(other, link);

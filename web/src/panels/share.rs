@@ -15,6 +15,7 @@ use dynamo_session::course::task::Practice;
 use dynamo_session::document::activity::Activity;
 use dynamo_session::document::route::Route;
 use dynamo_session::selection::tab::Tab;
+use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Session};
 use dynamo_words as say;
 
@@ -83,6 +84,9 @@ fn warnings(session: &Session) -> Vec<String> {
             "This is the branch “{}”, which has its own link and results. Edit steps leads back to the original.",
             branch.name
         ));
+    }
+    if session.selection.tool == Some(Tool::Laboratory) {
+        all.push(BEHIND_THE_LABORATORY.into());
     }
     all.extend(session.unchecked_answers().iter().map(Predicted::request));
     all
@@ -286,6 +290,7 @@ pub fn SharePractice(props: &SharePracticeProps) -> Html {
 const SAFE: usize = 2_000;
 const LINK: &str = "share-link";
 const NEW_LINK: &str = "Your edits have made a new link, to which students' results do not carry over. An earlier link still opens the lesson as it was.";
+const BEHIND_THE_LABORATORY: &str = "This shares your run, not the Laboratory. To share advice on N, R and W, choose Copy link below its form.";
 const SCORM_ADVICE: &str = "In Moodle, keep “Maximum grade” at 100, and weight the activity in the gradebook. After an edit, upload the package as a new activity.";
 const FROM_THE_START: &str =
     "The link opens the whole lesson at its first step. Nothing is uploaded.";

@@ -24,7 +24,7 @@ pub fn section(
                 if let Some(on_edit) = on_edit { { tag::button("button", editor, on_edit) } }
             </div>
             if !is_lesson {
-                { tag::hint("Show this run in full screen, or add captions, predictions and graded exercises to its steps.") }
+                { tag::hint("Show this run in full screen from the selected step, or add captions, predictions and graded exercises to its steps.") }
             }
         </section>
     }
