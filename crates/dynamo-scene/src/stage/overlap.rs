@@ -24,7 +24,7 @@ fn outlines<'a>(scene: &Scene<'_>, quorums: &'a Quorums) -> impl Iterator<Item =
         (
             "written",
             chip.hue,
-            format!("stored {} (W = {})", chip.name, it.needed),
+            format!("write {} (W = {})", chip.name, it.needed),
             &it.nodes[..],
             13.0,
         )
