@@ -21,12 +21,16 @@ pub fn change_named(change: &Change, names: Names<'_>) -> String {
         Change::Remove(node) => say::change::remove(names.node(*node)),
         Change::Replace { dead, new } => say::change::replace(names.node(*dead), names.node(*new)),
         Change::Replicas(n) => say::change::replicas(n),
-        Change::Strategy(strategy) => say::change::strategy(match *strategy {
-            Strategy::RandomRanges { tokens: 1 } => "1 (one token per node)".into(),
-            Strategy::RandomRanges { tokens } => format!("1 ({tokens} tokens per node)"),
-            Strategy::RandomOwners { partitions, .. } => format!("2 ({partitions} partitions)"),
-            Strategy::EqualShares { partitions } => format!("3 ({partitions} partitions)"),
-        }),
+        Change::Strategy(strategy) => match *strategy {
+            Strategy::RandomRanges { tokens: 1 } => "the change to one token per node".into(),
+            Strategy::RandomRanges { tokens } => format!("the change to {tokens} tokens per node"),
+            Strategy::RandomOwners { partitions, .. } => {
+                say::change::strategy(format!("2 ({partitions} partitions)"))
+            }
+            Strategy::EqualShares { partitions } => {
+                say::change::strategy(format!("3 ({partitions} partitions)"))
+            }
+        },
     }
 }
 
