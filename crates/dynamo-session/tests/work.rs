@@ -302,3 +302,14 @@ fn the_runs_of_every_release_are_listed_once_and_their_keys_stay() {
         assert!(keys.iter().all(|it| storage.read(it.0, it.1).as_deref() == Some(it.2)), "{path}");
     }
 }
+
+#[test]
+fn a_reload_during_the_opening_plays_it_again() {
+    let mut tab = Tab::load(Fake::default(), "#chapter=handoff", Arrival::Visit);
+    tab.change(|session| crate::integration::driver::waited(session, 500));
+    assert!(tab.session.player.is_playing());
+
+    tab.reload(Arrival::Reload);
+
+    assert!(tab.session.is_first_screen() && tab.session.player.is_playing());
+}

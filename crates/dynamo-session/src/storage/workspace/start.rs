@@ -70,7 +70,10 @@ impl Workspace {
         // Without its lesson, a lesson's script is of no use behind a gallery.
         let is_lesson = session.document.followed_lesson().is_some_and(|it| it.text.is_none());
         let is_covered = session.selection.tool.is_some_and(|it| it.is_full_width());
-        let text = if is_lesson && is_covered { String::new() } else { session.text() };
+        // The opening plays again, because nobody has paused it.
+        let is_opening = session.is_first_screen() && session.player.is_playing();
+        let starts_again = is_opening || (is_lesson && is_covered);
+        let text = if starts_again { String::new() } else { session.text() };
         let write =
             |text: &str| self.library.storage.write(Scope::Tab, SHOWN, &format!("{hash}\n{text}"));
         _ = write(&text) || write("");
