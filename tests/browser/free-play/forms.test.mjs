@@ -158,3 +158,12 @@ journey("Settings warns of a change that another setting leaves without effect",
   await page.locator("#set-versions").selectOption({ label: "Plain vector clocks" });
   await expect(page.locator(".settings-warning")).toHaveCount(0);
 });
+
+journey("More options is marked while one of them applies", FREE, async ({ page }) => {
+  const [options, mark] = [page.locator(".more > summary"), page.locator(".more.is-set")];
+  await options.click();
+  await expect(mark).toHaveCount(0);
+  await page.locator("#put-via").selectOption("n2");
+  await options.click();
+  await expect(mark).toHaveCount(1);
+});

@@ -73,8 +73,10 @@ pub fn Options(props: &OptionsProps) -> Html {
             form.set(OperationForm { forgets: !form.forgets, ..(*form).clone() });
         })
     };
+    // Folded options still apply.
+    let is_set = form.forgets || [&form.via, &form.r, &form.w].iter().any(|text| !text.is_empty());
     html! {
-        <details class="more" open={*is_open}>
+        <details class={classes!("more", is_set.then_some("is-set"))} open={*is_open}>
             <summary title={say::play::MORE}><span>{ say::play::MORE }</span></summary>
             <div class="row">
                 { Field { id: "put-via", label: say::client::VIA, ..Field::default() }.around(html! {
