@@ -63,7 +63,7 @@ journey("any two clocks can be typed and compared", FREE, async ({ page }) => {
 journey("Merkle says which replica wins, or that neither does", FREE, async ({ page }) => {
   const script = "setup nodes=2 n=2 r=1 w=1 anti-entropy=off\nat 0s c1 put cart a via n1\nat 100ms partition n1 from n2\n"
     + "at 1s c1 put cart b via n2\nat 2s c2 put cart c via n1";
-  for (const [at, verdict] of [["1500ms", "B replaces A"], ["3s", "B and C replace A"]]) {
+  for (const [at, verdict] of [["1500ms", "B replaces A"], ["3s", "A is superseded"]]) {
     await openAt(page, `${script}\nat ${at} heal\nat ${at} repair n1`, at === "3s" ? 4_000_000 : 1_900_000);
     await (await view(page, "Merkle")).getByText(verdict).waitFor();
   }
