@@ -152,8 +152,11 @@ impl Writer<'_> {
         }
         for contact in &attempt.contacts {
             let holder = contact.replica.node;
+            // The coordinator's first copy may be a hint for another replica.
+            let is_own = attempt.coordinator == holder.into();
+            let stored = self.account.stored(attempt, holder).filter(|_| !is_own);
             if let Some(owner) = contact.replica.hint()
-                && self.account.stored(attempt, holder).or(contact.response).is_some()
+                && stored.or(contact.response).is_some()
                 && !hints.contains(&(holder, owner))
             {
                 hints.push((holder, owner));
