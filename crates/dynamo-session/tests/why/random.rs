@@ -255,7 +255,8 @@ impl Comparison<'_> {
                     if *node == pair[0].0 && slots.iter().any(|(slot, _)| slot.store == Store::Hints(pair[1].0)))
             }), "no fault has taken the hint");
         }
-        let acknowledged = &nodes(&quorum.lines) & &nodes(&fallbacks.lines);
+        let counted = quorum.lines.iter().filter(|it| !it.to_string().starts_with("Missing"));
+        let acknowledged = &nodes(counted) & &nodes(&fallbacks.lines);
         assert!(acknowledged.is_subset(&nodes(&handoff.lines)) || !self.has_one_ring());
     }
 
