@@ -16,6 +16,9 @@ use crate::integration::driver::{Case, runs};
 
 const SEEDS: u64 = 24;
 
+/// An account reads this many records after the result.
+const AFTERMATH: u32 = 5_000;
+
 type Nodes = BTreeSet<NodeId>;
 type Puts = BTreeSet<RequestId>;
 
@@ -25,6 +28,7 @@ struct Facts {
     /// One for each choice of replicas, and for each rejection.
     coordinators: Vec<Endpoint>,
     chosen: Vec<Replica>,
+    first_choice: Option<EventId>,
     /// The receivers of its reads and writes.
     sent: Nodes,
     /// The responses of other nodes that have arrived, with their versions.
@@ -75,6 +79,7 @@ fn read(all: &mut BTreeMap<RequestId, Facts>, trace: &Trace, id: EventId) -> Opt
             (by, Fact::Coordinates { request, replicas, .. }) => {
                 all.get_mut(request)?.coordinators.push(by);
                 all.get_mut(request)?.chosen.extend(replicas);
+                all.get_mut(request)?.first_choice.get_or_insert(id);
             }
             (by, Fact::Refuses { request, .. }) => all.get_mut(request)?.coordinators.push(by),
             (_, Fact::StandsIn { request, fallback, missing }) => {
@@ -161,6 +166,12 @@ impl Comparison<'_> {
             .ended
             .as_ref()
             .map(|(_, ended, _)| ended)
+    }
+
+    /// Whether it was first coordinated too long after its result for the steps to report that.
+    fn is_beyond_the_account(&self) -> bool {
+        let delay = self.shown.result.zip(self.facts.first_choice);
+        delay.is_some_and(|(result, choice)| choice.0 >= result.0 + AFTERMATH)
     }
 
     fn common(&self, fallbacks: &Step, quorum: &Step) {
@@ -317,6 +328,7 @@ fn each_step_has_the_nodes_versions_and_state_that_the_trace_has() {
             match &shown.started.access {
                 // Its nodes have acted on another request than the client's.
                 _ if facts.is_corrupted => {}
+                _ if comparison.is_beyond_the_account() => {}
                 Access::Put { replaces, .. } => comparison.put(&replaces.iter().copied().collect()),
                 Access::Get { .. } => comparison.get(),
             }
