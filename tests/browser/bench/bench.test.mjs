@@ -13,7 +13,7 @@ const passes = (label, figures) => compare(...[[100, 9, 900], figures].map((side
 
 test("a median above the budget of its measure fails", () => {
   for (const [label, limit] of [
-    ["slow first visit, until it responds, ms", 103],
+    ["slow first visit, until it responds, ms", 104],
     ["repeat visit, until it responds, ms", 110],
     ["fast first visit, until it responds, ms", 110],
     ["first press, until its result, ms", 110],
@@ -38,7 +38,7 @@ test("a missing figure fails, and so does a measure that has no entry in the bud
 
 test("a figure with a budget of its own is judged without the baseline, but the candidate must have it", () => {
   const label = "risks, opening, in clicks";
-  assert.deepEqual([1.5, 1.6].map((figure) => compare([{ [label]: 9 }], [{ [label]: figure }])[0].passes), [true, false]);
+  assert.deepEqual([2, 2.1].map((figure) => compare([{ [label]: 9 }], [{ [label]: figure }])[0].passes), [true, false]);
   assert.throws(() => compare([{ [label]: 1 }], [{}]), /measured nothing/);
   assert.throws(() => compare([{}], [{ "memory, MB": 1 }]), /measured nothing/);
 });
