@@ -9,10 +9,7 @@ pub mod long_map;
 
 use alloc::collections::BinaryHeap;
 use alloc::vec::Vec;
-use core::fmt;
-use core::marker::PhantomData;
 
-use serde::de::{MapAccess, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize};
 
 /// An ordered map.
@@ -43,48 +40,6 @@ where
     V: Deserialize<'de>,
 {
     Ok(map(Vec::deserialize(reader)?))
-}
-
-/// Reads whatever the map's own `Deserialize` does, such as JSON, but without that one's sort.
-#[doc(hidden)]
-pub fn read_entries<'de, D, K, V>(reader: D) -> Result<Map<K, V>, D::Error>
-where
-    D: Deserializer<'de>,
-    K: Ord + Deserialize<'de>,
-    V: Deserialize<'de>,
-{
-    if reader.is_human_readable() {
-        reader.deserialize_any(Entries(PhantomData))
-    } else {
-        reader.deserialize_map(Entries(PhantomData))
-    }
-}
-
-struct Entries<K, V>(PhantomData<(K, V)>);
-
-impl<'de, K: Ord + Deserialize<'de>, V: Deserialize<'de>> Visitor<'de> for Entries<K, V> {
-    type Value = Map<K, V>;
-
-    fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter.write_str("a map")
-    }
-
-    fn visit_map<A: MapAccess<'de>>(self, mut entries: A) -> Result<Map<K, V>, A::Error> {
-        let mut map = Map::new();
-        while let Some((key, value)) = entries.next_entry()? {
-            map.insert(key, value);
-        }
-        Ok(map)
-    }
-
-    // An empty map, or one whose keys are neither numbers nor strings, is written as a list.
-    fn visit_seq<A: SeqAccess<'de>>(self, mut entries: A) -> Result<Map<K, V>, A::Error> {
-        let mut map = Map::new();
-        while let Some((key, value)) = entries.next_element()? {
-            map.insert(key, value);
-        }
-        Ok(map)
-    }
 }
 
 /// An ordered set.

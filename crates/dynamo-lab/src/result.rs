@@ -25,7 +25,6 @@ pub struct CellResult {
     /// The seeds that were played: from the first, up to but without the second.
     pub seeds: Vec<(u64, u64)>,
     /// What was measured.
-    #[serde(deserialize_with = "dynamo_core::collections::read_entries")]
     pub measures: Map<Measure, Histogram>,
 }
 

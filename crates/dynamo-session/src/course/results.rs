@@ -1,7 +1,7 @@
 //! What a student has achieved in a lesson or a practice set. Hosts and the browser store it as
 //! JSON, so fields can only be added.
 
-use dynamo_core::collections::{Map, read_entries};
+use dynamo_core::collections::Map;
 use dynamo_lessons::Act;
 use serde::{Deserialize, Serialize};
 
@@ -24,10 +24,10 @@ pub struct Results {
     /// The tasks that were answered wrongly, or whose solution was shown.
     pub wrong: Vec<usize>,
     /// The hints that were opened before an exercise was solved.
-    #[serde(skip_serializing_if = "Map::is_empty", deserialize_with = "read_entries")]
+    #[serde(skip_serializing_if = "Map::is_empty")]
     pub hints: Map<usize, usize>,
     /// The responses to questions and problems.
-    #[serde(skip_serializing_if = "Map::is_empty", deserialize_with = "read_entries")]
+    #[serde(skip_serializing_if = "Map::is_empty")]
     pub responses: Map<usize, String>,
     /// The stored score, below which the score never falls. Missing if it was stored by a version
     /// that graded predictions.
@@ -36,7 +36,7 @@ pub struct Results {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub seed: Option<u32>,
     /// The seeds of answered problems that another tab has drawn.
-    #[serde(skip_serializing_if = "Map::is_empty", deserialize_with = "read_entries")]
+    #[serde(skip_serializing_if = "Map::is_empty")]
     pub seeds: Map<usize, u32>,
 }
 
