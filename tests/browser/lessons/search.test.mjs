@@ -11,7 +11,9 @@ const hits = (page) => page.locator(".hit");
 const progress = (page) => page.evaluate(() => Object.entries(localStorage).filter(([name]) => /(lessons|chapters|stops|results)$/.test(name)).sort());
 
 journey("the search leads to a term, an example that no card has, and a passage of the article", LESSONS, async ({ page }) => {
-  await field(page).fill("Seeds");
+  await field(page).click();
+  await page.keyboard.type("Seeds");
+  await expect(field(page)).toBeFocused();
   await expect(hits(page).first()).toContainText(/^Glossary Seed \w/);
   await expect(page.locator(".topic").first()).toBeHidden();
   await field(page).press("Enter");

@@ -55,7 +55,8 @@ pub fn Lessons(props: &LessonsProps) -> Html {
                 </p>
                 { continuation(dispatch, progress) }
             </div>
-            { search.results }
+            // It keeps its slot while it is empty, or Yew would mount the field above it again.
+            { search.results.unwrap_or_default() }
             // A search only hides the cards, so that they keep their pictures and folds.
             { for topics().iter().map(|topic| cards.card(topic)) }
             { tag::hint(ABOUT) }
