@@ -84,7 +84,7 @@ pub fn Totals(TotalsProps { report, has_latency }: &TotalsProps) -> Html {
                     </select>
                 </label>
             }
-            { siblings.map(tag::hint) }
+            if let Some(siblings) = siblings { { tag::hint(siblings) } }
             <div class="totals-more">
                 <button type="button" class="fold-button" aria-expanded={is_open.to_string()} onclick={toggle}>{ "More about the chart" }</button>
                 if *is_open {
