@@ -193,3 +193,11 @@ fn the_manual_and_the_types_name_every_control() {
         assert!(types.contains(&format!("| \"{name}\"")), "{name}");
     }
 }
+
+#[test]
+fn an_embed_of_free_play_keeps_its_controls_in_an_example() {
+    let free_play = Query { opens_free_play: true, ..parsed("embed").0 };
+    let in_example = Surface::new(&free_play, false, &at(EXAMPLE));
+    assert_eq!(row(in_example), row(surface("embed", &Session::default())));
+    assert!(!surface("embed", &at(EXAMPLE)).action_bar);
+}

@@ -8,14 +8,18 @@ use dynamo_sim::script::nearest;
 use dynamo_words as say;
 
 use crate::course::study::Study;
-use crate::document::route::Route;
+use crate::document::route::{Route, part};
 use crate::selection::step_view::StepView;
 use crate::session::{Action, Navigate, Select, Session, Touring};
 use crate::{files, words};
 
+/// What the link of a search hit ends with, so that it is no progress in a new tab either.
+pub const FROM_SEARCH: &str = "&from=search";
+
 /// The action for a hash. `None` stands for free play. A practice set without a seed gets a new one.
 pub fn asked(hash: &str, new_seed: fn() -> u32) -> Option<Action> {
     match Route::parse(hash)? {
+        Ok(route) if part(hash, "from") == Some("search") => looking_up(route, new_seed),
         Ok(route) => opening(route, new_seed),
         Err(wrong) => Some(Action::Fail(wrong)),
     }
@@ -61,12 +65,13 @@ pub fn lesson(name: &str, step: usize) -> Action {
     Action::Navigate(Navigate::Study(Box::new(Study::new(Some(name.to_string()), lesson)), step))
 }
 
-/// The same for a hit of the search, which leaves the reader's progress as it is.
-pub fn looked_up(name: &str, step: usize) -> Action {
-    match lesson(name, step) {
+/// The action for a hit of the search, which leaves the reader's progress as it is.
+pub fn looking_up(route: Route, new_seed: fn() -> u32) -> Option<Action> {
+    Some(match opening(route, new_seed)? {
         Action::Navigate(Navigate::Study(study, step)) => Navigate::LookUp(study, step).into(),
-        error => error,
-    }
+        Action::Touring(Touring::Chapter(chapter)) => Touring::LookUp(chapter).into(),
+        other => other,
+    })
 }
 
 /// The address of the open lesson at its step, or of the shown run: the part after the `#`.

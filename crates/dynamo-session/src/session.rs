@@ -100,6 +100,8 @@ struct User {
     /// How many runs have been opened, and how many notices shown.
     opened: u32,
     notices: u32,
+    /// How often they have turned to another document. A new cluster or an edit is not another one.
+    visits: u32,
 }
 
 /// What is under way in the open run. Nothing restores it.
@@ -119,6 +121,8 @@ struct Pending {
     asked: Option<&'static str>,
     /// The reader's answer before the last step of the tour.
     guess: Option<Rc<Guess>>,
+    /// Whether a hit of the search has opened the chapter, and the reader has not acted since.
+    is_looked_up: bool,
 }
 
 /// A short message to the user.

@@ -148,7 +148,8 @@ fn no_answer_reason_or_tip_is_quoted() {
 #[test]
 fn a_step_that_is_looked_up_becomes_progress_only_once_the_reader_acts() {
     let reached = |session: &Session| session.results(session.document.study().unwrap()).step;
-    let session = Session::default().reduce(address::looked_up("gossip", 2));
+    let session = Session::default()
+        .reduce(address::asked("#lesson=gossip&step=3&from=search", || 0).unwrap());
     assert_eq!((session.document.study().unwrap().step, reached(&session)), (2, 0));
     assert_eq!(reached(&session.reduce(Action::Read(Reader::GoesOn))), 3);
 }

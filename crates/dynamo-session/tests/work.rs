@@ -4,6 +4,7 @@
 mod adding;
 mod attempts;
 mod authored;
+mod belongings;
 mod browser;
 mod edits;
 mod lecture;

@@ -112,7 +112,7 @@ journey("a gallery has the full width, and draws only the pictures in view", { .
   await pictures.last().locator("svg").first().waitFor();
 
   await page.locator(".topic-examples > summary").first().click();
-  await page.locator(".topic-examples button").first().click();
+  await page.locator(".topic-examples a").first().click();
   await page.locator(".twin-rings").waitFor();
   // It plays, because every example starts with an empty ring.
   await page.waitForFunction(() => dynamo.moment().micros > 1e6);

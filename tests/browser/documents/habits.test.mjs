@@ -32,10 +32,10 @@ journey("Back and Forward lead between free play, galleries, lessons and the lab
   await ask(page, "Put", { value: "Alice" });
   const own = await text(page);
   await tool(page, "Lessons");
-  await page.getByRole("button", { name: /^2\. Hinted handoff/ }).click();
+  await page.getByRole("link", { name: /^2\. Hinted handoff/ }).click();
   await at(page, "#lesson=the-hint-that-comes-home&step=1");
   await go(page, "page=examples");
-  await page.getByRole("button", { name: /^Two carts, merged by hand/ }).click();
+  await page.getByRole("link", { name: /^Two carts, merged by hand/ }).click();
   await button(page, "Crash a replica").click();
   const edited = await text(page);
   await tool(page, "Laboratory");
@@ -43,7 +43,7 @@ journey("Back and Forward lead between free play, galleries, lessons and the lab
     ["#free", async () => assert.equal(await text(page), own)],
     ["#page=lessons", () => page.getByText(/lessons completed$/).waitFor()],
     ["#lesson=the-hint-that-comes-home&step=1", () => page.getByText(/^Hinted handoff · 1 of/).waitFor()],
-    ["#page=examples", () => button(page, "Two carts, merged by hand").waitFor()],
+    ["#page=examples", () => page.getByRole("link", { name: "Two carts, merged by hand" }).waitFor()],
     ["#open=two-carts-merged-by-hand", async () => assert.equal(await text(page), edited)],
     ["#page=laboratory", () => page.getByRole("region", { name: "Laboratory" }).waitFor()],
   ];
@@ -128,7 +128,7 @@ const brokenText = (page) => page.evaluate(() => {
 });
 
 // Everything that opens or closes something, and nothing that changes a run.
-const MENUS = ".nav-item, .tool-list button, .tool-head button, [role=tab], button.topic-link, summary, .menu, .why, .is-close, .dialog-head button, .present-exit";
+const MENUS = ".nav-item, .tool-list button, .tool-head button, [role=tab], a.topic-link:not(.article-link), summary, .menu, .why, .is-close, .dialog-head button, .present-exit";
 const STEPS = 30;
 
 for (const [name, screen] of Object.entries(SCREENS)) {

@@ -281,7 +281,7 @@ journey("a file that is no run says what is wrong and where, and nothing is lost
 });
 
 journey("every run to watch is on a card, breaks no promise, and leads to the next", { hash: "#page=examples" }, async ({ page }) => {
-  const cards = page.locator(".topic-examples").getByRole("button");
+  const cards = page.locator(".topic-examples").getByRole("link");
   await cards.first().waitFor();
   const titles = await cards.locator("b").allTextContents();
   assert.ok(titles.length >= 12);

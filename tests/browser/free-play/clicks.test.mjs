@@ -23,7 +23,7 @@ async function click({ seed, length }) {
     for (let turn = 0; turn < 2; turn += 1) await new Promise((later) => setTimeout(later));
   };
   const name = (control) => control.ariaLabel ?? (control.labels?.[0] ?? control).textContent.trim();
-  const controls = (part) => [...document.querySelectorAll(`:is(${part}) :is(button, select, [role=button], [type=radio], [type=checkbox])`)]
+  const controls = (part) => [...document.querySelectorAll(`:is(${part}) :is(button, select, a.topic-link:not(.article-link), [role=button], [type=radio], [type=checkbox])`)]
     .filter((control) => control.checkVisibility({ visibilityProperty: true }) && !control.matches(":disabled, [aria-disabled=true]"))
     // These need typed text, open other sections, or make runs too long for a test.
     .filter((control) => !/^(Execute|Add keys|Share|Edit as Markdown|Try as a student)/.test(name(control)));

@@ -48,7 +48,7 @@ export async function example(page, title, press = (control) => control.click())
   await tool(page, "Lessons", press);
   const fold = page.locator(".topic-examples", { hasText: title });
   if (await fold.getAttribute("open") === null) await press(fold.locator("summary"));
-  await press(button(fold, title));
+  await press(fold.getByRole("link", { name: title, exact: true }));
 }
 
 // Opens the Traffic view, which has the form for a workload.

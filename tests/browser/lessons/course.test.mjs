@@ -23,9 +23,9 @@ journey("the contents remember chapters and scores, and lead to drills", { hash:
   await expect(page.locator(".tour-chapters [aria-current]")).toContainText("N, R and W");
   await expect(page.getByText("Nobody is in charge")).toBeInViewport(WHOLE);
   await tool(page, "Lessons");
-  await expect(page.locator("button.topic-link").first()).toContainText("done");
+  await expect(page.locator(".topic-link:not(.article-link)").first()).toContainText("done");
   await expect(page.getByRole("link", { name: "The paper (PDF)" })).toHaveAttribute("href", /\.pdf$/);
-  await expect(page.getByRole("button", { name: /^8\. / })).toBeInViewport(WHOLE);
+  await expect(page.getByRole("link", { name: /^8\. / })).toBeInViewport(WHOLE);
   await button(page, "Continue: Chapter 2, N, R and W").click();
   await rested(page);
   await page.locator(".next").click();
@@ -38,13 +38,13 @@ journey("the contents remember chapters and scores, and lead to drills", { hash:
   await page.getByText("Your score is 100% so far, with 1 graded task left.").waitFor();
   await button(page, "Next").click();
   await tool(page, "Lessons");
-  await expect(page.getByRole("button", { name: /^2\. / })).toContainText("score 100% so far");
+  await expect(page.getByRole("link", { name: /^2\. / })).toContainText("score 100% so far");
   await button(page, "Continue: Hinted handoff").waitFor();
   await clean(page, "the contents", { part: ".gallery-head, .topic-link" });
-  await page.getByRole("button", { name: /Chapter 2.* continue at “/ }).click();
+  await page.getByRole("link", { name: /Chapter 2.* continue at “/ }).click();
   assert.equal(await text(page), halfWay);
   await tool(page, "Lessons");
-  await page.getByRole("button", { name: "Practice Keys that move" }).click();
+  await page.getByRole("link", { name: "Practice Keys that move" }).click();
   await expect(page.locator(".problem-ring")).toBeInViewport(WHOLE);
   await go(page, "lesson=strong-and-weak-machines&step=6");
   await button(page, "Practise this").click();

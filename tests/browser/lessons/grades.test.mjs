@@ -244,7 +244,7 @@ journey("one of two right options is not enough, and the score survives a reload
   await tool(page, "Lessons");
   await button(page, "Reset lesson progress").press("Enter");
   await button(page.getByRole("dialog"), "Close").press("Enter");
-  await page.getByRole("button", { name: /^2\. .*score/ }).waitFor();
+  await page.getByRole("link", { name: /^2\. .*score/ }).waitFor();
   await button(page, "Reset lesson progress").click();
   await button(page, "Erase all progress").click();
   await page.getByRole("dialog").waitFor({ state: "detached" });

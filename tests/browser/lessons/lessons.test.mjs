@@ -21,7 +21,7 @@ journey("a reader of the first lesson can go on to free play", { hash: "#lesson=
   await ask(page, "Put");
   await answer(page).getByText(/^Put succeeded in/).waitFor();
   await tool(page, "Lessons");
-  await page.getByRole("button", { name: /^1\. / }).getByText("step 2").waitFor();
+  await page.getByRole("link", { name: /^1\. / }).getByText("step 2").waitFor();
 });
 
 journey("a reader tries something in between, and comes back to the step", { hash: "#lesson=a-write-while-a-node-is-dead&step=2" }, async ({ page }) => {

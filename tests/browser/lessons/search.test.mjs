@@ -10,6 +10,12 @@ const field = (page) => page.getByRole("searchbox", { name: "Find a term" });
 const hits = (page) => page.locator(".hit");
 const progress = (page) => page.evaluate(() => Object.entries(localStorage).filter(([name]) => /(lessons|chapters|stops|results)$/.test(name)).sort());
 
+async function inNewTab(link) {
+  const [tab] = await Promise.all([link.page().context().waitForEvent("page"), link.click({ modifiers: ["ControlOrMeta"] })]);
+  await tab.bringToFront();
+  return tab;
+}
+
 journey("the search leads to a term, an example that no card has, and a passage of the article", LESSONS, async ({ page }) => {
   await field(page).click();
   await page.keyboard.type("Seeds");
@@ -53,7 +59,7 @@ journey("each technique of the paper's Table 1 is among the first hits, by the p
   }
 });
 
-journey("a hit opens its step of a lesson, which becomes progress only once the student goes on", { hash: "#lesson=gossip&step=5" }, async ({ page }) => {
+journey("a hit opens its step of a lesson, also in a new tab, which becomes progress only once the student goes on", { hash: "#lesson=gossip&step=5" }, async ({ page }) => {
   await button(page, "Give me a tip").click();
   await go(page, "lesson=n-r-and-w");
   await page.getByText(/^Quorums: N, R and W · 1 of/).waitFor();
@@ -61,7 +67,12 @@ journey("a hit opens its step of a lesson, which becomes progress only once the 
   const before = await progress(page);
   assert.match(String(before), /gossip 4.*results.*gossip/s);
   await field(page).fill("roughly doubles");
-  await hits(page).filter({ hasText: "Lesson 15, step 3" }).click();
+  const hit = hits(page).filter({ hasText: "Lesson 15, step 3" });
+  const tab = await inNewTab(hit);
+  await tab.getByRole("heading", { name: "Exponential spread" }).waitFor();
+  await settled(tab);
+  await tab.close();
+  await hit.click();
   await page.getByRole("heading", { name: "Exponential spread" }).waitFor();
   await settled(page);
   assert.deepEqual(await progress(page), before);
@@ -74,7 +85,7 @@ journey("a hit opens its step of a lesson, which becomes progress only once the 
 journey("the single file searches without the article, and an embed or a package not at all", { blank: true }, async ({ page, url }) => {
   const site = url.split("#")[0];
   await opened(page, `${site}playground.html#page=lessons`);
-  await expect(page.locator("a.topic-link")).toHaveCount(0);
+  await expect(page.locator("a.topic-link.article-link")).toHaveCount(0);
   await field(page).fill("seed");
   await expect(hits(page).first()).toContainText("Glossary");
   await expect(hits(page).filter({ hasText: /^Article/ })).toHaveCount(0);
@@ -97,8 +108,12 @@ journey("a card has its topic's section, chapter, lessons and folded examples, w
   await expect(page.getByRole("banner").getByRole("navigation").getByRole("button")).toHaveText([/^Tour/, /^Free play/, /^Lessons/, /^Share/, /^Tools/]);
   const card = page.locator(".topic").first();
   await expect(card.locator(".topic-link:visible > small")).toHaveText(["Read", "Tour", "1.", "2.", "3.", "Examples"]);
+  const tab = await inNewTab(card.getByRole("link", { name: "2. Hinted handoff" }));
+  await expect(tab).toHaveURL(/#lesson=the-hint-that-comes-home&step=1$/);
+  await tab.close();
+  await expect(page).toHaveURL(/#page=lessons$/);
   await go(page, "page=examples");
-  await expect(page.locator(".topic-examples button:visible")).toHaveCount(15);
+  await expect(page.locator(".topic-examples a:visible")).toHaveCount(15);
   await card.getByRole("link", { name: "What if the replicas are down?" }).click();
   await expect(page.getByRole("heading", { name: "What if the replicas are down?" })).toBeInViewport();
 });

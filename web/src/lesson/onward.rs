@@ -1,4 +1,6 @@
-//! What the buttons do that lead through the course: to a chapter, a lesson or a drill.
+//! What the buttons and links do that lead through the course: to a chapter, a lesson or a drill.
+
+mod link;
 
 use dynamo_lessons::practice::Set;
 use dynamo_session::address::{self, practice_link};
@@ -8,6 +10,7 @@ use yew::prelude::*;
 
 use crate::platform::{progress, random};
 use crate::state::store::Dispatch;
+pub use link::Link;
 
 /// The title of a chapter or a lesson.
 pub fn title(next: &Next) -> String {

@@ -4,6 +4,7 @@ mod builder;
 mod choices;
 mod copy;
 mod local;
+mod remembered;
 mod teaching;
 
 use std::rc::Rc;

@@ -49,10 +49,9 @@ pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html
     let is_over = Option::as_ref(&suggestion).is_some_and(|next| next.step.ends_chapter());
 
     let question = Option::as_ref(&suggestion).filter(|_| !is_over).map(|next| next.question);
-    // Only looking at the first screen is no progress.
-    let place = (*chapter, is_over, question, session.is_first_screen());
-    use_effect_with(place, |&(chapter, is_over, question, is_first_screen)| {
-        if !is_first_screen {
+    let place = (*chapter, is_over, question, session.has_only_looked());
+    use_effect_with(place, |&(chapter, is_over, question, has_only_looked)| {
+        if !has_only_looked {
             progress::change(&|progress| {
                 progress.note_chapter(chapter, is_over);
                 progress.note_stop(chapter, question);

@@ -1,9 +1,12 @@
 //! The options in the query of the page's address. `docs/embedding.md` says what each means.
 
+use std::cell::Cell;
+
+use dynamo_session::document::route::Route;
 use dynamo_words as say;
 
 use crate::platform::controls::Controls;
-use crate::platform::location::{Form, packaged_lesson, parameters};
+use crate::platform::location::{Form, hash, packaged_lesson, parameters};
 use crate::platform::theme::Theme;
 
 /// The options that decide what the page offers.
@@ -13,6 +16,8 @@ pub struct Query {
     pub form: Form,
     /// Whether the page is a file that was exported for one lesson or practice set.
     pub is_package: bool,
+    /// Whether the address opens an embed in free play, whatever its reader has opened since.
+    pub opens_free_play: bool,
     /// The value of `controls`.
     pub controls: Option<Controls>,
     /// Whether it has `power`.
@@ -23,13 +28,26 @@ pub struct Query {
     pub has_quorums: bool,
 }
 
+thread_local! {
+    static CURRENT: Cell<Query> = Cell::new(Query::read());
+}
+
+/// Whether this is an embed whose address names no run, lesson or chapter.
+fn opens_free_play() -> bool {
+    Form::of_the_address() == Form::Embed
+        && packaged_lesson().is_none()
+        && matches!(Route::parse(&hash()), None | Some(Ok(Route::Free | Route::Page(_))))
+}
+
 impl Query {
     /// That of this window. It is read once, because a new query loads the page again.
     pub fn current() -> Query {
-        thread_local! {
-            static CURRENT: Query = Query::read();
-        }
-        CURRENT.with(|query| *query)
+        CURRENT.get()
+    }
+
+    /// Notes that the host has given its embed another fragment, which does not load it again.
+    pub fn follow_fragment() {
+        CURRENT.set(Query { opens_free_play: opens_free_play(), ..CURRENT.get() });
     }
 
     fn read() -> Query {
@@ -41,7 +59,11 @@ impl Query {
                 web_sys::console::warn_1(&warning.into());
             }
         }
-        Query { is_package: packaged_lesson().is_some(), ..query }
+        Query {
+            is_package: packaged_lesson().is_some(),
+            opens_free_play: opens_free_play(),
+            ..query
+        }
     }
 
     /// The options among these parameters, and a warning for each parameter that is none.
@@ -50,6 +72,7 @@ impl Query {
         let mut query = Query {
             form,
             is_package: false,
+            opens_free_play: false,
             controls: None,
             has_power: has("power"),
             has_merge: has("merge"),

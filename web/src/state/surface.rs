@@ -11,7 +11,7 @@
 //! | page | yes | yes | yes | for the user's own text, and while editing | yes |
 //! | embed of a lesson, any `controls` | the exercise's | unless `none` | yes | no | no |
 //! | embed, `controls=all` | yes | yes | yes | in a run without its author's text | no |
-//! | embed of `#free` without `controls` | yes | yes | yes | no | no |
+//! | embed of `#free` without `controls`, whatever is opened in it | yes | yes | yes | no | no |
 //! | embed of a chapter, `time` or a list | the tour's Next, and a figure's | yes | no | no | no |
 //! | embed with a list of `controls` | the listed ones, and a figure's | yes | no | no | no |
 //! | embed, `time` or `none` | a figure's | with `time` | no | no | no |
@@ -118,8 +118,10 @@ impl Surface {
     }
 
     fn embed(query: &Query, session: &Session) -> Surface {
-        // The user's own run starts empty, so there is nothing to watch.
-        let default = if session.is_own() { Controls::All } else { Controls::Time };
+        // The user's own run starts empty, so there is nothing to watch. Whoever opens an example
+        // from there keeps the controls, which are also the way back.
+        let is_free_play = session.is_own() || query.opens_free_play;
+        let default = if is_free_play { Controls::All } else { Controls::Time };
         let controls = query.controls.unwrap_or(default);
         let has_all = controls == Controls::All;
         let is_guided = session.document.study().is_some() || session.chapter().is_some();

@@ -1,6 +1,8 @@
 //! Decides which versions are named by labels such as `D3` or `v2`, as in the paper's Figure 3. A
 //! letter beside such a value would be a second name for the same version.
 
+use std::rc::Rc;
+
 use dynamo_core::{Key, RequestId};
 use dynamo_scene::letters::{letter, parse_label};
 use dynamo_scene::steps::notes::Note;
@@ -13,10 +15,10 @@ use super::activity::Activity;
 use crate::sort::InOrder;
 use crate::tour::famous;
 
-/// The keys whose values were all labels when a script was opened. No later command changes that,
-/// so a version keeps its name.
+/// The keys whose values were all labels when a script was first opened. No later command changes
+/// that, and the workspace stores it, so a version keeps its name.
 #[derive(Debug, Default, PartialEq)]
-pub(super) struct Labelling(Vec<Series>);
+pub(crate) struct Labelling(Vec<Series>);
 
 /// The labels of one key.
 #[derive(Debug, PartialEq)]
@@ -27,6 +29,7 @@ struct Series {
 }
 
 /// A put or a delete of a script.
+#[derive(PartialEq)]
 struct Put<'a> {
     request: RequestId,
     key: &'a Key,
@@ -65,6 +68,25 @@ impl Labelling {
             return Labelling::default();
         }
         Labelling(all)
+    }
+
+    /// The stored form: a JSON array of each key with its highest label.
+    pub fn text(&self) -> String {
+        let mut pairs = Vec::new();
+        for Series { key, highest: (prefix, number) } in &self.0 {
+            pairs.push((key.as_str(), format!("{prefix}{number}")));
+        }
+        serde_json::to_string(&pairs).unwrap_or_default()
+    }
+
+    /// Reads that form.
+    pub fn parse(text: &str) -> Option<Labelling> {
+        let pairs: Vec<(String, String)> = serde_json::from_str(text).ok()?;
+        let mut all = Vec::new();
+        for (key, label) in pairs {
+            all.push(Series { key: Key::new(key.as_str()).ok()?, highest: parse_label(&label)? });
+        }
+        Some(Labelling(all))
     }
 
     /// The labels of a script that has grown from the opened one.
@@ -147,6 +169,32 @@ impl Document {
             let labels = self.labelling.labels(run.get().script());
             run.set_labels(&labels);
         }
+    }
+
+    /// How its versions are named.
+    pub(crate) fn labelling(&self) -> Rc<Labelling> {
+        self.labelling.clone()
+    }
+
+    /// Whether its script alone would give the versions other names than they have.
+    pub(crate) fn has_own_labelling(&self) -> bool {
+        !self.is_lesson()
+            && *self.labelling != Labelling::of(&self.tree, self.place, &Activity::Opened)
+    }
+
+    /// Gives the versions the names that they had before. A lesson keeps its letters.
+    pub(crate) fn name_versions_like(&mut self, labelling: &Rc<Labelling>) {
+        if !self.is_lesson() {
+            self.0.labelling = labelling.clone();
+            self.label_versions();
+        }
+    }
+
+    /// Whether two documents write the same values.
+    pub(crate) fn has_same_puts(&self, other: &Document) -> bool {
+        let own = self.run.get();
+        let other = other.run.get();
+        puts(own.script()).eq(puts(other.script()))
     }
 
     /// The label of a key's next version, unless its value brings one.

@@ -32,6 +32,7 @@ impl Session {
         let snapshot = self.snapshot();
         Rc::make_mut(&mut self.trail.history).record(snapshot);
         (self.notice, self.pending.race) = (None, None);
+        self.pending.is_looked_up = false;
     }
 
     /// Has Undo and Redo call the last change by the name of its button.
@@ -175,6 +176,7 @@ impl Session {
     pub fn in_place_of(mut self, other: &Session) -> Session {
         self.selection_mut().tool = other.selection.tool;
         self.trail.history = other.trail.history.clone();
+        self.user.visits = other.user.visits;
         self
     }
 
@@ -266,6 +268,7 @@ impl Session {
         let Some(snapshot) = self.trail.shelved(handle).filter(|_| handle != self.handle()) else {
             return;
         };
+        self.user.visits += 1;
         self.stop_adding();
         self.checkpoint();
         self.shelve();

@@ -39,8 +39,10 @@ impl Session {
         let index = of_lesson.or(self.current_step()).unwrap_or(0);
         let script = lecture::script_until(&self.document.run, self.playhead());
         let bookmark = Some(Bookmark { pick: None, ..self.bookmark() });
+        let labelling = self.document.labelling();
         self.end_lecture();
         self.open(Saved { bookmark, ..extensible(script) }, Activity::Opened);
+        self.document_mut().name_versions_like(&labelling);
         self.selection_mut().show(slide.selection.look());
         self.notice = None;
         let left = LeftSlide { lecture, slide, history, index, copy: self.handle() };

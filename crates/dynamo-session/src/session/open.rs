@@ -179,10 +179,10 @@ impl Session {
     /// Starts a new document. Free play turns to it only if free play is open, or empty.
     fn reset(&mut self, setup: Setup) {
         if !self.has_run_aside() {
-            return self.open(fresh(setup), Activity::Own);
+            return self.open_in_place(fresh(setup), Activity::Own);
         }
         let slide = self.document.identity.slide;
-        self.open(fresh(setup), Activity::Opened);
+        self.open_in_place(fresh(setup), Activity::Opened);
         self.document_mut().identity_mut().slide = slide;
         self.say("This is a new cluster. Your own run is still in Free play.".into(), false);
     }
@@ -194,6 +194,17 @@ impl Session {
 
     /// Opens another document. Shows a notice if the run differs from its recording.
     pub(super) fn open(&mut self, saved: Saved, activity: Activity) {
+        self.user.visits += 1;
+        self.open_in_place(saved, activity);
+    }
+
+    /// Changes whenever the user turns to another document, so that the request form starts afresh.
+    pub fn visit(&self) -> u32 {
+        self.user.visits
+    }
+
+    /// Opens a run that continues what the user is doing, so the request form keeps its fields.
+    fn open_in_place(&mut self, saved: Saved, activity: Activity) {
         self.stop_adding();
         self.checkpoint();
         self.shelve();
@@ -290,9 +301,13 @@ impl Session {
 
     /// Replaces the script of the shown run, or all runs if it comes with branches.
     pub(super) fn edit(&mut self, saved: Saved) {
-        let old = self.document.identity;
+        let before = self.document.clone();
+        let old = before.identity;
         let Revised { saved, activity, is_same, notice } = self.document.revised(saved);
         self.open_work(saved, activity);
+        if self.document.has_same_puts(&before) {
+            self.document_mut().name_versions_like(&before.labelling());
+        }
         if is_same {
             let identity = self.document_mut().identity_mut();
             (identity.handle, identity.slide) = (old.handle, old.slide);
@@ -304,7 +319,7 @@ impl Session {
     }
 
     fn open_work(&mut self, saved: Saved, activity: Activity) {
-        self.open(saved, activity.clone());
+        self.open_in_place(saved, activity.clone());
         self.change(Edit::Adopt(activity, self.user.opened));
         self.document_mut().identity_mut().is_work = true;
     }

@@ -26,6 +26,8 @@ pub enum Touring {
     Predict(usize),
     /// Starts a chapter.
     Chapter(Chapter),
+    /// The same for a hit of the search, which is not yet the reader's progress.
+    LookUp(Chapter),
     /// Starts it before the step that answers this question, if it has one without a detour.
     Continue(Chapter, String),
     /// Continues the open run as a chapter.
@@ -45,6 +47,10 @@ impl Session {
             Touring::Next => self.follow_suggestion()?,
             Touring::Predict(answer) => self.follow_with(Some(answer))?,
             Touring::Chapter(chapter) => self.enter(chapter),
+            Touring::LookUp(chapter) => {
+                self.enter(chapter);
+                self.pending.is_looked_up = true;
+            }
             Touring::Continue(chapter, question) => {
                 self.enter(chapter);
                 if let Some(there) = self.before_question(&question) {
@@ -78,6 +84,11 @@ impl Session {
     pub fn is_first_screen(&self) -> bool {
         self.chapter() == Some(Chapter::Handoff)
             && self.document.run.get().script().lines.len() == 1
+    }
+
+    /// Whether the reader has only looked at the open chapter, which is no progress.
+    pub fn has_only_looked(&self) -> bool {
+        self.is_first_screen() || self.pending.is_looked_up
     }
 
     /// Whether a step plays whose result the reader has to see before the next one is offered.

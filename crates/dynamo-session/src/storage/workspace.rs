@@ -6,10 +6,13 @@
 
 mod attempts;
 mod draft;
+mod embed_choices;
 pub mod file;
+mod labels;
 mod reminders;
 mod start;
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use dynamo_sim::{Place, Tree};
@@ -73,6 +76,10 @@ pub struct Workspace {
     draft: Option<Draft>,
     exercise: Option<attempts::OpenExercise>,
     reminders: reminders::StoredReminders,
+    /// The last document that was given the stored names of its versions.
+    labelled: Option<Handle>,
+    /// Share's choices for documents that have no ID.
+    unstored_choices: BTreeMap<Handle, String>,
 }
 
 impl Workspace {
@@ -86,6 +93,8 @@ impl Workspace {
             draft: None,
             exercise: None,
             reminders: Default::default(),
+            labelled: None,
+            unstored_choices: BTreeMap::new(),
         }
     }
 
@@ -132,6 +141,7 @@ impl Workspace {
         }
         let session = self.follow_attempt(session);
         let session = self.follow_document(session);
+        let session = self.follow_labels(session);
         self.follow_reminders(session)
     }
 
@@ -209,7 +219,9 @@ impl Workspace {
                 session.say(FORKED.into(), true);
             }
         }
+        self.keep_labels(&session, &version.id);
         self.bind(session.handle(), version, Work::of(&session.document), is_kept);
+        self.store_embed_choices(&session);
         session
     }
 
@@ -255,13 +267,14 @@ impl Workspace {
         let Some(entry) = self.library.get(id) else {
             return session.reduce(Action::Fail(DELETED.into()));
         };
-        session.presenting(match entry.content() {
+        let presented = session.presenting(match entry.content() {
             Ok(Content::Run(saved)) => Action::Navigate(Navigate::Open(saved)),
             Ok(Content::Lesson(lesson)) => {
                 Action::Navigate(Navigate::Study(Box::new(Study::custom(&entry.text, *lesson)), 0))
             }
             Err(why) => return session.reduce(unreadable(&why)),
-        })
+        });
+        self.with_stored_labels(presented, id)
     }
 
     /// Deletes a document, and returns the state in which it is no longer open.

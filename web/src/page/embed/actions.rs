@@ -94,7 +94,7 @@ fn free_play(situation: Situation<'_>, row: Row, dispatch: &Dispatch) -> Html {
     };
     let place = if surface.modes { Place::More } else { Place::Column };
     html! {
-        <Write shown={shown.clone()} {row} {faults}>
+        <Write key={session.visit()} shown={shown.clone()} {row} {faults}>
             <Modes {topic} />
             <ModeControls shown={shown.in_turn()} {topic} {place} has_tokens={!bar.has_tokens} />
             { cluster(Part::Rest) }

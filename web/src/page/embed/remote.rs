@@ -14,7 +14,7 @@ use yew::functional::UseForceUpdateHandle;
 
 use super::replies;
 use crate::adapters::address::{self, Form};
-use crate::kit::hooks::use_intersection;
+use crate::kit::hooks::{use_intersection, use_window_event};
 use crate::kit::prelude::*;
 use crate::page::ring::Power;
 use crate::platform::frame::{field, use_messages};
@@ -51,6 +51,7 @@ pub fn use_remote(dispatch: &Dispatch, is_printing: bool) -> Rc<Remote> {
     let embed = use_force_update();
     let remote = use_memo(session.document.opened, |_| Remote::new(dispatch, embed));
     let is_visible = use_intersection(None);
+    use_window_event("popstate", |_| Query::follow_fragment());
     use_messages({
         let remote = remote.clone();
         move |message| remote.receive(&message)

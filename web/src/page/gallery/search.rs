@@ -3,7 +3,7 @@
 use dynamo_session::address;
 use dynamo_session::course::search::{self, Entry, Hit, Place, Query};
 use dynamo_session::document::route::Route;
-use dynamo_session::session::{Action, Navigate};
+use dynamo_session::session::Navigate;
 use dynamo_session::words::{capital, slug};
 use wasm_bindgen_futures::spawn_local;
 
@@ -12,6 +12,7 @@ use crate::kit::fields::on_type;
 use crate::kit::hooks::focus_first;
 use crate::kit::prelude::*;
 use crate::kit::tag;
+use crate::lesson::onward::Link;
 use crate::platform::{manual, random};
 use crate::state::store::{Dispatch, use_dispatch};
 
@@ -109,15 +110,15 @@ fn row(dispatch: &Dispatch, query: &Query, Hit { entry, passage }: &Hit) -> Html
     };
     let link = match &entry.place {
         Place::Article(id) => manual::article_link("hit", &passage_in(id, passage), content),
-        _ => {
-            let dispatch = dispatch.clone();
-            let entry = Entry::clone(entry);
-            let open = move |_| {
-                if let Some(action) = opening(&entry) {
-                    dispatch.dispatch(action);
-                }
-            };
-            tag::button("hit", content, Callback::from(open))
+        Place::Term => {
+            looking_up(dispatch, Route::Term(slug(&entry.title))).draw("hit", None, content)
+        }
+        Place::Lesson { name, step, .. } => {
+            looking_up(dispatch, Route::Lesson(name.clone(), *step)).draw("hit", None, content)
+        }
+        Place::Example(example) => {
+            let play = dispatch.callback(Navigate::PlayExample(*example));
+            Link::new(&Route::Example(*example, None), play).draw("hit", None, content)
         }
     };
     html! { <li>{ link }</li> }
@@ -130,12 +131,14 @@ fn passage_in(section: &str, passage: &str) -> String {
     format!("#{section}:~:text={text}")
 }
 
-/// The action that opens an entry on this page.
-fn opening(entry: &Entry) -> Option<Action> {
-    match &entry.place {
-        Place::Term => address::opening(Route::Term(slug(&entry.title)), random::seed),
-        Place::Lesson { name, step, .. } => Some(address::looked_up(name, *step)),
-        Place::Example(example) => Some(Navigate::PlayExample(*example).into()),
-        Place::Article(_) => None,
-    }
+/// A link that leaves the reader's progress as it is, here and in a new tab.
+fn looking_up(dispatch: &Dispatch, route: Route) -> Link {
+    let fragment = route.fragment().unwrap_or_default() + address::FROM_SEARCH;
+    let dispatch = dispatch.clone();
+    let on_open = Callback::from(move |_| {
+        if let Some(action) = address::looking_up(route.clone(), random::seed) {
+            dispatch.dispatch(action);
+        }
+    });
+    Link { fragment, on_open }
 }

@@ -7,6 +7,7 @@ use dynamo_session::course::progress::{Next, Progress};
 use dynamo_session::course::standing::Standing;
 use dynamo_session::course::task::Task;
 use dynamo_session::course::topics::Topic;
+use dynamo_session::document::route::Route;
 use dynamo_session::session::Navigate;
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::famous::Famous;
@@ -16,10 +17,13 @@ use itertools::Itertools;
 use super::picture::Picture;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::lesson::onward;
+use crate::lesson::onward::{self, Link};
 use crate::platform::{manual, progress};
 use crate::state::store::Dispatch;
 use crate::words;
+
+/// The class of each row of a card.
+const ROW: &str = "topic-link";
 
 /// What the cards are drawn from.
 pub struct Cards<'a> {
@@ -64,13 +68,16 @@ impl Cards<'_> {
         };
         let next = Next::Chapter(chapter);
         let label = label("Tour", &onward::title(&next), status);
-        button(label, None, onward::open(self.dispatch, next))
+        Link::new(&Route::Chapter(chapter), onward::open(self.dispatch, next))
+            .draw(ROW, None, label)
     }
 
     fn lesson(&self, number: usize, entry: &Entry) -> Html {
-        let next = Next::Lesson(entry.clone(), self.progress.step(&entry.name).unwrap_or(0));
+        let step = self.progress.step(&entry.name).unwrap_or(0);
+        let on_open = onward::open(self.dispatch, Next::Lesson(entry.clone(), step));
+        let link = Link::new(&Route::Lesson(entry.name.clone(), step), on_open);
         let label = label(&format!("{number}."), &entry.title, status(self.progress, &entry.name));
-        button(label, Some(words::capital(&entry.aim)), onward::open(self.dispatch, next))
+        link.draw(ROW, Some(words::capital(&entry.aim)), label)
     }
 
     fn practice(&self, lessons: &[Entry]) -> Option<Html> {
@@ -79,19 +86,21 @@ impl Cards<'_> {
         let kinds = Kind::ALL.iter().filter(|kind| set.count(**kind) > 0);
         let title = words::capital(&kinds.map(|kind| kind.title().to_lowercase()).join(", "));
         let about = format!("{} problems", set.entries().count());
-        let onclick = onward::practise(self.dispatch, set);
-        Some(button(label("Practice", &title, None), Some(about), onclick))
+        let on_open = onward::practise(self.dispatch, set);
+        let link = Link { fragment: format!("practice={set}"), on_open };
+        Some(link.draw(ROW, Some(about), label("Practice", &title, None)))
     }
 
     fn examples(&self, examples: &[Famous]) -> Html {
         let row = |example: &Famous| {
-            let onclick = self.dispatch.callback::<MouseEvent>(Navigate::PlayExample(*example));
-            button(label("", example.title(), None), Some(example.about()), onclick)
+            let on_open = self.dispatch.callback(Navigate::PlayExample(*example));
+            let link = Link::new(&Route::Example(*example, None), on_open);
+            link.draw(ROW, Some(example.about()), label("", example.title(), None))
         };
         let count = format!("{} runs to watch and change", examples.len());
         html! {
             <details class="topic-examples" open={self.are_examples_unfolded}>
-                <summary class="topic-link">{ label("Examples", &count, None) }</summary>
+                <summary class={ROW}>{ label("Examples", &count, None) }</summary>
                 { list(examples.iter().map(row).collect()) }
             </details>
         }
@@ -99,7 +108,7 @@ impl Cards<'_> {
 }
 
 fn section(id: &str, title: &str) -> Html {
-    manual::article_link("topic-link", &format!("#{id}"), label("Read", title, None))
+    manual::article_link(ROW, &format!("#{id}"), label("Read", title, None))
 }
 
 fn list(rows: Vec<Html>) -> Html {
@@ -108,10 +117,6 @@ fn list(rows: Vec<Html>) -> Html {
 
 fn label(kind: &str, title: &str, status: Option<Html>) -> Html {
     html! { <><small>{ kind }</small>{ " " }<span><b>{ title }</b>{ " " }{ status }</span></> }
-}
-
-fn button(label: Html, tooltip: Option<String>, onclick: Callback<MouseEvent>) -> Html {
-    html! { <button type="button" class="topic-link" title={tooltip} {onclick}>{ label }</button> }
 }
 
 fn progress_badge(text: String, is_done: bool) -> Html {

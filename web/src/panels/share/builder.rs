@@ -6,6 +6,7 @@ use gloo_timers::callback::Timeout;
 
 use super::choices::choices;
 use super::copy::{Copied, line};
+use super::remembered;
 use crate::adapters::embed_code::{Embedding, Kind, Options};
 use crate::kit::fields::{Choice, Field, typed};
 use crate::kit::prelude::*;
@@ -30,8 +31,12 @@ pub struct BuilderProps {
 /// The code, its options and the preview.
 #[component]
 pub fn Builder(BuilderProps { embedding, copied, is_run }: &BuilderProps) -> Html {
-    let options =
-        use_state_eq(|| embedding.as_ref().map(|it| it.defaults.clone()).unwrap_or_default());
+    let dispatch = use_dispatch();
+    let options = use_state_eq(|| {
+        let Ok(embedding) = embedding else { return Options::default() };
+        let stored = dispatch.workspace().embed_choices(&dispatch.session());
+        remembered::options(embedding, &stored.unwrap_or_default())
+    });
     let on_change = {
         let options = options.setter();
         let copied = copied.setter();
@@ -41,6 +46,10 @@ pub fn Builder(BuilderProps { embedding, copied, is_run }: &BuilderProps) -> Htm
         })
     };
     let on_text = use_texts(*is_run, &on_change);
+    let on_choose = on_change.reform(move |next: Options| {
+        dispatch.workspace().keep_embed_choices(&dispatch.session(), remembered::text(&next));
+        next
+    });
     let preview = use_preview(embedding.as_ref().ok().and_then(|it| it.url(&options).ok()));
     let code = embedding.as_ref().map_err(String::clone).and_then(|it| it.code(&options));
     html! {
@@ -51,9 +60,9 @@ pub fn Builder(BuilderProps { embedding, copied, is_run }: &BuilderProps) -> Htm
                 <div class="embed-options">
                     { texts(&options, &on_text) }
                     // A practice set has no stage.
-                    if embedding.kind != Kind::Practice { { lists(embedding, &options, &on_change) } }
+                    if embedding.kind != Kind::Practice { { lists(embedding, &options, &on_choose) } }
                 </div>
-                { choices(embedding, &options, &on_change) }
+                { choices(embedding, &options, &on_choose) }
             }
             { preview }
         </section>

@@ -77,6 +77,7 @@ impl Workspace {
         let write =
             |text: &str| self.library.storage.write(Scope::Tab, SHOWN, &format!("{hash}\n{text}"));
         _ = write(&text) || write("");
+        self.keep_shown_labels(&session);
     }
 
     pub(super) fn read(&self, scope: Scope, name: &str) -> Option<String> {
@@ -204,6 +205,9 @@ impl Workspace {
                     entry.is_kept,
                 );
             }
+        }
+        if shown.is_some() {
+            session = self.with_shown_labels(session);
         }
         if is_withheld {
             session.say(NOT_REOPENED.into(), true);
