@@ -37,7 +37,6 @@ use crate::kit::hooks::{find, focus_first, use_intersection, use_window_event};
 use crate::kit::prelude::*;
 use crate::state::shown::use_shown;
 use crate::state::store::{Dispatch, use_session};
-use dialogs::Open;
 use embed::Embed;
 use full::Page;
 use notices::Notices;
@@ -51,12 +50,13 @@ pub fn App() -> Html {
     let pictured = session.poster().map_or_else(|| session.clone(), Rc::new);
     let shown = use_shown(&pictured);
     let form = *use_memo((), |()| Form::of_the_address());
-    let open = use_state_eq(|| None::<Open>);
+    let open = dispatch.dialogs().current();
     let is_seen = use_intersection(None);
     use_playback(session.player.is_playing() && is_seen, &dispatch);
     use_repeated(session.player.search().is_some(), Action::Clock(Clock::SearchOn), &dispatch);
     use_repeated(session.is_loading(), Action::Clock(Clock::LoadOn), &dispatch);
-    keyboard::use_keys(&dispatch, open.setter(), form);
+    let set_dialog = use_dialog_setter(&dispatch);
+    keyboard::use_keys(&dispatch, set_dialog, form);
     use_window_event("click", |click| _ = submit_on_click(click));
     history::use_history(&session, &dispatch);
     reload::use_reload(&session, &dispatch);
@@ -78,6 +78,21 @@ pub fn App() -> Html {
             { narration }
         </ContextProvider<Dispatch>>
     }
+}
+
+/// A setter through which a key opens a dialog.
+#[hook]
+fn use_dialog_setter(dispatch: &Dispatch) -> UseStateSetter<Option<dialogs::Open>> {
+    let asked = use_state_eq(|| None);
+    let dispatch = dispatch.clone();
+    let reset = asked.setter();
+    use_effect_with((*asked).clone(), move |asked| {
+        if let Some(dialog) = asked.clone() {
+            dispatch.open_dialog(dialog);
+            reset.set(None);
+        }
+    });
+    asked.setter()
 }
 
 /// Follows up on a press while the module was loading; see `start.js`.

@@ -28,7 +28,7 @@ use crate::kit::text::text;
 use crate::state::store::Dispatch;
 pub use abridged::Abridged;
 pub use term::Term;
-pub use value::{Chip, stored_value};
+pub use value::{Chip, FullValue, stored_value};
 
 /// A time in milliseconds.
 pub fn time(time: Time) -> Html {

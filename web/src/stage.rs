@@ -31,9 +31,8 @@ use dynamo_words as say;
 use gestures::Gestures;
 use hand::{hand_bar, use_hand};
 use layers::Layers;
-use magnifier::{node_list, use_magnifier};
+use magnifier::use_magnifier;
 
-use crate::kit::dialog;
 use crate::kit::hooks::use_size;
 use crate::kit::prelude::*;
 use crate::kit::shapes::element;
@@ -86,8 +85,7 @@ impl PartialEq for StageProps {
 #[component]
 pub fn Stage(props: &StageProps) -> Html {
     let field = use_node_ref();
-    let is_listing = use_state_eq(|| false);
-    let gestures = &use_gestures(props, &field, is_listing.setter());
+    let gestures = &use_gestures(props, &field);
     let Gestures { sight, frame, hand, is_drawn_on, .. } = &**gestures;
     let drawn = sight.drawn();
     let class = classes!(
@@ -120,18 +118,13 @@ pub fn Stage(props: &StageProps) -> Html {
                 { hand.preview(&drawn) }
             </svg>
         </div>
-        if *is_listing { { other_nodes(gestures) } }
         </div>
     }
 }
 
 /// Lays the scene out for the size of its element, and prepares to handle input on it.
 #[hook]
-fn use_gestures(
-    props: &StageProps,
-    field: &NodeRef,
-    is_listing: UseStateSetter<bool>,
-) -> Rc<Gestures> {
+fn use_gestures(props: &StageProps, field: &NodeRef) -> Rc<Gestures> {
     let measured = use_size(field);
     let magnifier = use_magnifier(&props.sight, field, measured);
     let sight = Sight { magnifier, has_links: true, ..props.sight.clone() };
@@ -144,7 +137,6 @@ fn use_gestures(
         hand,
         field: field.clone(),
         press: use_mut_ref(|| None),
-        is_listing,
         dispatch: use_dispatch(),
         on_pick: props.on_pick.clone(),
         on_command: props.on_command.clone(),
@@ -157,18 +149,6 @@ fn differences(sight: &Sight, size: Size, aspects: &[Aspect]) -> Html {
         return Html::default();
     }
     compare::marks_at(&sight.view, size, aspects).iter().map(element).collect()
-}
-
-/// The dialog with the nodes that are only dots on a magnified ring.
-fn other_nodes(gestures: &Rc<Gestures>) -> Html {
-    let Gestures { sight, frame, hand, .. } = &**gestures;
-    let on_press = gestures.on(|gestures, (node, button)| {
-        // Closed by the browser, it returns the keyboard focus to its link.
-        dialog::close("other-nodes");
-        gestures.press_node(node, button);
-    });
-    let on_close = gestures.on(|gestures, ()| gestures.is_listing.set(false));
-    node_list(sight, frame.size, frame.has_power && !hand.is_out, on_press, on_close)
 }
 
 /// The whole stage in a sentence, for screen readers.

@@ -52,7 +52,7 @@ pub struct EmbedProps {
     /// The run in that state.
     pub shown: Shown,
     /// The open dialog.
-    pub open: UseStateHandle<Option<Open>>,
+    pub open: Option<Open>,
 }
 
 /// Title, text of a lesson, stage, controls.
@@ -71,7 +71,7 @@ pub fn Embed(EmbedProps { session, pictured, shown, open }: &EmbedProps) -> Html
     let centre = figure::use_autoplay(remote);
     use_stage_in_view(session);
     let credit = use_grading(session);
-    let on_open = use_callback(open.setter(), |what: Open, open| open.set(Some(what)));
+    let on_open = use_callback(dispatch.clone(), |what: Open, dispatch| dispatch.open_dialog(what));
 
     let space = use_space(&stage);
     let is_more_open = actions::use_more(session, shown, space.width);
@@ -108,7 +108,7 @@ pub fn Embed(EmbedProps { session, pictured, shown, open }: &EmbedProps) -> Html
         time: html! {
             if surface.time_bar && !wanted.is_text_only { <TimeBar session={session.clone()} {surface} chart_end={shown.chart().map(|report| report.end)} /> }
         },
-        overlays: html! { <>{ dialog(session, shown, open, dispatch) }{ centre }</> },
+        overlays: html! { <>{ dialog(session, shown, open.clone(), dispatch) }{ centre }</> },
         ..Parts::default()
     };
     shell(&regions, parts, class(surface, layout), node)

@@ -34,7 +34,7 @@ use crate::timeline::health::HealthPanel;
 pub struct PageProps {
     pub session: Rc<Session>,
     pub shown: Shown,
-    pub open: UseStateHandle<Option<Open>>,
+    pub open: Option<Open>,
 }
 
 /// The header, the text or the controls, the ring, the time bar, and whatever was opened.
@@ -47,7 +47,9 @@ pub fn Page(PageProps { session, shown, open }: &PageProps) -> Html {
     use_unstored_progress(session);
     let is_file_held_over = files::use_dropped_files();
     use_crash_key(dispatch, shown, surface);
-    let on_open = use_dialogs(open, dispatch);
+    // A new callback would render its receivers again in every frame.
+    let on_open = use_callback(dispatch.clone(), dialogs::show);
+    use_closing_at_back(dispatch);
     use_back_button(closable_panels(session), shown.merging.is_some(), dispatch);
 
     let layout = Layout::of(session, shown, Room::of(surface, use_media(WIDE)));
@@ -77,7 +79,7 @@ pub fn Page(PageProps { session, shown, open }: &PageProps) -> Html {
             <>
                 { drawing.footer() }
                 if is_file_held_over { <p class="drop-here">{ say::file::DROP_HERE }</p> }
-                { dialog(session, shown, open, dispatch) }
+                { dialog(session, shown, open.clone(), dispatch) }
             </>
         },
         ..Parts::default()
@@ -85,15 +87,11 @@ pub fn Page(PageProps { session, shown, open }: &PageProps) -> Html {
     shell(&regions, parts, Classes::new(), NodeRef::default())
 }
 
-/// Returns the callback that opens a dialog. The browser's Back and Forward close it.
+/// The browser's Back and Forward close a dialog.
 #[hook]
-fn use_dialogs(open: &UseStateHandle<Option<Open>>, dispatch: &Dispatch) -> Callback<Open> {
-    let close = open.setter();
-    use_window_event("popstate", move |_| close.set(None));
-    // A new callback would render its receivers again in every frame.
-    use_callback((open.setter(), dispatch.clone()), |what, (open, dispatch)| {
-        dialogs::show(what, open, dispatch);
-    })
+fn use_closing_at_back(dispatch: &Dispatch) {
+    let dispatch = dispatch.clone();
+    use_window_event("popstate", move |_| dispatch.close_dialog());
 }
 
 /// On a phone the user has scrolled down to the views, which then leave the panel. A new mode or run

@@ -41,7 +41,7 @@ pub fn ToolList(props: &ToolListProps) -> Html {
     let dispatch = use_dispatch();
     let tool =
         |tool: Tool| (tool.name(), dispatch.callback::<MouseEvent>(Select::Tool(Some(tool))));
-    let dialog = |name, what: Open| (name, on_open.reform(move |_: MouseEvent| what));
+    let dialog = |name, what: Open| (name, on_open.reform(move |_: MouseEvent| what.clone()));
     let session = dispatch.session();
     let surface = Surface::of(&session);
     let changing = [Tool::Faults, Tool::Settings].map(tool).to_vec();

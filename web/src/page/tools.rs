@@ -154,7 +154,7 @@ fn Kept(props: &KeptProps) -> Html {
         }
         Tool::Steps => {
             let current = shown.run.index().steps.current(props.now.0);
-            let on = |what| props.on_open.reform(move |_| what);
+            let on = |what: Open| props.on_open.reform(move |_| what.clone());
             html! { <StepList tree={shown.tree} run={shown.run} focus={shown.focus} {current} on_markdown={on(Open::Markdown)} on_share={on(Open::Share)} /> }
         }
         Tool::All | Tool::Work => html! {},

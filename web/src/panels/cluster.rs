@@ -1,7 +1,7 @@
 //! The groups of free play that follow the request: the quorum, and what to break.
 
 pub(super) mod breaking;
-mod new_cluster;
+pub mod new_cluster;
 pub(super) mod offer;
 pub(super) mod settings;
 pub mod shortcut;

@@ -10,7 +10,7 @@ mod matching;
 mod outlook;
 mod rules;
 
-pub use conflict::CreateConflict;
+pub use conflict::{ConflictDialog, CreateConflict};
 use dynamo_core::{ClientId, Key, Sibling};
 use dynamo_session::merge::unmerged;
 use dynamo_session::session::{Action, Merge};

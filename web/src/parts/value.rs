@@ -14,6 +14,8 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::value;
 use crate::platform::clipboard;
+use crate::state::dialogs::Open;
+use crate::state::store::use_dispatch;
 
 /// The number of characters that are shown in place.
 const SHORT: usize = 48;
@@ -95,40 +97,52 @@ struct ShowAllProps {
 
 #[component]
 fn ShowAll(ShowAllProps { text, is_icon }: &ShowAllProps) -> Html {
-    // While the dialog is open: what it says about copying.
-    let status = use_state_eq(|| None::<&'static str>);
-    let set = {
-        let status = status.setter();
-        Callback::from(move |next| status.set(next))
-    };
+    let dispatch = use_dispatch();
+    let text = text.clone();
+    let onclick =
+        Callback::from(move |_: MouseEvent| dispatch.open_dialog(Open::FullValue(text.clone())));
+    let name = say::merge::SHOW_ALL;
+    html! {
+        if *is_icon {
+            <button type="button" class="link value-all" aria-label={name} title={name} {onclick}>{ Icon::Enlarge.html() }</button>
+        } else {
+            { tag::button("link", name, onclick) }
+        }
+    }
+}
+
+/// The props of [`FullValue`].
+#[derive(PartialEq, Properties)]
+pub struct FullValueProps {
+    /// The value.
+    pub text: AttrValue,
+    /// Closes the dialog.
+    pub on_close: Callback<()>,
+}
+
+/// The dialog with the whole of a value.
+#[component]
+pub fn FullValue(FullValueProps { text, on_close }: &FullValueProps) -> Html {
+    let status = use_state_eq(|| "");
     let copy = {
-        let (text, set) = (text.clone(), set.clone());
+        let text = text.clone();
+        let status = status.setter();
         Callback::from(move |_: MouseEvent| {
-            let set = set.clone();
+            let status = status.clone();
             clipboard::copy(&text, move |is_done| {
-                set.emit(Some(if is_done { say::share::COPIED } else { say::share::NOT_COPIED }));
+                status.set(if is_done { say::share::COPIED } else { say::share::NOT_COPIED });
             });
         })
     };
-    let (name, onclick) = (say::merge::SHOW_ALL, set.reform(|_: MouseEvent| Some("")));
     html! {
-        <>
-            if *is_icon {
-                <button type="button" class="link value-all" aria-label={name} title={name} {onclick}>{ Icon::Enlarge.html() }</button>
-            } else {
-                { tag::button("link", name, onclick) }
-            }
-            if let Some(status) = *status {
-                <Dialog id="full-value" title={say::merge::FULL_VALUE} on_close={set.reform(|()| None)}>
-                    <div class="form">
-                        <textarea class="input mono" readonly=true rows="12" aria-label={say::play::VALUE} value={text.clone()} />
-                        <div class="actions">
-                            { tag::button("button", say::share::COPY, copy) }
-                            <span class="hint" role="status">{ status }</span>
-                        </div>
-                    </div>
-                </Dialog>
-            }
-        </>
+        <Dialog id="full-value" title={say::merge::FULL_VALUE} {on_close}>
+            <div class="form">
+                <textarea class="input mono" readonly=true rows="12" aria-label={say::play::VALUE} value={text.clone()} />
+                <div class="actions">
+                    { tag::button("button", say::share::COPY, copy) }
+                    <span class="hint" role="status">{ *status }</span>
+                </div>
+            </div>
+        </Dialog>
     }
 }

@@ -13,12 +13,16 @@ use web_sys::Element;
 
 use super::hand::Hand;
 use super::intent::Intent;
+use super::magnifier::node_list;
 use super::pointer::{Button, Press, item_at, place_in};
+use crate::kit::dialog;
 use crate::kit::prelude::*;
 use crate::platform::{presentation, shortcuts};
+use crate::state::dialogs::Open;
 use crate::state::store::Dispatch;
 
 /// The stage as it was last drawn, and the receivers of what is done on it.
+#[derive(Clone)]
 pub struct Gestures {
     pub sight: Sight,
     pub frame: Frame,
@@ -29,8 +33,6 @@ pub struct Gestures {
     pub field: NodeRef,
     /// The pointer that is down. It outlasts the frames that are drawn meanwhile.
     pub press: Rc<RefCell<Option<Press>>>,
-    /// Opens and closes the list of the nodes that are dots.
-    pub is_listing: UseStateSetter<bool>,
     pub dispatch: Dispatch,
     pub on_pick: Callback<Pick>,
     pub on_command: Callback<Command>,
@@ -117,8 +119,21 @@ impl Gestures {
         }
     }
 
-    pub fn press_node(&self, node: NodeId, button: Option<Button>) {
+    fn press_node(&self, node: NodeId, button: Option<Button>) {
         self.act(Some(Touch::Pick(Pick::Node(node))), button);
+    }
+
+    /// Opens the dialog with the nodes that are only dots on a magnified ring.
+    fn list_nodes(&self) {
+        let on_press = Rc::new(self.clone()).on(|gestures, (node, button)| {
+            // Closed by the browser, it returns the keyboard focus to its link.
+            dialog::close("other-nodes");
+            gestures.dispatch.close_dialog();
+            gestures.press_node(node, button);
+        });
+        let has_power = self.frame.has_power && !self.hand.is_out;
+        let list = node_list(&self.sight, self.frame.size, has_power, on_press);
+        self.dispatch.open_dialog(Open::OtherNodes(list));
     }
 
     fn press_item(&self, id: &str) {
@@ -140,7 +155,7 @@ impl Gestures {
             Intent::Focus(key) => dispatch.dispatch(Select::Focus(key)),
             Intent::Give(command) => self.on_command.emit(command),
             Intent::ToggleScale => dispatch.dispatch(Select::ToScale(!selection.is_to_scale)),
-            Intent::ListNodes => self.is_listing.set(true),
+            Intent::ListNodes => self.list_nodes(),
             Intent::OneToken => dispatch.dispatch(Action::in_turn(Preset::Tokens(1))),
         }
     }

@@ -10,7 +10,6 @@ use gloo_timers::callback::Timeout;
 use web_sys::Element;
 
 use super::pointer::Button;
-use crate::kit::dialog::Dialog;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::{presentation, stage_room};
@@ -81,20 +80,21 @@ pub fn node_list(
     size: Size,
     has_power: bool,
     on_press: Callback<(NodeId, Option<Button>)>,
-    on_close: Callback<()>,
 ) -> Html {
     let small = small_nodes(&sight.drawn(), size);
-    let rows = sight.view.nodes.iter().filter(|(node, _)| small.contains(node)).map(|(&node, state)| {
-let (name, verb) = (sight.view.name(node), if state.is_up() { "Crash" } else { "Restart" });
-let press = |button| on_press.reform(move |_: MouseEvent| (node, button));
-html! {
-<li class={classes!((!state.is_up()).then_some("is-down"))}>
-    { tag::button("button is-quiet", name.clone(), press(None)) }
-    if has_power {
-        <button type="button" class="link" aria-label={format!("{verb} {name}")} onclick={press(Some(Button::Power))}>{ verb }</button>
-    }
-</li>
-}
-});
-    html! { <Dialog id="other-nodes" title="Other nodes" {on_close}><ul class="plain node-list">{ for rows }</ul></Dialog> }
+    let nodes = sight.view.nodes.iter().filter(|(node, _)| small.contains(node));
+    let rows = nodes.map(|(&node, state)| {
+        let name = sight.view.name(node);
+        let verb = if state.is_up() { "Crash" } else { "Restart" };
+        let press = |button| on_press.reform(move |_: MouseEvent| (node, button));
+        html! {
+            <li class={classes!((!state.is_up()).then_some("is-down"))}>
+                { tag::button("button is-quiet", name.clone(), press(None)) }
+                if has_power {
+                    <button type="button" class="link" aria-label={format!("{verb} {name}")} onclick={press(Some(Button::Power))}>{ verb }</button>
+                }
+            </li>
+        }
+    });
+    html! { <ul class="plain node-list">{ for rows }</ul> }
 }

@@ -9,6 +9,7 @@ use wasm_bindgen::prelude::*;
 use yew::functional::UseForceUpdateHandle;
 
 use crate::kit::prelude::*;
+use crate::state::dialogs::{Dialogs, Open};
 use crate::state::surface::Surface;
 
 /// Changes the session and renders the page again. The new session can be read at once: scripts
@@ -17,6 +18,7 @@ use crate::state::surface::Surface;
 pub struct Dispatch {
     session: Rc<RefCell<Rc<Session>>>,
     workspace: Rc<RefCell<Workspace>>,
+    dialogs: Rc<RefCell<Dialogs>>,
     page: UseForceUpdateHandle,
 }
 
@@ -69,6 +71,23 @@ impl Dispatch {
         self.page.force_update();
     }
 
+    /// The state of the dialogs. Drop the borrow before dispatching.
+    pub fn dialogs(&self) -> RefMut<'_, Dialogs> {
+        self.dialogs.borrow_mut()
+    }
+
+    /// Opens a dialog, in place of any other.
+    pub fn open_dialog(&self, dialog: Open) {
+        self.dialogs().open(dialog);
+        self.page.force_update();
+    }
+
+    /// Closes the open dialog.
+    pub fn close_dialog(&self) {
+        self.dialogs().close();
+        self.page.force_update();
+    }
+
     /// A callback that dispatches this action.
     pub fn callback<E: 'static>(&self, action: impl Into<Action>) -> Callback<E> {
         self.callback_of(action.into())
@@ -90,6 +109,7 @@ pub fn use_session(first: fn() -> (Session, Workspace)) -> (Rc<Session>, Dispatc
         Dispatch {
             session: Rc::new(Rc::new(session).into()),
             workspace: Rc::new(workspace.into()),
+            dialogs: Rc::default(),
             page,
         }
     });

@@ -3,14 +3,13 @@
 use dynamo_session::course::progress::{Progress, lessons};
 use dynamo_session::course::topics::topics;
 use dynamo_session::document::route;
-use dynamo_session::session::Action;
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_words as say;
 
+use super::reset::use_reset_button;
 use super::search::use_search;
 use super::topic::Cards;
 use super::work::{CREATE, create_lesson};
-use crate::kit::dialog::Dialog;
 use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
 use crate::kit::tag;
@@ -21,7 +20,6 @@ use crate::state::surface::Surface;
 
 const ABOUT: &str = "Five-minute lessons on Dynamo, the key-value store that Amazon described in 2007. DynamoDB is a different, later system.";
 const PAPER: &str = "https://www.allthingsdistributed.com/files/amazon-dynamo-sosp2007.pdf";
-const FORGOTTEN: &str = "This erases your scores, attempts and finished chapters in this browser, and cannot be undone. Your own documents stay.";
 
 /// The props of [`Lessons`].
 #[derive(PartialEq, Properties)]
@@ -36,7 +34,7 @@ pub fn Lessons(props: &LessonsProps) -> Html {
     let dispatch = &use_dispatch();
     let search = use_search();
     let are_examples_unfolded = use_were_examples_requested();
-    let forget = use_forget_button(dispatch);
+    let forget = use_reset_button(dispatch);
     let surface = Surface::of(&dispatch.session());
     let progress = &progress::read();
     let cards = Cards { dispatch, progress, are_examples_unfolded };
@@ -82,36 +80,6 @@ fn use_were_examples_requested() -> bool {
         }
     });
     *was_asked
-}
-
-/// The button that erases the progress, and its question.
-#[hook]
-fn use_forget_button(dispatch: &Dispatch) -> Html {
-    let is_asking = use_state_eq(|| false);
-    let set_asking = is_asking.setter().to_callback();
-    let forget = {
-        let dispatch = dispatch.clone();
-        let set_asking = set_asking.clone();
-        Callback::from(move |_: MouseEvent| {
-            progress::forget();
-            // In an embed, the results belong to the host.
-            if Surface::of(&dispatch.session()).stores {
-                dispatch.dispatch(Action::ForgetResults);
-            }
-            set_asking.emit(false);
-        })
-    };
-    html! {
-        <>
-            { tag::button("button is-small", say::lesson::FORGET, set_asking.reform(|_: MouseEvent| true)) }
-            if *is_asking {
-                <Dialog id="forget" title="Reset lesson progress?" on_close={set_asking.reform(|()| false)}>
-                    { tag::hint(FORGOTTEN) }
-                    { tag::button("button is-main", "Erase all progress", forget) }
-                </Dialog>
-            }
-        </>
-    }
 }
 
 /// The progress, and the button that continues.

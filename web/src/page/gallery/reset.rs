@@ -1,0 +1,48 @@
+//! The question before the reader's progress is erased.
+
+use dynamo_session::session::Action;
+use dynamo_words as say;
+
+use crate::kit::dialog::Dialog;
+use crate::kit::hooks::use_window_event;
+use crate::kit::prelude::*;
+use crate::kit::tag;
+use crate::platform::progress;
+use crate::state::dialogs::Open;
+use crate::state::store::Dispatch;
+use crate::state::surface::Surface;
+
+const ERASED: &str = "This erases your scores, attempts and finished chapters in this browser, and cannot be undone. Your own documents stay.";
+
+/// The progress is no part of the session, so this event tells of its end.
+const ERASURE: &str = "dynamo:progress-erased";
+
+/// The button that opens the dialog. Its component is rendered again when the progress is erased.
+#[hook]
+pub fn use_reset_button(dispatch: &Dispatch) -> Html {
+    let render = use_force_update();
+    use_window_event(ERASURE, move |_| render.force_update());
+    let dispatch = dispatch.clone();
+    let ask = Callback::from(move |_: MouseEvent| dispatch.open_dialog(Open::ResetProgress));
+    tag::button("button is-small", say::lesson::FORGET, ask)
+}
+
+/// The dialog that asks it.
+pub fn reset_progress_dialog(dispatch: &Dispatch, on_close: Callback<()>) -> Html {
+    let dispatch = dispatch.clone();
+    let erase = Callback::from(move |_: MouseEvent| {
+        progress::forget();
+        // In an embed, the results belong to the host.
+        if Surface::of(&dispatch.session()).stores {
+            dispatch.dispatch(Action::ForgetResults);
+        }
+        dispatch.close_dialog();
+        let _ = Event::new(ERASURE).map(|event| gloo_utils::window().dispatch_event(&event));
+    });
+    html! {
+        <Dialog id="forget" title="Reset lesson progress?" {on_close}>
+            { tag::hint(ERASED) }
+            { tag::button("button is-main", "Erase all progress", erase) }
+        </Dialog>
+    }
+}

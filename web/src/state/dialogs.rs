@@ -1,0 +1,92 @@
+//! Which dialog is open. `Dispatch` holds this, so it outlasts every component that a change of
+//! layout replaces. `page/dialogs.rs` draws the dialog.
+
+use dynamo_core::Key;
+use yew::{AttrValue, Html};
+
+/// A dialog.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Open {
+    /// Links, files and exports.
+    Share,
+    /// The script.
+    Text,
+    /// The open lesson in Markdown, or else the first one as a template.
+    Lesson,
+    /// The list of steps as a lesson in Markdown.
+    Markdown,
+    /// The help.
+    Help,
+    /// The two values of a conflict.
+    Conflict(Proposal),
+    /// The size of a new cluster.
+    NewCluster,
+    /// The question whether to erase the progress in the lessons.
+    ResetProgress,
+    /// The whole of a value that is shortened on the page.
+    FullValue(AttrValue),
+    /// The list of the nodes that a magnified ring draws as dots.
+    OtherNodes(Html),
+}
+
+/// The values that the dialog of Conflict begins with.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Proposal {
+    /// The key that both clients write.
+    pub key: Key,
+    /// What each of them puts.
+    pub values: [String; 2],
+}
+
+/// The open dialog, and what a closed one has left.
+#[derive(Default)]
+pub struct Dialogs {
+    open: Option<Open>,
+    last_closed: Option<Open>,
+    /// What the user has made of a proposal, and has not put yet.
+    edited: Option<(Proposal, [String; 2])>,
+}
+
+impl Dialogs {
+    /// The open dialog.
+    pub fn current(&self) -> Option<Open> {
+        self.open.clone()
+    }
+
+    pub(super) fn open(&mut self, dialog: Open) {
+        self.open = Some(dialog);
+    }
+
+    pub(super) fn close(&mut self) {
+        if let Some(closed) = self.open.take() {
+            self.last_closed = Some(closed);
+        }
+    }
+
+    /// The dialog that the browser's Forward opens again.
+    pub fn last_closed(&self) -> Option<Open> {
+        match self.last_closed {
+            // Its buttons belong to the ring as it was drawn then.
+            Some(Open::OtherNodes(_)) => None,
+            _ => self.last_closed.clone(),
+        }
+    }
+
+    /// The values of a proposal, with the user's edits.
+    pub fn conflict_values(&self, proposal: &Proposal) -> [String; 2] {
+        match &self.edited {
+            Some((edited, values)) if edited == proposal => values.clone(),
+            _ => proposal.values.clone(),
+        }
+    }
+
+    /// Keeps the user's edits, because Back or Escape may close the dialog by accident.
+    pub fn edit_conflict(&mut self, proposal: Proposal, values: [String; 2]) {
+        self.edited = Some((proposal, values));
+    }
+
+    /// Forgets those edits.
+    pub fn forget_conflict(&mut self) {
+        self.edited = None;
+    }
+}
