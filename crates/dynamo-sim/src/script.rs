@@ -26,6 +26,7 @@ mod command;
 mod command_table;
 mod error;
 mod examples;
+mod faults;
 mod layout;
 mod levels;
 mod limits;
@@ -62,6 +63,8 @@ pub use command_table::{COMMANDS, CommandSpec};
 pub use error::{ParseError, nearest};
 #[doc(hidden)]
 pub use examples::REQUEST_EXAMPLES;
+#[doc(hidden)]
+pub use faults::{FaultChange, FaultKind};
 pub use limits::{MAX_CLIENTS, MAX_COMMANDS, MAX_LAB_NODES, MAX_NODES, MAX_TEXT_BYTES, MAX_TIME};
 pub use lists::{LatencyRule, MAX_WEIGHT};
 #[doc(hidden)]

@@ -31,13 +31,12 @@ fn classify(command: &Command) -> (Subject, Option<NodeId>) {
         Command::Cut(_) => (Subject::Partition, None),
         Command::Clog(_) | Command::Link(_) => (Subject::LinkFault, None),
         Command::Message(..) => (Subject::FutureMessage, None),
-        Command::Machine(node, MachineFault::Slow(1)) => {
-            (Subject::Machine { name: "recover", is_fault: false }, Some(*node))
-        }
         Command::Machine(node, fault) => {
-            use MachineFault::{Free, Resume, Snapshot};
-            let is_fault = !matches!(fault, Resume | Free | Snapshot);
-            (Subject::Machine { name: fault.name(), is_fault }, Some(*node))
+            let name = if *fault == MachineFault::Slow(1) { "recover" } else { fault.name() };
+            // Stored captions count the correction of a clock among the faults.
+            let is_fault =
+                command.started_fault().is_some() || matches!(fault, MachineFault::Clock(_));
+            (Subject::Machine { name, is_fault }, Some(*node))
         }
         Command::Restart(node) => (Subject::Restart, Some(*node)),
         Command::RestartZone(_) => (Subject::ZoneUp, None),

@@ -1,6 +1,8 @@
-//! The premise of "What if?": settings that hold from the start of a replay.
+//! The premise of "What if?": settings that hold from the start of a replay, or faults that it
+//! does without.
 
 pub mod choices;
+pub(crate) mod faults;
 
 use dynamo_core::{Change, RequestId, Strategy, Strictness};
 use dynamo_lab::health::variant::Variant;
@@ -18,10 +20,13 @@ use super::settings::{PARTITIONING, Values};
 /// A title counts the settings if there are more than this.
 const MOST_NAMED: usize = 3;
 
-/// Settings by name, with their values as a script writes them.
+/// What a replay changes.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Premise {
+    /// Settings by name, with their values as a script writes them.
     fields: Vec<(&'static str, String)>,
+    /// The faults that it leaves out, each by the index of the script's line that starts it.
+    faults: Vec<usize>,
     /// The same premise for a run with traffic, whose comparison has one clock.
     pub(crate) variant: Option<Variant>,
     /// The request that it is about. Its replay opens there.
@@ -47,6 +52,21 @@ impl Premise {
         Premise { fields, ..Premise::default() }
     }
 
+    /// The run without the faults that these lines of its script start.
+    pub fn without(faults: Vec<usize>, request: Option<RequestId>) -> Premise {
+        Premise { faults, request, ..Premise::default() }
+    }
+
+    /// The lines that start the faults which it leaves out.
+    pub fn faults(&self) -> &[usize] {
+        &self.faults
+    }
+
+    /// Whether it changes the setting with this name.
+    pub(crate) fn changes(&self, setting: &str) -> bool {
+        self.fields.iter().any(|(name, _)| *name == setting)
+    }
+
     /// One hashed token for each node. No membership change can do that to an evenly spaced ring.
     pub(crate) fn hashed_tokens() -> Premise {
         let fields = [("positions", "hashed"), ("strategy", "1"), ("tokens", "1")];
@@ -66,24 +86,35 @@ impl Premise {
         Premise { variant: Some(variant), ..Premise::new(fields) }
     }
 
-    /// Whether it changes no setting.
+    /// Whether it changes nothing.
     pub fn is_empty(&self) -> bool {
-        self.fields.is_empty()
+        self.fields.is_empty() && self.faults.is_empty()
     }
 
     /// Whether it sets the same values as another, whichever request each is about.
     pub fn has_values_of(&self, other: &Premise) -> bool {
-        self.fields == other.fields
+        self.fields == other.fields && self.faults == other.faults
     }
 
-    /// Whether a line changes one of its settings, and so is left out of the replay.
-    pub(crate) fn replaces(&self, line: &Line) -> bool {
+    /// For each line of a script, whether the replay leaves it out.
+    pub(crate) fn left_out(&self, script: &Script) -> Vec<bool> {
+        let of_faults = faults::lines(script, &self.faults);
+        let lines = script.lines.iter().enumerate();
+        lines.map(|(index, line)| of_faults.contains(&index) || self.replaces(line)).collect()
+    }
+
+    /// Whether a line changes one of its settings.
+    fn replaces(&self, line: &Line) -> bool {
         let mut names = self.fields.iter().map(|(name, _)| name);
         !self.is_option && names.any(|name| value_set_by(&line.command, name).is_some())
     }
 
     /// A script with these settings from its start. The times of its commands stay.
     pub(crate) fn apply(&self, script: &Script) -> Result<Script, String> {
+        if self.faults.iter().any(|line| faults::first_line(script, *line).is_none()) {
+            return Err("This run does not have the fault that the replay leaves out.".into());
+        }
+        let mut left_out = self.left_out(script).into_iter();
         let mut script = script.clone();
         if self.is_option {
             self.change_option(&mut script);
@@ -93,8 +124,8 @@ impl Premise {
             let (name, error) = &errors[0];
             format!("Another setting excludes this one. {}: {error}", label(name))
         })?;
-        script.lines.retain(|line| !self.replaces(line));
-        if self.fields.iter().any(|(name, _)| *name == "n") {
+        script.lines.retain(|_| left_out.next() == Some(false));
+        if self.changes("n") {
             limit_quorums(&mut script);
         }
         for (name, value) in &self.fields {
@@ -160,6 +191,10 @@ impl Premise {
 
     /// What a script's own run has for these settings, and what its replay has.
     pub(crate) fn titles(&self, script: &Script) -> [String; 2] {
+        if !self.faults.is_empty() {
+            let clause = faults::clause(script, &self.faults);
+            return ["Your run".into(), format!("Replay: if {clause}")];
+        }
         let (mut own, mut replayed) = (Vec::new(), Vec::new());
         for (name, value) in &self.fields {
             let mut values = match self.request {

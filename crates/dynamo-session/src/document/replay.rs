@@ -1,4 +1,5 @@
-//! Replays a run under other settings, and pairs each of its commands with the same one there.
+//! Replays a run under other settings or without a fault, and pairs each of its commands with the
+//! same one there.
 //!
 //! A request takes another time in the replay. So the later commands keep their turns, and not
 //! their times.
@@ -11,7 +12,7 @@ mod suggestion;
 use dynamo_core::{Key, RequestId};
 use dynamo_scene::steps::{Step, lines};
 use dynamo_scene::words::Names;
-use dynamo_sim::{Moment, Time, View};
+use dynamo_sim::{Moment, Time, View, reach};
 
 use super::rearrange::Rearranged;
 use super::{Document, Edit};
@@ -29,7 +30,7 @@ pub(crate) use outcomes::{Outcomes, returned};
 pub struct Replayed {
     /// The document that continues from the replay.
     pub(crate) result: Rearranged,
-    /// Whether that lacks a text of the user's, which belonged to a change of a setting.
+    /// Whether that lacks a text of the user's, which belonged to a line that is left out.
     pub(crate) loses_text: bool,
     /// What has been changed.
     pub premise: Premise,
@@ -65,18 +66,24 @@ impl PartialEq for Replayed {
 }
 
 impl Document {
-    /// The shown run with other settings from its start.
+    /// The shown run as a premise changes it.
     pub(crate) fn replayed(&self, premise: &Premise) -> Result<Replayed, String> {
         let mut alone = self.clone();
         alone.apply(Edit::Part)?;
         let result = alone.rearranged(&|next| {
-            next.isolate(premise.apply(next.tree.trunk())?)?;
+            let mut script = premise.apply(next.tree.trunk())?;
+            if !premise.faults().is_empty() {
+                let end = Moment::end_of(self.run.known_until());
+                reach::pin_entries(&mut script, &self.run.get().view_at(end));
+            }
+            next.isolate(script)?;
             next.keep_turns(&self.run)
         })?;
         let script = self.tree.script(self.place);
-        let is_left_out: Vec<bool> = script.lines.iter().map(|it| premise.replaces(it)).collect();
-        let mut left_out = script.lines.iter().filter(|line| premise.replaces(line));
-        let loses_text = self.has_own_text() && left_out.any(|line| !line.comments.is_empty());
+        let is_left_out = premise.left_out(&script);
+        let mut lines = script.lines.iter().zip(&is_left_out);
+        let loses_text =
+            self.has_own_text() && lines.any(|(line, is_out)| *is_out && !line.comments.is_empty());
         let mut runs = [self.run.clone(), result.document.run.clone()];
         let turns = turns(&runs, &is_left_out);
         for (side, run) in runs.iter_mut().enumerate() {

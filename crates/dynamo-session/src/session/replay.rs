@@ -109,6 +109,10 @@ impl Session {
         if has_workload(self.document.run.get().script()) {
             return match premise.variant {
                 Some(variant) => self.compare_traffic(variant, premise.request),
+                // Reopening would remove the fault from the user's own run.
+                None if !premise.faults().is_empty() => {
+                    Err("Under traffic, a replay can only change a setting.".into())
+                }
                 None => self.reopen_with(&premise),
             };
         }

@@ -7,6 +7,7 @@ use dynamo_core::{Change, ClientId, NodeId};
 
 use super::{are_all_open, are_linked, is_fetching, is_running};
 use crate::links::Links;
+use crate::script::{Command, Script};
 use crate::view::View;
 
 /// What the load balancer knows of a node.
@@ -66,4 +67,16 @@ pub fn entries(view: &View, client: ClientId) -> Vec<NodeId> {
             .is_some_and(|(own, its)| own == its.as_str()),
     };
     choices(&view.links, &view.nodes.keys().map(backend).collect::<Vec<_>>(), client, None)
+}
+
+/// Sends each request of a script to the node that got it in the run of a view. The load balancer
+/// draws among the healthy nodes, so a replay without any fault would otherwise use other ones.
+pub fn pin_entries(script: &mut Script, view: &View) {
+    for line in &mut script.lines {
+        if let Command::Operation(operation) = &mut line.command
+            && let Some(request) = view.requests.get(&operation.request)
+        {
+            operation.via = request.started.via;
+        }
+    }
 }

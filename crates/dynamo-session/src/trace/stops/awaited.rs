@@ -1,7 +1,7 @@
 //! The results that playback waits for after a command.
 
 use dynamo_core::{NodeId, RequestId};
-use dynamo_sim::machine::MachineFault;
+use dynamo_sim::script::{FaultChange, FaultKind};
 use dynamo_sim::{Command, View};
 
 use crate::trace::{cluster, hold};
@@ -24,7 +24,6 @@ impl Awaited {
     /// Adds the result of a command that is given in this state. False for faults and settings,
     /// which take effect at once.
     pub fn add(&mut self, view: &View, command: &Command) -> bool {
-        use Command::{Heal, HealLinks, Machine, Restart, RestartZone};
         let changes = view.newest().history.len();
         let released = hold::released(view, command);
         self.release =
@@ -38,11 +37,7 @@ impl Awaited {
             Command::Membership { .. } => {
                 self.changes = Some(changes.max(self.changes.unwrap_or(0)) + 1)
             }
-            Restart(_)
-            | RestartZone(_)
-            | Heal
-            | HealLinks(_)
-            | Machine(_, MachineFault::Resume | MachineFault::Free) => {
+            _ if makes_nodes_reachable(command) => {
                 self.recovery = true;
                 // A membership change may have been waiting for these nodes.
                 self.changes = self.changes.or(cluster::is_changing(view).then_some(changes));
@@ -72,4 +67,10 @@ impl Awaited {
     pub fn is_empty(&self) -> bool {
         *self == Awaited::default()
     }
+}
+
+/// Whether a command ends a fault that has kept writes from nodes, which can now catch up.
+fn makes_nodes_reachable(command: &Command) -> bool {
+    use FaultKind::{Crash, FullDisk, Partition, Pause};
+    matches!(command.fault_change(), Some(FaultChange::Ends(Crash | Partition | Pause | FullDisk)))
 }

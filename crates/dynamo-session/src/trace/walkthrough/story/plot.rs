@@ -7,7 +7,7 @@ use dynamo_core::{NodeId, Operation, Outcome, Removal, RequestId};
 use dynamo_scene::steps::explanation::opening;
 use dynamo_scene::steps::writes::{Fate, Write};
 use dynamo_sim::explain::Question;
-use dynamo_sim::machine::MachineFault;
+use dynamo_sim::script::{FaultChange, FaultKind};
 use dynamo_sim::trace::{Access, DiskFault, Ended};
 use dynamo_sim::{Command, EventId, TraceEvent};
 
@@ -69,7 +69,7 @@ impl Author<'_> {
         let mut all: Vec<(EventId, Kind)> = Vec::new();
         for id in earlier {
             let Some(event) = self.event(id) else { continue };
-            all.push((id, kind_of_fault(event)));
+            all.push((id, kind_of_step(event)));
             all.extend(self.recovery(id, event));
         }
         all.extend(self.puts().into_iter().filter_map(|put| self.birth(put)));
@@ -96,7 +96,7 @@ impl Author<'_> {
     /// would be a riddle without it.
     fn recovery(&self, id: EventId, fault: &TraceEvent) -> Option<(EventId, Kind)> {
         let index = self.shared.index();
-        let (records, kind) = match kind_of_fault(fault) {
+        let (records, kind) = match kind_of_step(fault) {
             Kind::Crash => (&index.outages, Kind::Restart),
             Kind::Partition => (&index.acts, Kind::Heal),
             _ => return None,
@@ -106,9 +106,9 @@ impl Author<'_> {
                 boot.node == *node
             }
             (
-                TraceEvent::CommandApplied { .. },
+                TraceEvent::CommandApplied { command: fault, .. },
                 Some(TraceEvent::CommandApplied { command, .. }),
-            ) => *command == Command::Heal,
+            ) => command.ends(fault, &self.run.script().setup),
             _ => false,
         };
         let end = *records.iter().skip_while(|earlier| **earlier <= id).find(ends_it)?;
@@ -270,21 +270,36 @@ fn joined(all: &[(EventId, Kind)]) -> Vec<Event> {
     events
 }
 
-fn kind_of_fault(event: &TraceEvent) -> Kind {
+/// The step that tells a confirmed cause.
+fn kind_of_step(event: &TraceEvent) -> Kind {
     match event {
         // A crash empties the write buffer of a healthy disk.
         TraceEvent::NodeCrashed { .. }
         | TraceEvent::DiskChanged { fault: DiskFault::BufferLost, .. } => Kind::Crash,
         TraceEvent::DiskChanged { fault: DiskFault::Finished, .. } => Kind::Append,
         TraceEvent::DiskChanged { .. } => Kind::Disk,
-        TraceEvent::CommandApplied { command, .. } => match command {
-            Command::Cut(_) => Kind::Partition,
-            Command::Membership { .. } => Kind::Membership,
-            Command::Machine(_, MachineFault::Slow(2..)) => Kind::Slow,
-            Command::Set(_) => Kind::Setting,
-            Command::Clog(_) | Command::Link(_) | Command::Message(..) => Kind::Network,
-            _ => Kind::Machine,
+        TraceEvent::CommandApplied { command: Command::Membership { .. }, .. } => Kind::Membership,
+        TraceEvent::CommandApplied { command: Command::Set(_), .. } => Kind::Setting,
+        TraceEvent::CommandApplied { command, .. } => match command.fault_change() {
+            Some(FaultChange::Starts(kind) | FaultChange::Ends(kind)) => step_of_fault(kind),
+            None => Kind::Machine,
         },
         _ => Kind::Machine,
+    }
+}
+
+fn step_of_fault(kind: FaultKind) -> Kind {
+    match kind {
+        FaultKind::Partition => Kind::Partition,
+        FaultKind::HeldLinks | FaultKind::BadLink | FaultKind::Message => Kind::Network,
+        FaultKind::Slow => Kind::Slow,
+        // The steps of crashes and of lost data come from their effects, and not their commands.
+        FaultKind::Crash
+        | FaultKind::DataLoss
+        | FaultKind::BadSector
+        | FaultKind::FullDisk
+        | FaultKind::Pause
+        | FaultKind::Clock
+        | FaultKind::ReusedIdentity => Kind::Machine,
     }
 }

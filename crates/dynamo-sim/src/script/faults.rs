@@ -1,0 +1,154 @@
+//! Which kind of fault a command starts or ends.
+//!
+//! Steps, stories, playback and replays ask here. The checks and the grading keep their own lists,
+//! so that they stay independent of what they judge.
+
+use dynamo_core::NodeId;
+
+use super::{Command, LinkCommand, MessageFault, Setup};
+use crate::machine::{Drift, MachineFault};
+
+/// A way in which a command breaks the cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FaultKind {
+    /// A process dies, and its disk stays.
+    Crash,
+    /// A process dies, and its disk loses data.
+    DataLoss,
+    /// A disk loses data under a running process.
+    BadSector,
+    /// A disk refuses writes.
+    FullDisk,
+    /// A process stands still.
+    Pause,
+    /// A machine takes longer for its data.
+    Slow,
+    /// A clock is wrong.
+    Clock,
+    /// The next process has the identity of the last.
+    ReusedIdentity,
+    /// Links drop all messages.
+    Partition,
+    /// Links hold all messages back.
+    HeldLinks,
+    /// One link is slow, or loses or duplicates messages.
+    BadLink,
+    /// One message is lost, delayed or duplicated.
+    Message,
+}
+
+/// What a command does to a fault.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FaultChange {
+    /// It starts one.
+    Starts(FaultKind),
+    /// It ends one. A restart also ends the outage after a data loss, and a heal releases held links.
+    Ends(FaultKind),
+}
+
+impl Command {
+    /// The fault that it starts or ends. Requests, settings and membership changes have none.
+    #[doc(hidden)]
+    pub fn fault_change(&self) -> Option<FaultChange> {
+        use FaultChange::{Ends, Starts};
+        Some(match self {
+            Command::Crash(_) | Command::CrashZone(_) | Command::Tear(..) => {
+                Starts(FaultKind::Crash)
+            }
+            Command::Wipe(_) | Command::Misplace(..) => Starts(FaultKind::DataLoss),
+            Command::Restart(_) | Command::RestartZone(_) => Ends(FaultKind::Crash),
+            Command::Rot(..) => Starts(FaultKind::BadSector),
+            Command::Cut(_) => Starts(FaultKind::Partition),
+            Command::Clog(_) => Starts(FaultKind::HeldLinks),
+            Command::Heal | Command::HealLinks(_) => Ends(FaultKind::Partition),
+            Command::Link(link) if *link == LinkCommand::usual(link.from, link.to) => {
+                Ends(FaultKind::BadLink)
+            }
+            Command::Link(_) => Starts(FaultKind::BadLink),
+            Command::Message(_, MessageFault::Deliver) => Ends(FaultKind::Message),
+            Command::Message(
+                _,
+                MessageFault::Lose | MessageFault::Delay(_) | MessageFault::Copy(_),
+            ) => Starts(FaultKind::Message),
+            Command::Machine(_, fault) => match fault {
+                MachineFault::Pause => Starts(FaultKind::Pause),
+                MachineFault::Resume => Ends(FaultKind::Pause),
+                MachineFault::Slow(1) => Ends(FaultKind::Slow),
+                MachineFault::Slow(_) => Starts(FaultKind::Slow),
+                MachineFault::Clock(drift) if *drift == Drift::default() => Ends(FaultKind::Clock),
+                MachineFault::Clock(_) => Starts(FaultKind::Clock),
+                MachineFault::Fill => Starts(FaultKind::FullDisk),
+                MachineFault::Free => Ends(FaultKind::FullDisk),
+                MachineFault::Restore => Starts(FaultKind::DataLoss),
+                MachineFault::Reuse => Starts(FaultKind::ReusedIdentity),
+                MachineFault::Snapshot => return None,
+            },
+            Command::Operation(_)
+            | Command::Workload(_)
+            | Command::Set(_)
+            | Command::Membership { .. }
+            | Command::Gossip(..)
+            | Command::Repair(_) => return None,
+        })
+    }
+
+    /// The kind of fault that it starts.
+    #[doc(hidden)]
+    pub fn started_fault(&self) -> Option<FaultKind> {
+        match self.fault_change()? {
+            FaultChange::Starts(kind) => Some(kind),
+            FaultChange::Ends(_) => None,
+        }
+    }
+
+    /// The one node whose fault it starts or ends.
+    #[doc(hidden)]
+    pub fn faulty_node(&self) -> Option<NodeId> {
+        match *self {
+            Command::Crash(node)
+            | Command::Tear(node, _)
+            | Command::Wipe(node)
+            | Command::Misplace(node, ..)
+            | Command::Restart(node)
+            | Command::Rot(node, _)
+            | Command::Machine(node, _) => Some(node),
+            _ => None,
+        }
+    }
+
+    /// Whether it ends the fault that an earlier command has started, or a part of that fault.
+    #[doc(hidden)]
+    pub fn ends(&self, fault: &Command, setup: &Setup) -> bool {
+        use FaultChange::{Ends, Starts};
+        use FaultKind::{Crash, DataLoss, HeldLinks, Partition, Pause};
+        let (Some(change), Some(kind)) = (self.fault_change(), fault.started_fault()) else {
+            return false;
+        };
+        match (change, kind) {
+            (Ends(Partition), Partition | HeldLinks) => true,
+            // The pause dies with its process.
+            (Ends(Crash), Crash | DataLoss) | (Starts(Crash | DataLoss), Pause) => {
+                self.has_target_of(fault, setup)
+            }
+            _ => change == Ends(kind) && self.has_target_of(fault, setup),
+        }
+    }
+
+    /// Whether both commands apply to the same node, zone, link or message, or to the whole network.
+    #[doc(hidden)]
+    pub fn has_target_of(&self, other: &Command, setup: &Setup) -> bool {
+        use Command::{CrashZone, Link, Message, RestartZone};
+        match (self, other) {
+            (Link(one), Link(other)) => (one.from, one.to) == (other.from, other.to),
+            (Message(one, _), Message(other, _)) => one == other,
+            (CrashZone(one) | RestartZone(one), CrashZone(other) | RestartZone(other)) => {
+                one == other
+            }
+            (CrashZone(zone) | RestartZone(zone), single)
+            | (single, CrashZone(zone) | RestartZone(zone)) => {
+                single.faulty_node().is_some_and(|node| setup.zone(node) == Some(zone))
+            }
+            _ => self.faulty_node() == other.faulty_node(),
+        }
+    }
+}
