@@ -2,6 +2,7 @@
 //
 // - An element with `data-focus` takes the focus when that value is new on the page.
 // - A control that is removed, hidden or disabled hands the focus on.
+// - A dialog that starts with a text field gives it the focus, unless that would open a phone's keyboard.
 // - A link with `data-skip` moves it to the first match of that selector.
 // Nothing runs before the first input, or for a frame of playback.
 {
@@ -24,9 +25,12 @@
   let trail = [];
   /** @type {{ part: Element, before: Element | null }[]} The latest of them and its ancestors. */
   let path = [];
+  /** @type {WeakSet<Element>} The dialogs that have had the focus. */
+  const startedDialogs = new WeakSet();
   /** @type {Map<string | null, Element> | undefined} */
   let headings;
   let [isPointer, isScrolling, frame] = [false, false, 0];
+  let isFinger = false;
 
   /** @type {(selector: string, within?: ParentNode) => Element[]} */
   const all = (selector, within = document) => [...within.querySelectorAll(selector)];
@@ -104,6 +108,14 @@
     observer.observe(target);
   });
 
+  // A browser starts at Close, where the first Enter or Space would discard the dialog.
+  addEventListener("focusin", ({ target }) => {
+    const dialog = target instanceof Element ? target.closest(".dialog-head")?.parentElement : null;
+    if (!dialog || isFinger || startedDialogs.has(dialog)) return;
+    startedDialogs.add(dialog);
+    all(":scope > .form textarea", dialog).some(take);
+  });
+
   // A control that is still there was left on purpose, as a screen reader's cursor does.
   addEventListener("focusout", ({ target }) => setTimeout(() => {
     if (path[0]?.part === target && document.activeElement !== target && isUsable(path[0].part)) path = [];
@@ -117,6 +129,7 @@
       return event.stopImmediatePropagation();
     }
     headings ??= readHeadings();
+    isFinger = false;
     // The browser may still be scrolling for the previous key.
     if (isScrolling) addEventListener("scrollend", keep, { capture: true, signal: AbortSignal.timeout(1_000) });
     [isPointer, isScrolling] = [false, /^(Page.*|ArrowUp|ArrowDown|End)$/.test(event.key)];
@@ -128,7 +141,8 @@
   addEventListener("pointerdown", ({ target, pointerType }) => {
     headings ??= readHeadings();
     // A screen reader's click has pointer events too, but no pointer over the control.
-    isPointer = pointerType === "touch" || target instanceof Element && target.matches(":hover");
+    isFinger = pointerType === "touch";
+    isPointer = isFinger || target instanceof Element && target.matches(":hover");
   }, true);
 
   addEventListener("click", (event) => {

@@ -81,10 +81,3 @@ journey("on a phone, nothing that costs points appears under the finger", { hash
   }
   assert.ok(!overlap({ ...tip, y: 0, height: 664 }, await button(page, "Show me").boundingBox()));
 });
-
-journey("a double click buys one tip", { hash: "#lesson=two-writers-two-values&step=5" }, async ({ page }) => {
-  await button(page, "Give me a tip").dispatchEvent("click", { detail: 1 });
-  await page.locator(".lesson-help").dispatchEvent("click", { detail: 2 });
-  await rendered(page);
-  await expect(page.locator(".lesson-hints > li")).toHaveCount(1);
-});

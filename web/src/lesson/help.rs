@@ -24,15 +24,9 @@ pub fn offer(dispatch: &Dispatch, step: &Step, study: &Study, results: Option<&R
         false => (say::lesson::SHOW, Reader::GivesUp),
     };
     let cost = results.and_then(|results| score::help_cost(study, results, is_tip));
-    let dispatch = dispatch.clone();
-    let onclick = move |click: MouseEvent| {
-        // The second half of a double click was aimed at whatever was here before.
-        if click.detail() <= 1 {
-            dispatch.dispatch(Action::Read(request.clone()));
-        }
-    };
+    let onclick = dispatch.callback::<MouseEvent>(Action::Read(request));
     let class = classes!("button", "lesson-help", (!is_tip).then_some("is-solution"));
-    html! { <button type="button" {class} data-cost={cost} {onclick}>{ name }</button> }
+    html! { <button type="button" {class} data-cost={cost} data-once="" {onclick}>{ name }</button> }
 }
 
 /// The way to that button in a low panel, where it may be out of view. It costs nothing.
