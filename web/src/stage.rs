@@ -29,6 +29,7 @@ pub use dynamo_session::shown::sight::Sight;
 use dynamo_sim::{Command, View};
 use dynamo_words as say;
 use gestures::Gestures;
+pub use gestures::merge_button;
 use hand::{hand_bar, use_hand};
 use layers::Layers;
 use magnifier::use_magnifier;

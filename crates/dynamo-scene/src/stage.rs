@@ -15,7 +15,7 @@
 //! | what is placed around the tiles | `board.rs`, `headline.rs`, `labels.rs`, `changes.rs` |
 //! | the notes of a magnified or striped ring | `scale.rs` |
 //! | the timer on which the next event depends | `waiting.rs` |
-//! | what can be selected, and what a selection shows | `stops.rs`, `selection.rs`, `overlap.rs` |
+//! | what can be selected, and what a selection shows | `stops.rs`, `power.rs`, `selection.rs`, `overlap.rs` |
 
 mod board;
 mod changes;
@@ -26,6 +26,7 @@ mod messages;
 mod overlap;
 mod overview;
 mod parts;
+mod power;
 mod ring;
 mod scale;
 mod selection;
@@ -69,7 +70,8 @@ pub use parts::text::{fitted, text_width};
 pub use scale::{MORE_NODES, ONE_TOKEN, SCALE};
 #[doc(hidden)]
 pub use {
-    gestures::knife::knife_at, messages::crowd::in_crowd_at, parts::trail::Trail, stops::POWER,
+    gestures::knife::knife_at, messages::crowd::in_crowd_at, parts::trail::Trail, power::POWER,
+    power::REACH, stops::CONFLICT,
 };
 #[doc(hidden)]
 pub use {gestures::lasso::lasso_at, gestures::lasso::marks_at};

@@ -18,11 +18,11 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::problem::figure::use_answered;
 use crate::platform::skip;
-use crate::stage::Stage;
 use crate::stage::captions::Captions;
 use crate::stage::notes::note;
 use crate::stage::pair::Rings;
 use crate::stage::summary::summary;
+use crate::stage::{Stage, merge_button};
 use crate::state::store::{Dispatch, use_dispatch};
 use crate::state::surface::Surface;
 
@@ -65,10 +65,12 @@ pub fn RingArea(props: &RingProps) -> Html {
     let is_still = use_media(REDUCED_MOTION);
     let entrance = use_entrance(session, shown, is_still);
     let answered = use_answered(session);
+    let has_merge = use_has_merge();
     let class = classes!(
         "stage-room",
         session.selection.cutting.then_some("is-cutting"),
         is_counted.then_some("is-counted"),
+        has_merge.then_some("has-merge"),
         shown.open_chart().is_some().then_some("is-brief"),
     );
     html! {
@@ -81,6 +83,15 @@ pub fn RingArea(props: &RingProps) -> Html {
             <div class="stage-notes">{ note(shown, &dispatch) }{ notes.clone() }{ aside(session, *surface, &dispatch) }</div>
         </section>
     }
+}
+
+/// Whether the page has the button Merge, as of the last render.
+#[hook]
+fn use_has_merge() -> bool {
+    let has_merge = use_state_eq(|| false);
+    let found = has_merge.setter();
+    use_effect(move || found.set(merge_button().is_some()));
+    *has_merge
 }
 
 /// When the summary is written again. During playback it follows the steps and the totals of

@@ -9,13 +9,15 @@ use dynamo_session::commands::presets::Preset;
 use dynamo_session::session::{Action, Select};
 use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_sim::Command;
-use web_sys::Element;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 
 use super::hand::Hand;
 use super::intent::Intent;
 use super::magnifier::node_list;
 use super::pointer::{Button, Press, item_at, place_in};
 use crate::kit::dialog;
+use crate::kit::hooks::find;
 use crate::kit::prelude::*;
 use crate::platform::{presentation, shortcuts};
 use crate::state::dialogs::Open;
@@ -36,6 +38,12 @@ pub struct Gestures {
     pub dispatch: Dispatch,
     pub on_pick: Callback<Pick>,
     pub on_command: Callback<Command>,
+}
+
+/// The button Merge. Free play, an exercise and a figure each decide whether to offer it, and the
+/// label of a conflict follows them.
+pub fn merge_button() -> Option<HtmlElement> {
+    find("#merge-open").map(JsCast::unchecked_into)
 }
 
 impl Gestures {
@@ -157,6 +165,11 @@ impl Gestures {
             Intent::ToggleScale => dispatch.dispatch(Select::ToScale(!selection.is_to_scale)),
             Intent::ListNodes => self.list_nodes(),
             Intent::OneToken => dispatch.dispatch(Action::in_turn(Preset::Tokens(1))),
+            Intent::Merge => {
+                if let Some(button) = merge_button() {
+                    button.click();
+                }
+            }
         }
     }
 }

@@ -23,6 +23,8 @@ pub enum Intent {
     ListNodes,
     /// Gives each node one token.
     OneToken,
+    /// Presses Merge, if that is offered.
+    Merge,
 }
 
 impl Intent {
@@ -34,6 +36,7 @@ impl Intent {
             (_, Some(Button::Scale)) => Intent::ToggleScale,
             (_, Some(Button::MoreNodes)) => Intent::ListNodes,
             (_, Some(Button::OneToken)) => Intent::OneToken,
+            (_, Some(Button::Conflict)) => Intent::Merge,
             (Some(Touch::Pick(Pick::Node(node))), Some(Button::Power)) => {
                 let is_up = view.nodes.get(&node).is_some_and(|node| node.is_up());
                 Intent::Give(if is_up { Command::Crash(node) } else { Command::Restart(node) })

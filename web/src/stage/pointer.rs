@@ -3,7 +3,9 @@
 use dynamo_scene::Touch;
 use dynamo_scene::layout::Size;
 use dynamo_scene::shape::Point;
-use dynamo_scene::stage::{GET_THROUGH, MORE_NODES, ONE_TOKEN, POWER, RELEASE, SCALE, in_crowd_at};
+use dynamo_scene::stage::{
+    self, CONFLICT, GET_THROUGH, MORE_NODES, ONE_TOKEN, POWER, RELEASE, SCALE, in_crowd_at,
+};
 use dynamo_session::selection::Mode;
 use dynamo_session::shown::sight::{Frame, Sight};
 use wasm_bindgen::JsCast;
@@ -33,6 +35,8 @@ pub enum Button {
     MoreNodes,
     /// Gives each node one token.
     OneToken,
+    /// The label of a conflict, which stands for Merge.
+    Conflict,
 }
 
 impl Button {
@@ -45,6 +49,7 @@ impl Button {
             (SCALE, Button::Scale),
             (MORE_NODES, Button::MoreNodes),
             (ONE_TOKEN, Button::OneToken),
+            (CONFLICT, Button::Conflict),
         ];
         all.into_iter().find(|(prefix, _)| id.starts_with(prefix)).map(|(_, button)| button)
     }
@@ -93,7 +98,8 @@ impl Press {
             touch,
             button: item.as_deref().and_then(Button::of),
             has_moved: false,
-            is_free: item.is_none(),
+            // The outer target of a power button looks like empty space.
+            is_free: item.is_none_or(|id| id.ends_with(stage::REACH)),
             line: Vec::new(),
         })
     }

@@ -35,6 +35,8 @@ pub(super) struct Board {
     pub heal: Option<(&'static str, Area)>,
     /// The area of the focused key's name.
     pub key: Area,
+    /// The label of its conflict.
+    pub conflict: Option<Area>,
     /// The labels of the other keys.
     pub other_keys: Vec<(Key, Area)>,
     /// The ways of the messages in flight, and all other lines of One key.
@@ -85,7 +87,8 @@ impl Board {
         overlap::paint_labels(scene, tiles, &mut room, labels);
         let mut line = plan.line.unwrap_or_default();
         *button = heal(scene, &mut room, &mut line);
-        *key = headline::paint(scene, line, labels);
+        let headline = headline::paint(scene, line, labels);
+        *key = headline.key;
         if !scene.is_fast {
             labels::paint_states(tiles, &mut room, labels);
             labels::paint_holders(tiles, &mut room, plan, labels);
@@ -95,7 +98,7 @@ impl Board {
         scale::paint_notes(scene, &mut room, labels);
         *other_keys = keys::paint_labels(scene, marker.at, &mut room, labels);
         labels::paint(scene, tiles, &mut room, labels);
-        Board { quorum, taken: room.into_taken(), ..board }
+        Board { quorum, conflict: headline.conflict, taken: room.into_taken(), ..board }
     }
 
     pub fn of_overview(scene: &Scene<'_>, overview: Overview<'_>) -> Self {

@@ -69,9 +69,16 @@ fn widths((text, chips): &(&str, Vec<Chip>), font: f64) -> [f64; 2] {
         .map(|it| if it > 0.0 { it + GAP } else { 0.0 })
 }
 
-/// Draws the line in its room, and returns the area of the key.
-pub(super) fn paint(scene: &Scene<'_>, line: Area, items: &mut Vec<Item>) -> Area {
-    let Some(key) = scene.focus else { return line };
+/// The parts of the line that can be pressed.
+pub(super) struct Headline {
+    pub key: Area,
+    /// The label, if it is that of an open conflict.
+    pub conflict: Option<Area>,
+}
+
+/// Draws the line in its room.
+pub(super) fn paint(scene: &Scene<'_>, line: Area, items: &mut Vec<Item>) -> Headline {
+    let Some(key) = scene.focus else { return Headline { key: line, conflict: None } };
     let (font, small) = if line.height > 24.0 { (16.0, 13.0) } else { (14.0, SMALLEST) };
     let width = |it: &Wording| it.iter().flat_map(|it| widths(it, small)).sum::<f64>() + 2.0 * PAD;
     let indent = text_width("key", font * REGULAR) + 2.0 * GAP;
@@ -99,9 +106,11 @@ pub(super) fn paint(scene: &Scene<'_>, line: Area, items: &mut Vec<Item>) -> Are
     items.extend(has_word.then(|| Item::new("key.word", "key-word", word)));
     let class = format!("key-name{}", scene.mark(&Pick::Key(key.clone())));
     items.push(Item::new("key.name", class, starting(at(indent), isolated(&name), font)));
+    let mut conflict = None;
     if let Some((class, wording)) = label {
         let plate =
             Area::from_corner(area.right() + PAD, line.top(), (width(&wording), line.height));
+        conflict = (class == "open").then_some(plate);
         let shape = plate.shape(plate.height / 2.0);
         items.push(Item::new("conflict", format!("conflict-plate {class}"), shape));
         let mut at = Point::new(plate.left() + PAD, line.at.y);
@@ -114,5 +123,5 @@ pub(super) fn paint(scene: &Scene<'_>, line: Area, items: &mut Vec<Item>) -> Are
             at.x += words + chips;
         }
     }
-    area
+    Headline { key: area, conflict }
 }

@@ -18,24 +18,26 @@ use super::parts::scene::Scene;
 use super::parts::text::{SMALLEST, centred};
 use super::ring::partition;
 use super::tiles::context;
-use super::tiles::tile::Tile;
-use super::{changes, ring};
+use super::{changes, power, ring};
 use crate::layout::area::Area;
 use crate::network;
 use crate::overview::Overview;
 use crate::phrases::{self, Names, machines, members};
 use crate::pick::Pick;
 use crate::replicas::{self, Status};
-use crate::shape::{Item, Shape, Touch, place};
+use crate::shape::{Item, Touch};
 
-/// The beginning of the ID of a node's power button.
-pub const POWER: &str = "power.";
+/// The ID of the target on the label of a conflict.
+pub const CONFLICT: &str = "stop.conflict";
 
 pub(super) fn paint(scene: &Scene<'_>, board: &Board, items: &mut Vec<Item>) {
     let stop = |id: String, area: Area, pick: Pick, title: String| {
         let class = format!("stop{}", scene.mark(&pick));
         Item::new(id, class, area.shape(13.0)).titled(title).picking(pick).stopping()
     };
+    if scene.has_power {
+        power::paint_reaches(scene, &board.tiles, items);
+    }
     if let Some(Overview::Keys(placement)) = scene.overview {
         items.extend(board.stops());
         Spokes::of(scene, placement).paint_stops(scene, items);
@@ -56,6 +58,11 @@ pub(super) fn paint(scene: &Scene<'_>, board: &Board, items: &mut Vec<Item>) {
             Pick::Key(key.clone()),
             title,
         ));
+        if let Some(label) = board.conflict.filter(|_| scene.has_links) {
+            // No tab stop, because the keyboard has the button that it stands for.
+            let target = Item::new(CONFLICT, "conflict-target", label.at_least(FINGER).shape(0.0));
+            items.push(target.picking(Pick::Key(key.clone())));
+        }
     }
     for tile in &board.tiles {
         let area = tile.area.grown(if tile.detail.has_body() { 2.0 } else { 0.5 });
@@ -71,7 +78,7 @@ pub(super) fn paint(scene: &Scene<'_>, board: &Board, items: &mut Vec<Item>) {
                     state(scene, board, node, view),
                 ));
                 if scene.has_power {
-                    paint_power(tile, node, view, scene.has_only_power, items);
+                    power::paint(scene, tile, node, area, items);
                 }
             }
             Pick::Client(id) => {
@@ -102,27 +109,6 @@ fn quorum_target(board: &Board) -> Option<Item> {
     let row = tile.footer().filter(|row| tile.area.height - row.height >= FINGER.1)?;
     let target = Item::new("quorum.target", "gather target", row.shape(tile.detail.corner()));
     Some(target.titled(quorum.words()).picking(Pick::Request(quorum.request)))
-}
-
-/// Draws the button that crashes or restarts a node. It is a tab stop only where the keyboard has no
-/// other way. Otherwise a small tile shows it only while the node is pointed at or selected.
-fn paint_power(tile: &Tile, node: NodeId, view: &NodeView, is_stop: bool, items: &mut Vec<Item>) {
-    let (at, is_inside) = tile.power();
-    let (verb, state) = if view.is_up() { ("Crash", "") } else { ("Restart", " down") };
-    let class = format!("{state}{}", if is_inside { "" } else { " corner" });
-    let button = Item::new(
-        format!("{POWER}{node}"),
-        format!("power{class}"),
-        Shape::Circle { at, radius: 12.0 },
-    );
-    let button = Item { is_stop, ..button };
-    items.push(button.titled(format!("{verb} {}", tile.content.name)).picking(Pick::Node(node)));
-    let d = format!("M{0}m-3.4 -3.6a5.3 5.3 0 1 0 6.8 0M{0}m0 -6.2v5.6", place(at));
-    items.push(Item::new(
-        format!("node.{node}.power"),
-        format!("power-sign{class}"),
-        Shape::Path { d },
-    ));
 }
 
 /// What a node is at this moment, in words.

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use dynamo_core::{Key, MessageName, NodeId, RequestId};
 use dynamo_scene::layout::{Lens, Seats, Size};
-use dynamo_scene::stage::{Drawing, Geometry, POWER, Quorums, Trail};
+use dynamo_scene::stage::{Drawing, Geometry, POWER, Quorums, REACH, Trail};
 use dynamo_scene::steps::Kind;
 use dynamo_scene::{Item, LAYERS, Layer, Pick, Touch};
 use dynamo_sim::{EventId, Moment, View};
@@ -293,9 +293,12 @@ impl Sight {
         self.run.with_overview(self.mode, view, pick, self.viewer, &mut |overview| {
             layers = Drawing { overview, ..drawing }.next_layers(wanted, last);
         });
-        for id in self.marked.iter().map(|node| format!("{POWER}{node}")) {
-            let button = layers.iter_mut().flatten().find(|it| it.id == id);
-            button.into_iter().for_each(|it| it.class = format!("{} marked", it.class));
+        for node in &self.marked {
+            // A small tile hides its button and a finger's target for it, unless they are marked.
+            let ids = [format!("{POWER}{node}"), format!("{POWER}{node}{REACH}")];
+            for item in layers.iter_mut().flatten().filter(|item| ids.contains(&item.id)) {
+                item.class = format!("{} marked", item.class);
+            }
         }
         layers
     }
