@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use dynamo_session::selection::Mode;
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Playback, Session};
-use dynamo_sim::{Moment, Time};
+use dynamo_session::session::Session;
+use dynamo_sim::Time;
 use dynamo_words as say;
 
 use super::axis::Axis;
@@ -13,17 +13,14 @@ use super::incidents::Incidents;
 use super::labels::{self, Label};
 use super::list;
 use super::scale::{self, Scale};
+use super::slider::{Grip, Slider, THUMB};
 use super::speed::SpeedChoice;
 use super::transport::Transport;
-use crate::kit::fields::on_type;
 use crate::kit::hooks::use_size;
 use crate::kit::prelude::*;
 use crate::kit::text::length;
 use crate::state::store::{Dispatch, use_dispatch};
 use crate::state::surface::Surface;
-
-/// A pointer that has moved less than this has clicked; in pixels.
-const CLICK: u32 = 5;
 
 /// The props of [`TimeBar`].
 #[derive(Clone, PartialEq, Properties)]
@@ -70,19 +67,12 @@ fn clock(session: &Session) -> String {
     length(session.playhead().time.since(Time::ZERO))
 }
 
-/// A pointer that is down on the slider.
-#[derive(Clone, Copy, PartialEq)]
-struct Press {
-    x: i32,
-    /// The step that was current then. It stays the anchor, so that no cell moves under the pointer.
-    step: usize,
-}
-
 /// The labels of the steps, the track and the slider on it.
 #[hook]
 fn use_scrubber(session: &Session, scale: Scale, dispatch: &Dispatch) -> Html {
     let node = use_node_ref();
-    let press = use_state_eq(|| None::<Press>);
+    let grip = use_mut_ref(|| None::<Grip>);
+    let redraw = use_force_update();
     let labels = use_labels(session, scale);
     let room = (use_size(&node).0 - THUMB).max(0.0);
     let run = session.pictured_run();
@@ -91,7 +81,7 @@ fn use_scrubber(session: &Session, scale: Scale, dispatch: &Dispatch) -> Html {
     let (axis, label_count) = match scale {
         Scale::Chart(end) | Scale::Time(end) => (Axis::Linear(end, room), 0),
         Scale::Steps => {
-            let anchor = press.map_or(current.unwrap_or(0), |press| press.step);
+            let anchor = grip.borrow().map_or(current.unwrap_or(0), |grip| grip.step);
             scale::cells(session, labels.iter().map(Label::width).collect(), anchor, room)
         }
     };
@@ -104,9 +94,9 @@ fn use_scrubber(session: &Session, scale: Scale, dispatch: &Dispatch) -> Html {
         }
         Axis::Steps(..) => (room.max(1.0), position.round()),
     };
-    let onpointerdown = on_press(press.setter(), current.unwrap_or(0));
-    let onpointercancel = press.setter().to_callback().reform(|_| None);
-    let onclick = on_click(press, &axis, dispatch);
+    let step = current.unwrap_or(0);
+    let slider =
+        Rc::new(Slider { axis: axis.clone(), step, grip, redraw, dispatch: dispatch.clone() });
     html! {
         <div class="scrubber" ref={node}>
             if !matches!(scale, Scale::Chart(_)) {
@@ -115,8 +105,14 @@ fn use_scrubber(session: &Session, scale: Scale, dispatch: &Dispatch) -> Html {
             { track(&axis, position) }
             <input type="range" class="range" min="0" max={max.to_string()} step="any"
                 value={value.to_string()} aria-label={say::time::PLACE_IN_TIME}
-                aria-valuetext={spoken(session, &labels, current, known)} oninput={on_drag(session, &axis, dispatch)}
-                {onpointerdown} {onpointercancel} {onclick} />
+                aria-valuetext={spoken(session, &labels, current, known)}
+                oninput={slider.on(Slider::input)}
+                onpointerdown={slider.on(Slider::pointer_down)}
+                onpointermove={slider.on(Slider::pointer_move)}
+                onpointerup={slider.on(Slider::pointer_up)}
+                onpointercancel={slider.on(Slider::pointer_end)}
+                ontouchend={slider.on(Slider::touch_end)}
+                ontouchcancel={slider.on(Slider::touch_end)} />
         </div>
     }
 }
@@ -153,55 +149,12 @@ fn spoken(session: &Session, labels: &[Label], current: Option<usize>, known: us
     }
 }
 
-/// Seeks to the slider's value, which is a time or else a distance along the cells.
-fn on_drag(session: &Session, axis: &Rc<Axis>, dispatch: &Dispatch) -> Callback<InputEvent> {
-    let run = session.pictured_run().clone();
-    let axis = axis.clone();
-    let dispatch = dispatch.clone();
-    on_type(move |text| {
-        let value = js_sys::parse_float(&text).max(0.0);
-        dispatch.dispatch(Playback::Aim(match *axis {
-            Axis::Linear(..) => Moment::at(Time(value as u64)),
-            Axis::Steps(..) => axis.moment(&run.index().steps, value),
-        }));
-    })
-}
-
-fn on_press(press: UseStateSetter<Option<Press>>, step: usize) -> Callback<PointerEvent> {
-    Callback::from(move |event: PointerEvent| {
-        // Only the main button ends in a click, which releases the press.
-        if event.button() == 0 {
-            press.set(Some(Press { x: event.client_x(), step }));
-        }
-    })
-}
-
-/// A click goes to the end of a step, and only a drag to a time within it.
-fn on_click(
-    press: UseStateHandle<Option<Press>>,
-    axis: &Rc<Axis>,
-    dispatch: &Dispatch,
-) -> Callback<MouseEvent> {
-    let axis = axis.clone();
-    let dispatch = dispatch.clone();
-    Callback::from(move |event: MouseEvent| {
-        let has_stayed = press.is_some_and(|press| press.x.abs_diff(event.client_x()) < CLICK);
-        press.set(None);
-        if has_stayed && let Some(step) = axis.step_at(f64::from(event.offset_x()) - THUMB / 2.0) {
-            dispatch.dispatch(Playback::GoTo(step));
-        }
-    })
-}
-
 /// The gaps in the track between cells, unless these are too narrow to be told apart.
 fn gaps(axis: &Axis) -> String {
     let Axis::Steps(edges, _) = axis else { return String::new() };
     let inner = edges.windows(3).filter(|it| it[2] - it[0] > 10.0);
     inner.map(|it| format!("M{:.0} -3v6", it[1])).collect()
 }
-
-/// The width of the thumb, in pixels. The track ends at its centre.
-const THUMB: f64 = 20.0;
 
 /// Into how many steps the thumb divides the bar. They are shorter than a pixel; while it rests, a
 /// browser need not lay out the page again.

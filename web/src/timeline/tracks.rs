@@ -10,6 +10,7 @@ use dynamo_sim::{Moment, Place, Time, Tree};
 use dynamo_words as say;
 use web_sys::Element;
 
+use super::press::Press;
 use crate::kit::prelude::*;
 use crate::state::store::Dispatch;
 use crate::words;
@@ -74,25 +75,13 @@ pub fn Tracks(props: &TracksProps) -> Html {
     }
 }
 
-/// Where a pointer went down, and whether it has become a drag.
-struct Press {
-    at: (i32, i32),
-    is_drag: bool,
-}
-
 type Pressed = Rc<RefCell<Option<Press>>>;
-
-/// A pointer that has moved no further than this has clicked, in pixels.
-const CLICK: i32 = 4;
 
 impl TracksProps {
     fn on_press(press: &Pressed) -> Callback<PointerEvent> {
         let press = press.clone();
         Callback::from(move |event: PointerEvent| {
-            if event.is_primary() && event.button() == 0 {
-                let at = (event.client_x(), event.client_y());
-                *press.borrow_mut() = Some(Press { at, is_drag: false });
-            }
+            *press.borrow_mut() = Press::begin(&event);
         })
     }
 
@@ -108,8 +97,7 @@ impl TracksProps {
         Callback::from(move |event: PointerEvent| {
             let mut press = press.borrow_mut();
             let Some(press) = press.as_mut().filter(|_| event.buttons() != 0) else { return };
-            let (x, y) = press.at;
-            press.is_drag |= (event.client_x() - x).abs().max((event.client_y() - y).abs()) > CLICK;
+            *press = press.moved(&event);
             let Some(lines) = lines.cast::<Element>() else { return };
             if press.is_drag {
                 // Receives moves outside the tracks, too. Without the capture a drag ends at the
