@@ -29,13 +29,23 @@ use crate::timeline::tools::time_tools;
 /// The ID of the element that holds the open tool.
 const PANEL: &str = "tool-panel";
 
-/// Where time stands, and whether it runs on to something.
-pub type Now = (Moment, bool);
+/// What the tools about time depend on.
+#[derive(Clone, Copy, Default, PartialEq)]
+pub struct Now {
+    playhead: Moment,
+    is_playing: bool,
+    /// Whether time runs on to an event.
+    is_searching: bool,
+}
 
 /// The same at every moment while no tool is open, so that none is drawn again.
 pub fn now(session: &Session) -> Now {
     match session.selection.tool {
-        Some(_) => (session.playhead(), session.player.search().is_some()),
+        Some(_) => Now {
+            playhead: session.playhead(),
+            is_playing: session.player.is_playing(),
+            is_searching: session.player.search().is_some(),
+        },
         None => Now::default(),
     }
 }
@@ -99,7 +109,7 @@ pub fn Tools(props: &ToolsProps) -> Html {
                 if let Some(selected) = selected {
                     { tab_row(say::toolbox::SECTIONS, PANEL, named.collect(), selected, on_select) }
                 }
-                { size.map(|size| size_button(&dispatch, size)) }
+                if let Some(size) = size { { size_button(&dispatch, size) } }
                 { tag::button("button is-small is-quiet", say::common::CLOSE, to(None)) }
             </div>
             if is_open && tool == Tool::All {
@@ -141,7 +151,11 @@ fn Kept(props: &KeptProps) -> Html {
         Tool::Log => {
             let footer =
                 html! { <>{ selection_bar(&shown, true) }{ time_tools(&shown, &dispatch) }</> };
-            pane("tool-body", html! { <log::Log {shown} is_open={props.is_open} /> }, footer)
+            pane(
+                "tool-body",
+                html! { <log::Log {shown} is_open={props.is_open} is_playing={props.now.is_playing} /> },
+                footer,
+            )
         }
         Tool::Checks => html! { <findings::Checks {shown} /> },
         Tool::Lessons => html! { <Lessons on_edit={props.on_open.reform(|_| Open::Lesson)} /> },
@@ -153,7 +167,7 @@ fn Kept(props: &KeptProps) -> Html {
             html! { <YourWork on_draft={props.on_open.reform(|()| Open::Text)} /> }
         }
         Tool::Steps => {
-            let current = shown.run.index().steps.current(props.now.0);
+            let current = shown.run.index().steps.current(props.now.playhead);
             let on = |what: Open| props.on_open.reform(move |_| what.clone());
             html! { <StepList tree={shown.tree} run={shown.run} focus={shown.focus} {current} on_markdown={on(Open::Markdown)} on_share={on(Open::Share)} /> }
         }

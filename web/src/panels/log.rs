@@ -1,6 +1,8 @@
 //! The log: a row for each event up to the current moment. Only a window of it is rendered, so that
 //! a long run is as fast as a short one.
 
+mod hold;
+
 use dynamo_core::Key;
 use dynamo_scene::Pick;
 use dynamo_session::session::Playback;
@@ -14,6 +16,7 @@ use dynamo_sim::{EventId, Moment};
 use dynamo_words as say;
 use web_sys::Element;
 
+use crate::kit::fields::is_within;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::{text, woven};
@@ -21,6 +24,7 @@ use crate::parts::{phrase, step_number, why};
 use crate::state::store::Dispatch;
 use crate::state::store::use_dispatch;
 use crate::words::who;
+use hold::Hold;
 
 /// How many rows are rendered. That is slightly more than a screen shows, because rendering rows
 /// takes most of the time of a jump.
@@ -33,6 +37,8 @@ pub struct LogProps {
     pub shown: Shown,
     /// Whether it is the open tool. A hidden log cannot scroll to the selection.
     pub is_open: bool,
+    /// Whether time passes.
+    pub is_playing: bool,
 }
 
 /// The log, the newest row last.
@@ -43,7 +49,10 @@ pub fn Log(props: &LogProps) -> Html {
     let only_focus = use_state_eq(|| false);
     let earlier = use_state_eq(|| 0usize);
     let key = shown.focus.as_ref().filter(|_| *only_focus);
-    let rows = window(&shown.run, shown.view.moment, key, *earlier);
+    let hold = use_mut_ref(Hold::default);
+    let until = hold.borrow_mut().follow(shown.view.moment, props.is_playing, *earlier > 0);
+    let is_behind = until < shown.view.moment;
+    let rows = window(&shown.run, until, key, *earlier);
     let is_empty = rows.rows.is_empty();
     let toggle = {
         let (only_focus, earlier) = (only_focus.clone(), earlier.clone());
@@ -56,8 +65,16 @@ pub fn Log(props: &LogProps) -> Html {
         let earlier = earlier.clone();
         Callback::from(move |_: MouseEvent| earlier.set(earlier.saturating_add_signed(by)))
     };
+    let redraw = use_force_update();
+    let catch_up = {
+        let hold = hold.clone();
+        Callback::from(move |_: MouseEvent| {
+            hold.borrow_mut().release();
+            redraw.force_update();
+        })
+    };
     let list = use_node_ref();
-    use_effect_with((shown.events, *only_focus, *earlier), {
+    use_effect_with((shown.run.events_at(until), *only_focus, *earlier), {
         let list = list.clone();
         move |_| {
             if let Some(list) = list.cast::<Element>() {
@@ -70,9 +87,11 @@ pub fn Log(props: &LogProps) -> Html {
         move |_| list.cast::<Element>().map_or((), |list| show_picked(&list))
     });
     use_effect_with(shown.pick.clone(), {
-        let (shown, key, earlier) = (shown.clone(), key.cloned(), earlier.clone());
+        let (run, key, earlier) = (shown.run.clone(), key.cloned(), earlier.clone());
         move |pick| {
-            if let Some(page) = pick.as_ref().and_then(|pick| page_of(&shown, pick, key.as_ref())) {
+            if let Some(page) =
+                pick.as_ref().and_then(|pick| page_of(&run, until, pick, key.as_ref()))
+            {
                 earlier.set(page);
             }
         }
@@ -93,10 +112,18 @@ pub fn Log(props: &LogProps) -> Html {
                     }
                     if *earlier > 0 {
                         { tag::button("button is-small", say::log::LATER, page(-1)) }
+                    } else if is_behind {
+                        { tag::button("button is-small", say::log::LATER, catch_up) }
                     }
                 </span>
             </div>
-            <div class="log-rows" ref={list} tabindex="0" role="region" aria-label={say::log::ROWS}>
+            <div class="log-rows" ref={list} tabindex="0" role="region" aria-label={say::log::ROWS}
+                onpointermove={hold::on(&hold, |hold, _| hold.is_pointed_at = true)}
+                onpointerdown={hold::on(&hold, |hold, _| hold.is_pointed_at = true)}
+                onpointerleave={hold::on(&hold, |hold, _| hold.is_pointed_at = false)}
+                onfocusin={hold::on(&hold, |hold, event: FocusEvent| hold.has_focus = is_within(&event, "li"))}
+                onfocusout={hold::on(&hold, |hold, _| hold.has_focus = false)}
+                onscroll={hold::on(&hold, |hold, event| hold.is_scrolled = is_scrolled(&event))}>
                 <ol class="plain">
                     { for rows.rows.into_iter().map(|row| row_html(shown, dispatch, row)) }
                 </ol>
@@ -104,6 +131,11 @@ pub fn Log(props: &LogProps) -> Html {
             if is_empty { <p class="nothing">{ say::log::EMPTY }</p> }
         </div>
     }
+}
+
+/// The rows are laid out from the bottom, so the newest is in view at zero.
+fn is_scrolled(scroll: &Event) -> bool {
+    scroll.target_dyn_into::<Element>().is_some_and(|list| list.scroll_top() != 0)
 }
 
 /// Scrolls to the row of the selection if it is out of sight.
@@ -120,11 +152,11 @@ fn show_picked(list: &Element) {
 const SEARCHED: usize = 2_000;
 
 /// The page on which the newest row about this stands.
-fn page_of(shown: &Shown, pick: &Pick, key: Option<&Key>) -> Option<usize> {
-    let (index, run) = (shown.run.index(), shown.run.get());
+fn page_of(run: &SharedRun, until: Moment, pick: &Pick, key: Option<&Key>) -> Option<usize> {
+    let (index, run) = (run.index(), run.get());
     let trace = run.trace();
     let wanted = |id: &&EventId| key.is_none_or(|key| index.concerns(trace, **id, key));
-    let rows = index.rows_until(trace, shown.view.moment).iter().rev().filter(wanted);
+    let rows = index.rows_until(trace, until).iter().rev().filter(wanted);
     let mut rows = rows.take(SEARCHED);
     let place = rows
         .position(|id| index.row(trace, *id).is_some_and(|row| row.pick.as_ref() == Some(pick)))?;
