@@ -1,7 +1,7 @@
 //! What is wrong with the cluster, and the way back.
 //!
-//! Faults are cheap to find, and are taken from where the next click applies. What is wrong with
-//! the data takes a survey of all disks, which `shown/watch.rs` repeats only between actions.
+//! Faults are cheap to find. The sentences take them from the picture, and the buttons from where
+//! the next click applies. What is wrong with the data takes a survey of all disks, which `shown/watch.rs` repeats only between actions.
 
 mod faults;
 mod leftovers;
@@ -114,8 +114,10 @@ impl Damage {
 /// The state of the cluster at a glance.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Status {
-    /// What is wrong, the most important first.
+    /// What is wrong where the next click applies, the most important first.
     pub problems: Vec<Problem>,
+    /// What is wrong in the picture, which may be behind that.
+    pub pictured: Vec<Problem>,
     /// Whether "Recover all" is offered, because no single remedy is enough.
     pub offers_recovery: bool,
     is_converged: bool,
@@ -139,25 +141,21 @@ pub struct Situation<'a> {
 impl Status {
     /// Combines the faults of a situation with the last known damage.
     pub fn of(situation: Situation<'_>, damage: &Damage) -> Status {
-        let Situation { run, in_turn, on_screen, is_playing, has_shortcuts } = situation;
-        let mut problems = faults::all(run, in_turn);
-        let clicks = damage.repairs + problems.iter().map(|it| it.remedies.len()).sum::<usize>();
-        problems.extend(membership::change(run, in_turn, on_screen));
-        problems.extend(stale::open_repairs(in_turn, is_playing));
-        problems.extend(faults::settings(in_turn));
-        for mut problem in damage.problems.iter().cloned() {
-            problem.remedies.retain(|remedy| {
-                has_shortcuts && (remedy.opens_merge || can_repair(run, in_turn, &remedy.command))
-            });
-            problems.push(problem);
-        }
-        let problems: Vec<Problem> = problems.into_iter().in_order(|it| it.concern).collect();
+        let Situation { in_turn, on_screen, is_playing, has_shortcuts, .. } = situation;
+        let problems = problems_in(in_turn, situation, damage);
+        let pictured = if in_turn.moment == on_screen.moment {
+            problems.clone()
+        } else {
+            problems_in(on_screen, situation, damage)
+        };
+        let faults = problems.iter().filter(|problem| problem.concern == Concern::Fault);
+        let clicks = damage.repairs + faults.map(|fault| fault.remedies.len()).sum::<usize>();
         let needs_time = problems.first().is_some_and(|first| {
             !is_playing && first.concern <= Concern::Stale && first.remedies.is_empty()
         });
         // While a recovery plays, the last survey still counts the repairs that it includes.
         let offers_recovery = has_shortcuts && !problems.is_empty() && (clicks > 1 || needs_time);
-        Status { problems, offers_recovery, is_converged: damage.is_converged }
+        Status { problems, pictured, offers_recovery, is_converged: damage.is_converged }
     }
 
     /// Whether nothing is broken and no replica is left behind.
@@ -170,7 +168,7 @@ impl Status {
         match self.urgent() {
             [] if self.is_converged => vec!["All nodes are up, and replicas agree."],
             [] => vec!["All nodes are up."],
-            [only] if !self.is_healthy() && !only.detail.is_empty() => {
+            [only] if only.concern != Concern::Leftover && !only.detail.is_empty() => {
                 vec![&only.headline, &only.detail]
             }
             all => all.iter().map(|problem| problem.headline.as_str()).collect(),
@@ -179,16 +177,32 @@ impl Status {
 
     /// How many problems are left out by a view that shows so many sentences.
     pub fn unsaid(&self, sentences: usize) -> usize {
-        self.problems.len() - self.urgent().len().min(sentences)
+        self.pictured.len() - self.urgent().len().min(sentences)
     }
 
     /// The problems that get a sentence. Leftovers wait until the cluster is healthy.
     fn urgent(&self) -> &[Problem] {
-        match self.problems.partition_point(|problem| problem.concern < Concern::Leftover) {
-            0 => &self.problems,
-            count => &self.problems[..count],
+        match self.pictured.partition_point(|problem| problem.concern < Concern::Leftover) {
+            0 => &self.pictured,
+            count => &self.pictured[..count],
         }
     }
+}
+
+/// The problems of one of a situation's two views, the most important first.
+fn problems_in(view: &View, situation: Situation<'_>, damage: &Damage) -> Vec<Problem> {
+    let Situation { run, on_screen, is_playing, has_shortcuts, .. } = situation;
+    let mut problems = faults::all(run, view);
+    problems.extend(membership::change(run, view, on_screen));
+    problems.extend(stale::open_repairs(view, is_playing));
+    problems.extend(faults::settings(view));
+    for mut problem in damage.problems.iter().cloned() {
+        problem.remedies.retain(|remedy| {
+            has_shortcuts && (remedy.opens_merge || can_repair(run, view, &remedy.command))
+        });
+        problems.push(problem);
+    }
+    problems.into_iter().in_order(|problem| problem.concern).collect()
 }
 
 /// The damage can be older than the last click, which may have crashed its node.

@@ -7,6 +7,7 @@ use dynamo_core::{ClientId, NodeId, RequestId};
 use dynamo_session::document::player::Speed;
 use dynamo_session::host::{self, Reported};
 use dynamo_session::session::{Action, Clock, Input, Merge, Navigate, Playback, Select, Session};
+use dynamo_session::shown::watch::Watch;
 use dynamo_session::trace::order::Way;
 use dynamo_sim::Command;
 use itertools::Itertools;
@@ -77,7 +78,7 @@ fn longer_stories_have_the_script_of_a_patient_user() {
 }
 
 #[test]
-fn the_playing_action_ends_under_its_last_caption_and_the_next_has_its_usual_pace() {
+fn the_playing_action_ends_under_its_own_captions_and_the_next_has_its_usual_pace() {
     let early = hasty(&HANDOFF[..4], 2_000);
     assert_eq!(labels(&early), ["put", "crash n3", "put", "hint", "restart n3", "handoff"]);
     let expected = [
@@ -102,6 +103,30 @@ fn the_picture_reaches_the_last_of_any_number_of_clicks_within_one_and_a_half_se
         assert!(!next.reduce(Clock::Still).player.is_lagging());
         session = waited(&next, 200);
     }
+}
+
+#[test]
+fn after_early_clicks_the_status_and_the_caption_describe_the_picture() {
+    let early = hasty(&[Put(1), Crash(N3), Put(1)], 0);
+    let mut watch = Watch::default();
+    let mut frames_before_the_crash = 0;
+    for frame in [vec![early.clone()], frames(&early)].concat() {
+        let view = frame.document.run.get().view_at(frame.playhead());
+        let status = watch.status(&frame, &view).expect("a status");
+        let is_down = !view.nodes[&N3].is_up();
+        assert_eq!(status.sentences().contains(&"n3 is down."), is_down);
+        assert_eq!(status.problems[0].remedies[0].name, "Restart n3");
+        if !is_down {
+            frames_before_the_crash += 1;
+            let text = caption(&frame);
+            let has_result = view.requests.values().any(|request| request.ended.is_some());
+            assert!(
+                !text.contains("crash") && (has_result || !text.contains("succeeded")),
+                "{text}"
+            );
+        }
+    }
+    assert!(frames_before_the_crash > 1);
 }
 
 #[test]

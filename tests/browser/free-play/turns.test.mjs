@@ -37,7 +37,8 @@ journey("an early click is on the time bar at once, and each result is heard onc
   await holdFrames(page);
   await press(page, ["Put", "Crash a replica"], 0);
   await expect(page.locator(".timebar")).toContainText("crash n3");
-  await expect(caption(page)).toContainText("Put succeeded");
+  await expect(caption(page)).not.toContainText(/succeeded|crash/);
+  await expect(page.locator(".status-text")).not.toContainText("down");
   await expect(button(page, "Restart n3")).toBeVisible();
   await expect(answer(page)).not.toContainText("succeeded");
   assert.deepEqual(await heard(), ["To interrupt an action, pause it first."]);

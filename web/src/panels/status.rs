@@ -102,7 +102,7 @@ fn Summary(StatusProps { status, place }: &StatusProps) -> Html {
     let class = classes!(
         "status",
         shape,
-        problems.first().map_or("is-healthy", tone),
+        status.pictured.first().map_or("is-healthy", tone),
         is_open.then_some("is-open")
     );
     html! {
@@ -111,8 +111,8 @@ fn Summary(StatusProps { status, place }: &StatusProps) -> Html {
                 <div class="status-text" data-say="text">{ for sentences.iter().take(fitting).enumerate().map(sentence) }</div>
                 { ruler }
                 <div class="status-remedies">
-                    { for bar_remedies(problems).map(|remedy| remedy_button(remedy, &remedy.label, &give)) }
-                    { recover.clone() }
+                    <>{ for bar_remedies(problems).map(|remedy| remedy_button(remedy, &remedy.label, &give)) }</>
+                    { recover.clone().unwrap_or_default() }
                 </div>
                 if !problems.is_empty() { { toggle(status.unsaid(fitting), is_open, &set_open) } }
                 if is_open { { list(problems, recover, &give) } }
@@ -155,7 +155,7 @@ fn list(problems: &[Problem], recover: Option<Html>, give: &Callback<Action>) ->
 fn remedy_button(remedy: &Remedy, text: &str, give: &Callback<Action>) -> Html {
     let action = Action::of_remedy(remedy);
     html! {
-        <button type="button" class={classes!("link", remedy.opens_merge.then_some("is-merge"))} aria-label={remedy.name.clone()}
+        <button key={remedy.command.to_string()} type="button" class={classes!("link", remedy.opens_merge.then_some("is-merge"))} aria-label={remedy.name.clone()}
             title={remedy.name.clone()} onclick={give.reform(move |_| action.clone())}>{ text }</button>
     }
 }

@@ -69,17 +69,17 @@ impl Reading {
 impl Player {
     /// The record whose caption is being read.
     pub fn caption(&self) -> Option<EventId> {
-        self.reading.record
+        // It belongs to the last click. Until the picture is there, that has its own newest caption.
+        self.reading.record.filter(|_| !self.is_lagging())
     }
 
     /// The caption that is being read, unless it is that of a record or of the state on screen.
     pub fn fixed_caption(&self) -> Option<&str> {
-        let playing = || match &self.progress {
-            _ if !self.is_playing() => None,
+        match &self.progress {
+            _ if !self.is_playing() || self.is_lagging() => None,
             Some(progress) => progress.fixed_caption(),
             None => self.reading.authored.first().map(|caption| caption.text.as_str()),
-        };
-        self.lagging_caption().or_else(playing)
+        }
     }
 
     /// Shows the newest caption at once.

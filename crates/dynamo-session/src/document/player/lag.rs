@@ -19,7 +19,7 @@ pub(crate) struct Remainder {
     end: Moment,
     /// The real time for it, in milliseconds.
     left: f64,
-    /// Its last caption. As a record, it could only be worded once it has happened.
+    /// Its last caption, for a screen reader.
     caption: String,
     pub(super) request: Option<RequestId>,
 }
@@ -28,11 +28,6 @@ impl Player {
     /// Whether the picture has yet to reach the last click.
     pub fn is_lagging(&self) -> bool {
         !self.lag.is_empty()
-    }
-
-    /// The caption until it has.
-    pub(super) fn lagging_caption(&self) -> Option<&str> {
-        self.lag.first().map(|remainder| remainder.caption.as_str())
     }
 
     /// The last captions of the requests whose results a later request is about to replace.
