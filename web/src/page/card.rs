@@ -95,7 +95,7 @@ fn Card(props: &CardProps) -> Html {
         <section class="pane" aria-label={label}><div class="pane-body card-room">
             <div class="card-head">
                 <button type="button" class="link" aria-label={back} onclick={dispatch.callback::<MouseEvent>(Select::Close)}>{ "‹ " }{ props.beneath.unwrap_or("Back") }</button>
-                { props.size.map(|size| size_button(&dispatch, size)) }
+                if let Some(size) = props.size { { size_button(&dispatch, size) } }
             </div>
             // Keyed, because Orca keeps saying the old name of a heading that is reused.
             if shown.is_explained() { <Explanation {shown} /> } else { <Inspector key={node.map_or(0, |NodeId(number)| usize::from(number))} {shown} /> }

@@ -236,6 +236,7 @@ fn answer(
     let edit = read.and_then(|it| it.text()).map(|value| {
         html! { <>{ " " }{ control(Control::Edit(request.client, value.to_string())) }</> }
     });
+    let edit = edit.unwrap_or_default();
     if let Some(flag) = flag {
         let got = if siblings.is_empty() { "nothing ".into() } else { got };
         return html! {

@@ -73,7 +73,7 @@ pub fn AnyCommand() -> Html {
                 </select>
             }) }
             { rest.around(html! {
-                <input id="any-command-rest" class="input" autocomplete="off" spellcheck="false" autocapitalize="none"
+                <input id="any-command-rest" class="input" autocomplete="off" spellcheck="false" autocapitalize="none" autocorrect="off"
                     aria-describedby="any-command-rest-more" value={(*typed).clone()} {oninput} />
             }) }
             <div class="actions"><button type="submit" class="button is-main">{ say::menu::DO_IT }</button></div>

@@ -118,7 +118,7 @@ fn Exercise(ExerciseProps { lesson, step, homework, shown }: &ExerciseProps) -> 
                     <label class={classes!("labelled", "is-text", value.starts_with(['{', '[']).then_some("is-document"))}>
                         { &label }
                         <textarea class="input" aria-label={label.clone()} rows="1" wrap="off" autocomplete="off" spellcheck="false"
-                            autocapitalize="none" {value} {onkeydown} oninput={on_type(move |text| remember.emit(text))} />
+                            autocapitalize="none" autocorrect="off" {value} {onkeydown} oninput={on_type(move |text| remember.emit(text))} />
                     </label>
                 }
             }

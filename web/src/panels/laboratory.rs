@@ -224,7 +224,7 @@ fn own(form: &UseStateHandle<Form>, error: Option<&str>, missing: Option<&str>) 
     html! {
         <>
             { vary.around(html! {
-                <input id="lab-vary" class="input" autocomplete="off" spellcheck="false" autocapitalize="none"
+                <input id="lab-vary" class="input" autocomplete="off" spellcheck="false" autocapitalize="none" autocorrect="off"
                     aria-describedby="lab-vary-more" value={form.vary.clone()} {oninput} />
             }) }
             { drawn.around(html! { <Choice id="lab-drawn" {of} now={form.drawn.clone()} on_choose={draw} /> }) }

@@ -85,7 +85,7 @@ pub fn LinkForm(props: &LinkFormProps) -> Html {
                     let wrong = error.as_ref().filter(|wrong| wrong.0 == *name);
                     let error = wrong.map(|wrong| wrong.1.as_str());
                     Field { id: &id, label, hint, error, ..Field::default() }.around(html! {
-                        <input id={id.clone()} class="input" autocomplete="off" spellcheck="false" autocapitalize="none"
+                        <input id={id.clone()} class="input" autocomplete="off" spellcheck="false" autocapitalize="none" autocorrect="off"
                             aria-describedby={format!("{id}-more")} value={form.values[index].clone()} {oninput} />
                     })
                 }) }

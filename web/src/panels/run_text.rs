@@ -107,7 +107,7 @@ pub fn RunText(props: &RunTextProps) -> Html {
             if let Some(notice) = &*outdated { <p class="work-warning" role="status">{ notice }</p> }
             <form class="form" onsubmit={on_submit(apply)}>
                 <label for="run-text-area">{ label }</label>
-                <textarea id="run-text-area" ref={area} class="input mono" rows="14" spellcheck="false" autocapitalize="none"
+                <textarea id="run-text-area" ref={area} class="input mono" rows="14" spellcheck="false" autocapitalize="none" autocorrect="off"
                     placeholder={EXAMPLE} aria-describedby="run-text-error" aria-invalid={error.is_some().to_string()} value={text} {oninput} />
                 <div id="run-text-error">
                     if let Some(wrong) = &*error { <p class="error" role="alert">{ told(wrong) }</p> }

@@ -172,7 +172,7 @@ fn Form(FormProps { initial, current, members, has_steps }: &FormProps) -> Html 
             { timeout_warning(&draft).unwrap_or_default() }
             { unused_warning(&draft).unwrap_or_default() }
             { help_box(&draft, *focused) }
-            <div class="actions">{ button(APPLY, Use::Apply) }{ can_replay.then(|| button("Replay", Use::Replay)) }{ button(say::new_run::START, Use::Start) }</div>
+            <div class="actions">{ button(APPLY, Use::Apply) }if can_replay { { button("Replay", Use::Replay) } }{ button(say::new_run::START, Use::Start) }</div>
         </>
     };
     let search = query.setter();
@@ -180,8 +180,8 @@ fn Form(FormProps { initial, current, members, has_steps }: &FormProps) -> Html 
         <div class="settings-panel">
             <div class="settings-search" onfocusin={on_focus.reform(|_| None)}>
                 <input id="settings-search" type="search" class="input" aria-label={SEARCH} placeholder={SEARCH} spellcheck="false"
-                    autocapitalize="none" value={(*query).clone()} oninput={on_type(move |text| search.set(text))} />
-                { restore_all(&draft) }
+                    autocapitalize="none" autocorrect="off" value={(*query).clone()} oninput={on_type(move |text| search.set(text))} />
+                { restore_all(&draft).unwrap_or_default() }
             </div>
             { pane("tool-body", body, footer) }
         </div>

@@ -120,12 +120,12 @@ pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html
                     </p>
                     if insight.has_quorums { { quorums::drawing(shown, false) } }
                 </div>
-                { links.clone() }
+                { links.clone().unwrap_or_default() }
                 if is_over && !is_watching { { Html::clone(&lessons) } }
                 if can_leave { <p class="tour-place">{ format!("Chapter {} of {}: {}", chapter.number(), Chapter::all().count(), chapter.row().heading) }</p> }
             </div>
             if can_leave { <nav class="tour-chapters" aria-label="Chapters">{ for Chapter::all().map(entry) }</nav> }
-            { exit.clone() }
+            { exit.clone().unwrap_or_default() }
             { after.clone() }
         </>
     };
@@ -139,7 +139,7 @@ pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html
     };
     html! {
         <article ref={node} class={classes!("tour", is_opening.then_some("is-opening"), insight.has_quorums.then_some("has-drawing"), answers.map(|_| "is-asking"))}>
-            { pane("tour-body", body, footer) }{ exit.or(links) }
+            { pane("tour-body", body, footer) }{ exit.or(links).unwrap_or_default() }
         </article>
     }
 }

@@ -25,6 +25,7 @@ use dynamo_sim::Tree;
 use web_sys::{ScrollIntoViewOptions, ScrollLogicalPosition};
 
 use super::labels;
+use crate::kit::fields::is_within;
 use crate::kit::hooks::{find, focus_first};
 use crate::kit::icons::Icon;
 use crate::kit::prelude::*;
@@ -181,7 +182,7 @@ pub fn StepList(props: &StepListProps) -> Html {
         }),
     );
     html! {
-        <div class="steps pane">
+        <div class="steps pane" onfocusin={pause_for_typing(&dispatch)}>
             <div class="pane-body steps-scroll">
                 { cautions::branch(&fields, &session) }
                 <label class="hidden" for="step-title">{ "Title" }</label>
@@ -200,6 +201,16 @@ pub fn StepList(props: &StepListProps) -> Html {
             }
         </div>
     }
+}
+
+/// The open step follows the playhead, so playback would take a field away while it is in use.
+fn pause_for_typing(dispatch: &Dispatch) -> Callback<FocusEvent> {
+    let dispatch = dispatch.clone();
+    Callback::from(move |event: FocusEvent| {
+        if is_within(&event, "input, select, textarea") && dispatch.session().player.is_playing() {
+            dispatch.dispatch(Playback::Pause);
+        }
+    })
 }
 
 /// The buttons that move and delete a step.

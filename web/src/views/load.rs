@@ -78,7 +78,7 @@ pub fn Load(LoadProps { shown, is_free }: &LoadProps) -> Html {
             { outage(view, &placement, &dispatch) }
             if placement.outage.is_none() { <Shares ring={view.ring.clone()} earlier={Option::clone(&earlier)} {can_rehash} /> }
             { counts(view, &placement, &dispatch) }
-            { automatic_scale(&shown.run.get().script().setup).map(tag::hint) }
+            if let Some(note) = automatic_scale(&shown.run.get().script().setup) { { tag::hint(note) } }
             { moves }
             if can_act { { tag::hint("Select a key to follow its versions, or a node to see its keys.") } }
         </>

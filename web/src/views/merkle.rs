@@ -90,7 +90,7 @@ fn Trees(TreesProps { shown, scope }: &TreesProps) -> Html {
     html! {
         <>
             <div ref={node} class="figure trees" tabindex="0" role="group" aria-label="Merkle trees">{ figure(picture, label, draw, false) }</div>
-            <div class="figure-bar tree-notes">{ cost(search, events) }{ legend(search, shown) }{ for buttons }</div>
+            <div class="figure-bar tree-notes">{ cost(search, events) }{ legend(search, shown) }<>{ for buttons }</></div>
         </>
     }
 }

@@ -86,7 +86,7 @@ fn field(typed: &UseStateHandle<String>, status: String) -> Html {
     html! {
         <div class="search" role="search">
             <input id="search" class="input" type="search" aria-label="Find a term" placeholder="Find a term, such as “virtual nodes”"
-                maxlength={MOST_CHARACTERS} autocomplete="off" value={String::clone(typed)}
+                maxlength={MOST_CHARACTERS} autocomplete="off" autocapitalize="none" autocorrect="off" value={String::clone(typed)}
                 oninput={on_type(move |text| changed.set(text))} {onkeydown} />
             <span class="hidden" role="status">{ status }</span>
         </div>

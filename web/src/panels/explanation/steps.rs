@@ -34,7 +34,7 @@ fn item(dispatch: &Dispatch, index: usize, step: &Step, is_current: bool) -> Htm
                 { span("reason-number", (index + 1).into()) }{ " " }<b>{ &step.title }</b>{ " " }
                 { for step.lines.iter().map(line) }{ state }
             </button>
-            { link }
+            { link.unwrap_or_default() }
         </li>
     }
 }

@@ -191,7 +191,7 @@ impl Cards<'_> {
             Err(_) => (String::new(), "Type the merged value, or start from a sibling with Keep."),
         };
         let field = html! {
-            <textarea id="merge-text" class="input mono" rows="6" spellcheck="false" aria-label={say::siblings::THE_MERGED_VALUE} {placeholder} {value} {oninput} />
+            <textarea id="merge-text" class="input mono" rows="6" spellcheck="false" autocapitalize="none" autocorrect="off" aria-label={say::siblings::THE_MERGED_VALUE} {placeholder} {value} {oninput} />
         };
         let warnings = lines.iter().map(|line| self.warnings(line)).collect();
         let side = |column| self.value(column).map_or_else(|| one_line(None, &[], 0), wrapped);

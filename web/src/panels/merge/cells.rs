@@ -79,7 +79,7 @@ impl Cards<'_> {
         // An invisible copy gives the field its size, in every browser.
         html! {
             <label class="merge-field" data-copy={result.value.clone()}>
-                <textarea id={format!("result-{id}")} rows="1" dir="auto" spellcheck="false" aria-label={format!("Result for {}", row.subject())} {placeholder} {value} {oninput} />
+                <textarea id={format!("result-{id}")} rows="1" dir="auto" spellcheck="false" autocapitalize="none" autocorrect="off" aria-label={format!("Result for {}", row.subject())} {placeholder} {value} {oninput} />
             </label>
         }
     }

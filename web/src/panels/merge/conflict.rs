@@ -62,7 +62,7 @@ pub fn ConflictDialog(ConflictDialogProps { proposal, on_close }: &ConflictDialo
         });
         let error = values[side].as_ref().err().map(String::as_str);
         Field { id, label, error, ..Field::default() }.around(html! {
-            <textarea {id} class="input mono" rows="5" spellcheck="false" aria-describedby={format!("{id}-more")} value={texts[side].clone()} {oninput} />
+            <textarea {id} class="input mono" rows="5" spellcheck="false" autocapitalize="none" autocorrect="off" aria-describedby={format!("{id}-more")} value={texts[side].clone()} {oninput} />
         })
     };
     let fields = [field(0, "side-1", "One client puts"), field(1, "side-2", "The other puts")];

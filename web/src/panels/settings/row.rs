@@ -56,7 +56,7 @@ pub fn row(
         <>
             { restore.unwrap_or_default() }
             if choices.is_empty() {
-                <input id={id.clone()} class="input" autocomplete="off" spellcheck="false" autocapitalize="none"
+                <input id={id.clone()} class="input" autocomplete="off" spellcheck="false" autocapitalize="none" autocorrect="off"
                     inputmode={if is_number { "numeric" } else { "text" }} aria-describedby={format!("{id}-more")}
                     {value} oninput={on_type(move |text| on_change.emit(text))} />
             } else {

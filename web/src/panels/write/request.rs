@@ -60,7 +60,7 @@ pub fn Request(RequestProps { pieces, state, is_main }: &RequestProps) -> Html {
                 if has(Piece::Value) { { Field { id: "put-value", label: say::play::VALUE, error: errors.value.as_deref(), ..Field::default() }.around(html! {
                     <>
                     <textarea id="put-value" class="input" rows={lines.clamp(1, 5).to_string()} enterkeyhint="send" {onkeydown} {onblur} autocomplete="off" spellcheck="false"
-                        autocapitalize="none" aria-describedby="put-value-more" value={value.clone()}
+                        autocapitalize="none" autocorrect="off" aria-describedby="put-value-more" value={value.clone()}
                         placeholder={warning.clone()} onclick={on_open.reform(|_| ())} oninput={on_type(move |text| on_input.emit(text))} />
                     if let Some(siblings) = replaced.as_ref().filter(|_| !value.is_empty()) {
                         <span class="replaces">{ format!("replaces {siblings}") }</span>

@@ -41,7 +41,7 @@ pub fn result_line(shown: &Shown, state: &RequestState, merge: Option<Html>) -> 
     } else {
         html! { <Answer shown={shown.clone()} client={*state.client} on_edit={state.on_edit.clone()} is_brief=true /> }
     };
-    html! { <div class="result-line">{ result }{ merge }</div> }
+    html! { <div class="result-line">{ result }{ merge.unwrap_or_default() }</div> }
 }
 
 /// What the user's last put has dropped from its siblings.

@@ -99,7 +99,7 @@ pub fn Target(TargetProps { pieces, known, client, form, error }: &TargetProps) 
             }
             if pieces.contains(&Piece::Key) { { key.around(html! { <>
                 <input id="put-key" class="input" list="known-keys" autocomplete="off" spellcheck="false"
-                    autocapitalize="none" aria-describedby="put-key-more" value={form.key.clone()}
+                    autocapitalize="none" autocorrect="off" aria-describedby="put-key-more" value={form.key.clone()}
                     oninput={on_type(on_key)} />
                 <datalist id="known-keys">
                     { for known.keys.iter().map(|key| html! { <option key={key.as_str()} value={key.as_str().to_string()} /> }) }

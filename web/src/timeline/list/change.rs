@@ -123,7 +123,7 @@ pub fn Change(ChangeProps { fields, index, commands, look }: &ChangeProps) -> Ht
             <form class="form" onsubmit={on_submit(move || submit.emit(true))}>
                 if !commands.is_empty() {
                     { Field { id: "step-text", label, error: draft.error.as_deref(), ..Field::default() }.around(html! {
-                        <textarea id="step-text" class="input mono" rows="2" spellcheck="false" aria-describedby="step-text-more" value={draft.text.clone()} {oninput} />
+                        <textarea id="step-text" class="input mono" rows="2" spellcheck="false" autocapitalize="none" autocorrect="off" aria-describedby="step-text-more" value={draft.text.clone()} {oninput} />
                     }) }
                     <div class="actions">
                         <button type="submit" class="button">{ "Apply" }</button>

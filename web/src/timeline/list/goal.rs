@@ -86,7 +86,7 @@ pub fn Goal(GoalProps { outline, run, index, on_change }: &GoalProps) -> Html {
                     <tbody>{ for attempts.into_iter().map(attempt) }</tbody>
                 </table>
             }
-            { advice }
+            { advice.unwrap_or_default() }
         </>
     }
 }

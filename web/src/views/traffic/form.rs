@@ -74,7 +74,7 @@ pub fn Form(FormProps { next, running }: &FormProps) -> Html {
                 });
                 let field = Field { id: &id, label, error: wrong, hint, ..Field::default() };
                 field.around(html! {
-                    <input id={id.clone()} class="input" autocomplete="off" spellcheck="false" autocapitalize="none"
+                    <input id={id.clone()} class="input" autocomplete="off" spellcheck="false" autocapitalize="none" autocorrect="off"
                         aria-describedby={format!("{id}-more")} value={fields.get(index).cloned()} {oninput} />
                 })
             }) }

@@ -61,7 +61,7 @@ pub fn TypedClocks(TypedProps { first, is_withheld }: &TypedProps) -> Html {
         let hint = &parsed.iter().flatten().map(|entries| reading(entries)).join("");
         Field { id, label, error, hint, ..Field::default() }.around(html! {
             <input {id} class="input mono" {placeholder} value={(**typed).clone()} maxlength="1000" autocomplete="off"
-                autocapitalize="off" spellcheck="false" aria-describedby={format!("{id}-more")}
+                autocapitalize="none" autocorrect="off" spellcheck="false" aria-describedby={format!("{id}-more")}
                 aria-invalid={error.is_some().to_string()} oninput={on_type(move |text| setter.set(text))} />
         })
     });

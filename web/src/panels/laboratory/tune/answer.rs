@@ -60,7 +60,7 @@ pub fn Answer(props: &AnswerProps) -> Html {
             { verdict(advice.as_ref()) }
             <div class="advice-details">
                 <div class="advice-picks">{ advice.as_ref().map(picks) }</div>
-                { advice.as_ref().map(|advice| grid(advice, &props.tuning, &opener)) }
+                if let Some(advice) = &advice { { grid(advice, &props.tuning, &opener) } }
                 <div ref={room} class="advice-plot chart">{ plot(&props.tuning, &frame, &opener) }</div>
                 if let Some(advice) = &advice {
                     <div class="advice-more">

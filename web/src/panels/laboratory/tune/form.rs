@@ -85,7 +85,7 @@ fn field(input: Input, state: &State, store: &Store) -> Html {
     Field { id: &id, label, class, ..Field::default() }.around(match of.is_empty() {
         false => html! { <Choice id={id.clone()} {of} {now} on_choose={move |text| store.change(|it| it.choose(input, text))} /> },
         true => html! {
-            <input id={id.clone()} class="input" inputmode={(input != Input::MeasuredAt).then_some("decimal")} autocomplete="off" value={now}
+            <input id={id.clone()} class="input" inputmode={(input != Input::MeasuredAt).then_some("decimal")} autocomplete="off" autocapitalize="none" autocorrect="off" value={now}
                 placeholder={matches!(input, Input::WriteMedian | Input::WriteP99).then_some("optional")}
                 aria-invalid={is_wrong.then_some("true")} aria-describedby={is_wrong.then_some("tune-error")}
                 oninput={on_type(move |text| store.change(|it| it.edit(input, text)))} />
