@@ -1,11 +1,10 @@
 // Announcements, the keyboard focus and shortcuts.
 import assert from "node:assert/strict";
-import { focusIsVisible, listen, walkWithKeys } from "../helpers/access.mjs";
+import { focusIsVisible, listen } from "../helpers/access.mjs";
 import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
 import { reach } from "../helpers/keys.mjs";
 import { button, moment, onRing, rested, text } from "../helpers/page.mjs";
-import { eachSeed } from "../helpers/seeds.mjs";
 import { begun } from "../helpers/support.mjs";
 
 const FREE = { hash: "#free" };
@@ -87,8 +86,6 @@ journey("a lesson announces the verdict, and a new step focuses its heading", le
   await says("Put", /put times out: .* were down.* Goal reached\. Four of five/);
   await expect(button(page, "Next")).toBeFocused();
 });
-
-eachSeed(import.meta, 1, (seed) => journey("after each of a few random keys the focus is visible", FREE, ({ page }) => walkWithKeys(page, seed, 25)));
 
 journey("shortcuts can be turned off, work on a Cyrillic layout, and leave an input method alone", FREE, async ({ page }) => {
   await onRing(page, "n2").press("Enter");

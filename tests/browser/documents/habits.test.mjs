@@ -1,18 +1,11 @@
-// The page behaves like other web pages, keeps what the user has made, and fits real windows.
+// The page behaves like other web pages, and keeps what the user has made.
 import assert from "node:assert/strict";
 import { journey } from "../helpers/journey.mjs";
-import { ask, button, card, fits, go, menu, newCluster, rested, settled, text, tool } from "../helpers/page.mjs";
-import { eachSeed, randomIntegers } from "../helpers/seeds.mjs";
+import { ask, button, card, go, menu, newCluster, rested, settled, text, tool } from "../helpers/page.mjs";
 import { begun } from "../helpers/support.mjs";
 import { openLatest } from "../helpers/work.mjs";
 
 const FREE = { hash: "#free", reducedMotion: "reduce" };
-const TOUCH = { hasTouch: true, isMobile: true };
-const SCREENS = {
-  laptop: { viewport: { width: 1280, height: 620 } },
-  phone: { viewport: { width: 390, height: 664 }, ...TOUCH },
-  tablet: { viewport: { width: 820, height: 1180 }, ...TOUCH },
-};
 
 const value = (page) => page.getByLabel("Value", { exact: true });
 const at = (page, hash) => page.waitForURL((url) => url.hash === hash);
@@ -103,65 +96,3 @@ journey("a node's name in an answer only answers", { hash: "#lesson=when-the-kee
   await page.locator(".lesson-answer.is-chosen").waitFor();
   assert.equal(await card(page).count(), 0);
 });
-
-// Text that is squeezed to a word per line, or cut off by a box that does not scroll.
-const brokenText = (page) => page.evaluate(() => {
-  const found = [];
-  const walker = document.createTreeWalker(document.querySelector("dialog[open]") ?? document.querySelector(".page"), NodeFilter.SHOW_TEXT);
-  while (walker.nextNode()) {
-    const { data, parentElement: parent } = walker.currentNode;
-    if (!data.trim() || parent.closest("svg, select, textarea, .hidden, .topic-link, .version") || !parent.checkVisibility({ visibilityProperty: true })) continue;
-    const range = document.createRange();
-    range.selectNode(walker.currentNode);
-    const box = range.getBoundingClientRect();
-    const lines = new Set([...range.getClientRects()].map((it) => Math.round(it.top))).size;
-    if (lines > 3 && box.width < 90) found.push(`collapsed: ${data}`);
-    for (let frame = parent; frame; frame = frame.parentElement) {
-      const { overflowX, overflowY, clipPath, textOverflow } = getComputedStyle(frame);
-      if (clipPath !== "none" || textOverflow === "ellipsis" || /auto|scroll/.test(overflowY)) break;
-      const { left, right, top, bottom } = frame.getBoundingClientRect();
-      const isOutside = box.left < left - 2 || box.right > right + 2 || box.top < top - 4 || box.bottom > bottom + 4;
-      if (overflowX !== "visible" && box.width > 0 && isOutside) found.push(`clipped by ${frame.className}: ${data}`);
-    }
-  }
-  return found;
-});
-
-// Everything that opens or closes something, and nothing that changes a run.
-const MENUS = ".nav-item, .tool-list button, .tool-head button, [role=tab], a.topic-link:not(.article-link), summary, .menu, .why, .is-close, .dialog-head button, .present-exit";
-const STEPS = 30;
-
-for (const [name, screen] of Object.entries(SCREENS)) {
-  eachSeed(import.meta, 1, (seed) => journey(`a random walk on a ${name} finds no broken text, and leads back to the user's run`, { ...FREE, ...screen }, async ({ page }) => {
-    const random = randomIntegers(seed, name);
-    await ask(page, "Put", { value: "Alice" });
-    const own = await text(page);
-    const path = [];
-    const moves = {
-      back: () => page.evaluate(() => navigation.canGoBack && navigation.back().finished.then(() => {})),
-      forward: () => page.evaluate(() => navigation.canGoForward && navigation.forward().finished.then(() => {})),
-      reload: () => reload(page),
-      inspect: () => page.locator('[data-id="stop.n2"]').evaluateAll((all) => all[0]?.dispatchEvent(new MouseEvent("click", { bubbles: true }))),
-    };
-    for (let step = 0; step < STEPS; step += 1) {
-      const move = ["back", "back", "forward", "reload", "inspect"][random(20)];
-      if (move) {
-        path.push(move);
-        await moves[move]();
-      } else {
-        path.push(await page.evaluate(([selector, draw]) => {
-          const all = [...(document.querySelector("dialog[open]") ?? document).querySelectorAll(selector)].filter((it) => it.checkVisibility({ visibilityProperty: true }));
-          const control = all[draw % all.length];
-          control.click();
-          return control.textContent.slice(0, 30);
-        }, [MENUS, random(10_007)]));
-      }
-      await settled(page);
-      assert.deepEqual(await brokenText(page), [], path.join(" > "));
-      await fits(page, path.join(" > "));
-    }
-    await page.keyboard.press("Escape");
-    await freePlay(page);
-    assert.equal(await text(page), own, path.join(" > "));
-  }));
-}

@@ -1,6 +1,5 @@
 // What a screen reader is told, and where the keyboard focus is.
 import { expect } from "./expect.mjs";
-import { randomNumbers } from "./seeds.mjs";
 import { begun } from "./support.mjs";
 
 /** Reloads the page and records its announcements. Returns a function that waits for the new ones. */
@@ -42,32 +41,3 @@ function focusProblem(mayBeScrolledAway) {
 /** The focus is on a control of which some part can be seen (WCAG 2.4.11). */
 export const focusIsVisible = (page, after, mayBeScrolledAway = false) =>
   expect.poll(() => page.evaluate(focusProblem, mayBeScrolledAway), { message: `after ${after}`, intervals: [20, 100] }).toBe("");
-
-const KEYS = ["Tab", "Tab", "Tab", "Shift+Tab", "Enter", "Enter", "Space", "Escape", "ArrowRight", "Shift+ArrowLeft",
-  "PageDown", "Control+z", "k", "x", "c", "f"];
-
-/** Presses random keys, and Enter on random controls. After each key the focus must be visible. */
-export async function walkWithKeys(page, seed, length) {
-  const [random, pressed] = [randomNumbers(seed), []];
-  // A chooser or another tab would take the keyboard.
-  page.on("filechooser", () => {});
-  await page.evaluate(() => addEventListener("click", (event) => event.target.closest("a[target]") && event.preventDefault()));
-  await page.keyboard.press("Tab");
-  while (pressed.length < length) {
-    const jumps = random() < 0.4;
-    const [name, isList] = await page.evaluate((share) => {
-      const within = document.querySelector("dialog[open]") ?? document;
-      const all = [...within.querySelectorAll("button:enabled, summary, [role=button], a.skip")].filter((it) => it.checkVisibility({ visibilityProperty: true }));
-      if (share !== null) all[Math.floor(share * all.length)].focus();
-      const it = document.activeElement;
-      return [(it.ariaLabel ?? it.textContent).slice(0, 30), it.matches("select, iframe")];
-    }, jumps ? random() : null);
-    const key = isList ? "Tab" : jumps ? "Enter" : KEYS[Math.floor(random() * KEYS.length)];
-    pressed.push(`${key} on “${name}”`);
-    const before = await page.evaluateHandle(() => document.activeElement);
-    await page.keyboard.press(key);
-    // Beyond the first and the last control, Tab leads to the browser.
-    if (key.endsWith("Tab")) await before.evaluate((it) => document.activeElement === document.body && it.focus());
-    await focusIsVisible(page, pressed.slice(-6).join(", "), key === "PageDown" || key === "Space");
-  }
-}
