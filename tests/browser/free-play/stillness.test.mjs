@@ -131,18 +131,30 @@ for (const [name, screen] of [["a laptop", LAPTOP], ["a phone", PHONE], ["the RE
   }
 }
 
-journey("on a phone N, R and W are in view, and lead to the rest of the panel", PHONE, async ({ page }) => {
+journey("on a phone N, R and W are in view, and open in the place of the fields", PHONE, async ({ page }) => {
   await perform(page, "Put");
-  const numbers = (text) => button(page, `${text}: go to the quorum and more controls`);
-  await expect(numbers("N3 R2 W2")).toBeInViewport({ ratio: 1 });
-  await expect(page.getByText("More options")).not.toBeInViewport({ ratio: 1 });
-  await numbers("N3 R2 W2").tap();
+  const numbers = page.getByRole("button", { name: /^N3 R2 W\d$/ });
+  const value = page.locator("#put-value");
   const sloppy = page.getByRole("switch", { name: "Sloppy quorum" });
-  for (const it of [page.getByText("More options"), sloppy]) await expect(it).toBeInViewport({ ratio: 1 });
+  const place = await numbers.boundingBox();
+  await numbers.tap();
+  await expect(numbers).toHaveAttribute("aria-expanded", "true");
+  await expect(value).toBeHidden();
+  for (const it of [sloppy, button(page, "Put"), button(page, "Get"), page.locator(".write-result .ending")]) await expect(it).toBeInViewport({ ratio: 1 });
   assert.deepEqual(await faultsOf(page, () => sloppy.tap()), []);
-  await expect(page.locator(".replay-offer-button")).toBeInViewport({ ratio: 0.9 });
-  await page.locator(".quorum-numbers select").last().selectOption("3");
-  await expect(numbers("N3 R2 W3")).toBeAttached();
+  await expect(page.locator(".write .replay-offer-button")).toBeInViewport({ ratio: 1 });
+  await page.locator(".quorum-row select").last().selectOption("3");
+  await expect(numbers).toHaveText("N3 R2 W3");
+  await expect(page.getByRole("switch", { name: "Last write wins" })).toBeVisible();
+  assert.deepEqual(await numbers.boundingBox(), place);
+  await numbers.tap();
+  await expect(value).toBeInViewport({ ratio: 1 });
+
+  // An error brings its field back.
+  await page.locator("#put-key").fill("");
+  await numbers.tap();
+  await button(page, "Get").tap();
+  await expect(page.locator("#put-key")).toBeVisible();
 });
 
 journey("on a phone a notice lies over the picture, and only its button takes the pointer", PHONE, async ({ page }) => {
@@ -206,6 +218,10 @@ journey("on a phone an answered problem shows its own ring with the answer", { .
   await expect(ring).toBeInViewport({ ratio: 1 });
   assert.deepEqual((await ring.locator(".is-token.is-answer").allTextContents()).sort(), primaries.sort());
   await expect(page.locator(".stage-field")).toBeHidden();
-  await seek(page, 1_000);
+  await seek(page, 150_000);
   await expect(page.locator(".stage-field")).toBeVisible();
+  // Its numbers are positions, and never ranks.
+  await expect(page.locator(".stage .count-number").first()).toBeVisible();
+  await expect(page.locator(".stage text.place").first()).toBeAttached();
+  await expect(page.locator(".stage .place:visible")).toHaveCount(0);
 });

@@ -22,7 +22,7 @@ use crate::kit::fields::on_submit;
 use crate::kit::pane::pane;
 use crate::kit::prelude::*;
 use crate::panels::bar::{Bar, Piece};
-use crate::panels::cluster::shortcut::quorum_button;
+use crate::panels::cluster::shortcut::{quorum_button, quorum_row};
 use crate::panels::{merge, replay};
 use crate::platform::controls::{Control, ControlSet};
 use crate::state::store::{Dispatch, use_dispatch};
@@ -52,6 +52,13 @@ pub struct WriteProps {
     pub is_wide: bool,
 }
 
+impl WriteProps {
+    /// Whether this is One key in a compact window.
+    fn has_quorum_button(&self) -> bool {
+        self.row.is_none() && self.faults.is_some() && !self.can_fold
+    }
+}
+
 impl Piece {
     const ALL: &[Piece] =
         &[Piece::Client, Piece::Key, Piece::Value, Piece::Put, Piece::Get, Piece::Delete];
@@ -76,8 +83,24 @@ pub fn Write(props: &WriteProps) -> Html {
     let dispatch = &use_dispatch();
     let turn = &props.shown.in_turn();
     let is_unfolded = use_state_eq(|| false);
-    let reveal = props.row.as_ref().map_or(&is_unfolded, |row| &row.is_open).setter();
-    let state = &use_request(&props.shown, turn, reveal);
+    // False while a phone has the quorum's controls in their place.
+    let shows_fields = use_state_eq(|| true);
+    let reveal = match &props.row {
+        Some(row) => &row.is_open,
+        None if props.can_fold => &is_unfolded,
+        None => &shows_fields,
+    };
+    let state = use_request(&props.shown, turn, reveal.setter());
+    // "Copy to form" shows where the value has gone.
+    let on_edit = use_callback(
+        (state.on_edit.clone(), shows_fields.setter()),
+        |copied, (on_edit, shows_fields)| {
+            shows_fields.set(true);
+            on_edit.emit(copied);
+        },
+    );
+    let state = &RequestState { on_edit, ..state };
+    let is_quorum_open = props.has_quorum_button() && !*shows_fields;
     let merge = if state.needs_read {
         None
     } else {
@@ -91,13 +114,14 @@ pub fn Write(props: &WriteProps) -> Html {
         has_long_fields(state).then_some("has-long-fields"),
         merge.is_some().then_some("can-merge"),
         props.can_fold.then_some("can-fold"),
-        is_folded.then_some("is-folded")
+        is_folded.then_some("is-folded"),
+        is_quorum_open.then_some("is-quorum-open")
     );
-    let drawing = Drawing { props, turn, state, merge, is_folded, dispatch };
+    let drawing = Drawing { props, turn, state, merge, is_folded, is_quorum_open, dispatch };
     let body = match (&props.row, props.chosen) {
         (Some(row), Some(chosen)) => row.place.emit((drawing.widget(chosen), Html::default())),
         (Some(row), None) => row.place.emit((drawing.action_row(row), drawing.more_panel(row))),
-        (None, _) => drawing.column(is_unfolded),
+        (None, _) => drawing.column(is_unfolded, &shows_fields),
     };
     html! { <section {class} aria-label={say::play::WRITE_AND_READ}>{ body }</section> }
 }
@@ -111,18 +135,24 @@ struct Drawing<'a> {
     /// The button that merges siblings, if there are any.
     merge: Option<Html>,
     is_folded: bool,
+    is_quorum_open: bool,
     dispatch: &'a Dispatch,
 }
 
 impl Drawing<'_> {
-    fn column(&self, is_unfolded: UseStateHandle<bool>) -> Html {
+    fn column(
+        &self,
+        is_unfolded: UseStateHandle<bool>,
+        shows_fields: &UseStateHandle<bool>,
+    ) -> Html {
         let pieces = if self.is_folded { Piece::FOLDED } else { Piece::ALL };
         html! {
             <>
                 if self.props.can_fold { { fold_heading(&self.state.form.key, is_unfolded) } } else { <h2>{ "Request" }</h2> }
                 { self.form(pieces.to_vec(), self.options()) }
                 { self.props.faults.clone().unwrap_or_default() }
-                if self.props.faults.is_some() && !self.props.can_fold { { quorum_button(self.turn.view.quorum()) } }
+                if self.props.has_quorum_button() { { quorum_button(self.turn.view.quorum(), shows_fields) } }
+                if self.is_quorum_open { { quorum_row(self.turn, self.dispatch) } }
                 { self.result_pane() }
             </>
         }
@@ -131,9 +161,10 @@ impl Drawing<'_> {
     /// The result, with the suggested next click at its foot.
     fn result_pane(&self) -> Html {
         let Drawing { props, state, dispatch, .. } = *self;
-        // Only the wide page has the quorum's controls in view together with the result.
+        // Otherwise the offer is below the quorum's controls, where the result is out of view.
+        let is_quorum_in_view = props.is_wide || self.is_quorum_open;
         let what_if =
-            if props.is_wide { dispatch.session().replay_offer(&self.turn.view) } else { None };
+            if is_quorum_in_view { dispatch.session().replay_offer(&self.turn.view) } else { None };
         let (change, foot) = match what_if {
             None => (Html::default(), self.merge.clone()),
             Some(offer) if self.merge.is_some() || props.can_fold => {

@@ -66,11 +66,7 @@ impl Settings {
         };
         let body = html! {
             <>
-                <div class="quorum-numbers">
-                    { self.replicas.html(dispatch) }
-                    { self.r(dispatch) }
-                    { self.w(dispatch) }
-                </div>
+                { self.numbers(dispatch) }
                 <div class="switches">
                     { self.sloppy(dispatch) }
                     if let Some(is_on) = self.is_lww { { switch("Last write wins", is_on, lww) } }
@@ -80,6 +76,17 @@ impl Settings {
             </>
         };
         group(say::controls::QUORUM, risks, body)
+    }
+
+    /// The lists for N, R and W.
+    pub fn numbers(&self, dispatch: &Dispatch) -> Html {
+        html! {
+            <div class="quorum-numbers">
+                { self.replicas.html(dispatch) }
+                { self.r(dispatch) }
+                { self.w(dispatch) }
+            </div>
+        }
     }
 
     pub fn r(&self, dispatch: &Dispatch) -> Html {

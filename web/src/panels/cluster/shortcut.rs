@@ -1,26 +1,34 @@
-//! N, R and W on a phone, where their controls are below the first screen.
+//! N, R and W on a phone, whose first screen has room for either them or the request's fields.
 
 use dynamo_core::Quorum;
+use dynamo_session::shown::Shown;
+use dynamo_words as say;
 
-use crate::kit::hooks::{find, focus_first};
+use super::settings::Settings;
 use crate::kit::icons::Icon;
-use crate::kit::pane::reveal_start;
 use crate::kit::prelude::*;
+use crate::state::store::Dispatch;
 
-/// The first control below the first screen.
-const REST: &str = ".write .more > summary";
-
-/// A button that shows the three numbers, and scrolls to the quorum and the rest of the panel.
-pub fn quorum_button(quorum: Quorum) -> Html {
+/// A button that shows the three numbers, and exchanges the fields for the [`quorum_row`].
+pub fn quorum_button(quorum: Quorum, shows_fields: &UseStateHandle<bool>) -> Html {
     let (n, r, w) = quorum.into();
-    let numbers = format!("N{n} R{r} W{w}");
-    let onclick = |_| {
-        focus_first(REST);
-        find(REST).inspect(reveal_start);
-    };
+    let is_open = !**shows_fields;
+    let shows_fields = shows_fields.setter();
     html! {
-        <button type="button" class="button quorum-button" aria-label={format!("{numbers}: go to the quorum and more controls")} {onclick}>
-            { numbers.clone() }{ Icon::Unfold.html() }
+        <button type="button" class="button quorum-button" aria-expanded={is_open.to_string()} onclick={move |_| shows_fields.set(is_open)}>
+            { format!("N{n} R{r} W{w}") }{ Icon::Unfold.html() }
         </button>
+    }
+}
+
+/// N, R, W and the switch for a sloppy quorum. `turn` is the run where a change applies.
+pub fn quorum_row(turn: &Shown, dispatch: &Dispatch) -> Html {
+    let Some(key) = turn.form_key() else { return Html::default() };
+    let settings = Settings::of(turn, &key, false);
+    html! {
+        <div class="quorum-row" role="group" aria-label={say::controls::QUORUM}>
+            { settings.numbers(dispatch) }
+            { settings.sloppy(dispatch) }
+        </div>
     }
 }
