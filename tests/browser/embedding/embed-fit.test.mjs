@@ -38,10 +38,12 @@ async function walk([fragments, end]) {
     const [embed, caption, field] = [".is-embed", one(".invitation") ? ".invitation" : ".caption", ".stage-field"].map(one);
     if (!one(".timebar") || one(".merge")) return;
     if (embed.scrollHeight > embed.clientHeight || embed.scrollWidth > embed.clientWidth) fault("it scrolls");
-    if (!caption || !isInView(caption) || caption.scrollHeight > caption.clientHeight + 1) fault("the caption is cut");
-    // In a narrow frame the picture yields to a question.
     const options = [...document.querySelectorAll(".lesson-answers button:enabled")];
-    if (options.length > 0 && innerWidth < 480) return options.every(isInView) || fault("an option is out of view");
+    const isNarrowQuestion = options.length > 0 && innerWidth < 480;
+    // In a narrow frame, a view that a question is about has no caption, and a long question scrolls.
+    const hasCaption = !isNarrowQuestion || field;
+    if (hasCaption && (!caption || !isInView(caption) || caption.scrollHeight > caption.clientHeight + 1)) fault("the caption is cut");
+    if (isNarrowQuestion) await until(`${where}: an option is out of view`, () => options.every(isInView) || one(".more-below"));
     const view = one(".views.is-staged");
     if (view && !isInView(view)) fault("the view is cut");
     if (!field && (!view || one(".lesson-goal"))) fault("there is no ring");
@@ -83,7 +85,6 @@ async function walk([fragments, end]) {
         await check(`${name}, after step ${step}`);
       }
       const next = await until(`${name}, step ${step}`, () => named("Next"));
-      one(".lesson-body").scrollTo(0, one(".lesson-end").offsetTop);
       next.click();
       await rendered();
     }

@@ -230,10 +230,8 @@ export async function step(page) {
   await readAndGoOn(page);
 }
 
-// Goes to the next step of a lesson. In a low panel, Next alone would first scroll to the end of the text.
+// Goes to the next step of a lesson.
 export async function readAndGoOn(page) {
-  await button(page, "Next").waitFor();
-  await page.locator(".lesson-end").evaluate((end) => end.parentElement.scrollTo(0, end.offsetTop));
   await button(page, "Next").click();
 }
 

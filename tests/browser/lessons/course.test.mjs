@@ -126,24 +126,32 @@ journey("an attempt survives a reload with its merge and its fields, and Next sk
   const conclusion = page.getByText(/The eggs have reappeared/);
   await conclusion.waitFor();
   await expect(conclusion).not.toBeInViewport(WHOLE);
-  await button(page, "Next").tap();
+  await button(page, "More below").tap();
   await expect(conclusion).toBeInViewport(WHOLE);
+  await expect(button(page, "More below")).toHaveCount(0);
   await button(page, "Next").tap();
   await page.getByRole("heading", { name: "Semantic reconciliation" }).waitFor();
 });
 
-for (const name of ["Next", "Play", "Space"]) {
-  journey(`${name} scrolls to the end of an explanation before it leaves`, { hash: "#lesson=what-a-vector-clock-knows&step=3", viewport: { width: 640, height: 300 } }, async ({ page }) => {
-    const press = () => (name === "Space" ? page.keyboard.press(name) : button(page, name).click());
-    const end = page.locator(".lesson-body > .text-blocks > *").last();
-    await expect(end).not.toBeInViewport(WHOLE);
+journey("Next, Play and Space leave a text that is cut off, and PageDown scrolls first", { hash: "#lesson=what-a-vector-clock-knows&step=3", viewport: { width: 640, height: 300 } }, async ({ page }) => {
+  const end = page.locator(".lesson-body > .text-blocks > *").last();
+  const place = page.locator(".lesson-place");
+  for (const press of [() => page.keyboard.press("Space"), () => button(page, "Next").click(), () => button(page, "Play").click()]) {
+    await expect(button(page, "More below")).toBeVisible();
     await press();
-    await expect(page.locator(".lesson-place")).toContainText("· 3 of");
-    await expect(end).toBeInViewport(WHOLE);
-    await press();
-    await expect(page.locator(".lesson-place")).toContainText("· 4 of");
-  });
-}
+    await expect(place).toContainText("· 4 of");
+    await go(page, "lesson=what-a-vector-clock-knows&step=3");
+  }
+  await expect(end).not.toBeInViewport(WHOLE);
+  await page.keyboard.press("PageDown");
+  await expect(end).toBeInViewport(WHOLE);
+  await expect(place).toContainText("· 3 of");
+});
+
+journey("on a phone a definition opens in view", { hash: "#chapter=handoff", ...PHONE }, async ({ page }) => {
+  await button(page, "replicas").tap();
+  await expect(page.getByRole("note")).toBeInViewport(WHOLE);
+});
 
 journey("the tour's merge has the text that it covers, and only then", { hash: "#chapter=conflicts", ...PHONE }, async ({ page }) => {
   for (await rested(page); await page.locator(".merge").count() === 0;) {

@@ -1,6 +1,7 @@
 // Generated problems: solving them, assigning them and printing them.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { expect } from "../helpers/expect.mjs";
 import { hostJourney, journey } from "../helpers/journey.mjs";
 import { button, clean, fits, notice, onRing, readAndGoOn, text, tool } from "../helpers/page.mjs";
 import { solveClocks, statement } from "../helpers/problems.mjs";
@@ -50,6 +51,35 @@ journey("every kind fits a phone, and a bad clock or link says what to enter", {
   await solveClocks(page);
   await page.goto(url.replace("all", "rings:2"));
   await notice(page).getByText(/“rings” is not a kind of problem; use preference-list/).waitFor();
+});
+
+journey("on a phone the ring stays beside the answers, which survive a reload", { hash: "#practice=all&seed=7&step=2", viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true }, async ({ page }) => {
+  const ring = page.locator(".problem-ring");
+  const answers = page.getByRole("radio", { name: "n2" });
+  await button(page, "More below").tap();
+  for (const answer of await answers.all()) {
+    await expect(answer).toBeInViewport({ ratio: 1 });
+    await answer.tap();
+  }
+  await expect(ring).toBeInViewport({ ratio: 1 });
+  await expect(ring).toContainText("N = 1");
+  await expect(ring.locator(".is-answer")).toHaveCount(0);
+  await page.reload();
+  await expect(page.getByRole("radio", { name: "n2", checked: true })).toHaveCount(5);
+  await button(page, "Submit").tap();
+  await button(page, "Next").tap();
+
+  await page.getByRole("textbox").fill("n1:2, n");
+  await page.reload();
+  await expect(page.getByRole("textbox")).toHaveValue("n1:2, n");
+  await expect(page.getByRole("radio", { checked: true })).toHaveCount(0);
+});
+
+journey("a set with a mistake leads to the lesson on it", { hash: "#practice=clocks:1&seed=7" }, async ({ page }) => {
+  await solveClocks(page, 1);
+  await readAndGoOn(page);
+  await button(page, "Review: Vector clocks").click();
+  await expect(page.locator(".lesson-place")).toContainText("Vector clocks · 1 of");
 });
 
 /** @param {import("playwright-core").Page} page */

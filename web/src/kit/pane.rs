@@ -27,13 +27,31 @@ pub fn reveal_start(element: &web_sys::Element) {
     body.set_scroll_top(body.scroll_top() + below as i32);
 }
 
+/// How far an element reaches below the visible part of its pane, in pixels.
+pub fn hidden_below(element: &web_sys::Element) -> f64 {
+    let Ok(Some(body)) = element.closest(".pane-body") else { return 0.0 };
+    element.get_bounding_client_rect().bottom() - body.get_bounding_client_rect().bottom()
+}
+
+/// Scrolls toward the end of an element, but never past a line that could not be read yet.
+pub fn page_down_to(element: &web_sys::Element) {
+    /// The lines at the edge, which are cut or lie behind the button "More"; in pixels.
+    const COVERED: i32 = 48;
+    /// The space that is left below the end.
+    const GAP: i32 = 8;
+    let Ok(Some(body)) = element.closest(".pane-body") else { return };
+    let height = body.client_height();
+    let page = (height - COVERED).max(height / 2);
+    let rest = hidden_below(element).ceil() as i32 + GAP;
+    body.set_scroll_top(body.scroll_top() + rest.min(page));
+}
+
 /// Scrolls an element's pane down to its end. `scrollIntoView` would also move an embed's host page.
 pub fn reveal_end(element: &web_sys::Element) {
     /// Clears the shadow at the edge of the pane; in pixels.
     const MARGIN: i32 = 16;
     let Ok(Some(body)) = element.closest(".pane-body") else { return };
-    let hidden =
-        element.get_bounding_client_rect().bottom() - body.get_bounding_client_rect().bottom();
+    let hidden = hidden_below(element);
     if hidden > 0.0 {
         body.set_scroll_top(body.scroll_top() + hidden.ceil() as i32 + MARGIN);
     }

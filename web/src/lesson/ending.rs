@@ -38,7 +38,7 @@ pub fn ending(
             "Go to the open task".into(),
             dispatch.callback(Action::Read(Reader::Turns(step))),
         )),
-        None => next(dispatch, study),
+        None => review(dispatch, study, results).or_else(|| next(dispatch, study)),
     };
     let title = match (&study.practice, questions.is_empty()) {
         (Some(_), _) => "Results",
@@ -94,6 +94,21 @@ fn drill_button(dispatch: &Dispatch, study: &Study) -> Option<Html> {
         None => ("Practise this", drill::of(&[study.name.as_deref()?])?),
     };
     Some(tag::button("button", label, onward::practise(dispatch, set)))
+}
+
+/// After a practice set with mistakes, the button leads to the lesson that explains them.
+fn review(
+    dispatch: &Dispatch,
+    study: &Study,
+    results: &Results,
+) -> Option<(String, Callback<MouseEvent>)> {
+    // An embed stays with the problems that it assigned.
+    if !Surface::of(&dispatch.session()).navigation {
+        return None;
+    }
+    let lesson = drill::lesson_to_review(study.practice.as_deref()?, results)?;
+    let label = format!("Review: {}", lesson.title);
+    Some((label, onward::open(dispatch, Next::Lesson(lesson, 0))))
 }
 
 /// The label and the effect of the button that leads on.

@@ -1,9 +1,11 @@
 //! A practice problem: its statement and form, and after submission its result.
 
+mod draft;
 pub mod figure;
 
 use std::rc::Rc;
 
+use draft::Draft;
 use dynamo_lessons::practice::{Input, Part, Problem};
 use dynamo_session::course::study::Reader;
 use dynamo_session::course::task::{Practice, SEPARATOR};
@@ -15,14 +17,15 @@ use super::text::Text;
 use crate::kit::fields::{on_submit, on_type};
 use crate::kit::hooks::focus_first;
 use crate::kit::prelude::*;
+use crate::parts::reading::MoreBelow;
 use crate::state::store::use_dispatch;
 
-/// The statement with its figure. It is the same on the screen and on paper.
+/// The statement with its figure, on paper and below a result.
 pub fn statement(problem: &Problem) -> Html {
     html! {
         <div class="problem-statement">
             <Text blocks={problem.statement_blocks()} />
-            { for problem.figure.as_ref().map(figure::question) }
+            { figure::question(problem) }
         </div>
     }
 }
@@ -44,59 +47,56 @@ pub struct ProblemFormProps {
     pub children: Html,
 }
 
-/// The statement, and a control for each part of the answer.
+/// The statement, and a control for each part of the answer. The ring is on the stage.
 #[component]
 pub fn ProblemForm(props: &ProblemFormProps) -> Html {
-    let (problem, task) = (&props.practice.problems[props.step].1, props.step + 1);
-    let (dispatch, render) = (use_dispatch(), use_force_update());
-    let responses = use_mut_ref(|| vec![String::new(); problem.parts.len()]);
-    let tries = use_state_eq(|| 0_u32);
+    let (_, problem) = &props.practice.problems[props.step];
+    let dispatch = use_dispatch();
+    let render = use_force_update();
+    let draft = use_mut_ref(|| Draft::load(&props.practice, props.step));
+    let refusals = use_state_eq(|| 0_u32);
     // Submit is always in view, but the part that is missing may not be.
-    use_effect_with(*tries, |_| {
+    use_effect_with(*refusals, |_| {
         focus_first(".problem fieldset:has(.error) input");
     });
     let onsubmit = on_submit({
-        let (parts, responses, tries) = (problem.parts.clone(), responses.clone(), tries.clone());
+        let parts = problem.parts.clone();
+        let task = props.step + 1;
+        let draft = draft.clone();
+        let refusals = refusals.clone();
         move || {
-            let read =
-                parts.iter().zip(responses.borrow().clone()).map(|(part, it)| part.read(&it));
-            match read.collect::<Result<Vec<_>, _>>() {
-                Ok(read) => {
-                    dispatch.dispatch(Action::Read(Reader::Answers(task, read.join(SEPARATOR))))
-                }
-                Err(_) => tries.set(*tries + 1),
-            }
+            let Some(answer) = complete_answer(&parts, &draft.borrow()) else {
+                return refusals.set(*refusals + 1);
+            };
+            draft.borrow().forget();
+            dispatch.dispatch(Action::Read(Reader::Answers(task, answer)));
         }
     });
+    let responses = draft.borrow().responses().to_vec();
     let fields = problem.parts.iter().enumerate().map(|(index, part)| {
-        let (response, responses, render) =
-            (responses.borrow()[index].clone(), responses.clone(), render.clone());
-        let set = Callback::from(move |text| {
-            responses.borrow_mut()[index] = text;
+        let draft = draft.clone();
+        let render = render.clone();
+        let set = Callback::from(move |response| {
+            draft.borrow_mut().set(index, response);
             render.force_update();
         });
-        html! {
-            <fieldset class="choices">
-                <legend>{ &part.label }</legend>
-                { control(part, index, &response, set) }
-                if let Some(error) = part.read(&response).err().filter(|_| *tries > 0) {
-                    <p class="error" role="alert">{ error }</p>
-                }
-            </fieldset>
-        }
+        field(part, index, &responses[index], *refusals > 0, set)
     });
-    let body = html! {
-        <div class="problem">
-            { statement(problem) }
-            <div class="form" data-say="off" data-next={responses.borrow().iter().all(String::is_empty).then_some("answer each part, and submit")}>{ for fields }</div>
-        </div>
-    };
+    let is_untouched = responses.iter().all(String::is_empty);
     html! {
         <form class="pane" {onsubmit}>
-            <div class="pane-body lesson-body">{ props.head.clone() }{ body }</div>
+            <div class="pane-body lesson-body">
+                { props.head.clone() }
+                { props.rule.clone() }
+                <div class="problem">
+                    <div class="problem-statement"><Text blocks={problem.statement_blocks()} /></div>
+                    <div class="form" data-say="off" data-next={is_untouched.then_some("answer each part, and submit")}>{ for fields }</div>
+                </div>
+            </div>
             <div class="pane-foot">
+                <MoreBelow last=".problem" />
                 <div class="actions lesson-actions">
-                    { props.rule.clone() }{ props.children.clone() }
+                    { props.children.clone() }
                     <button type="submit" class="button is-main">{ "Submit" }</button>
                     { props.exit.clone() }
                 </div>
@@ -105,11 +105,38 @@ pub fn ProblemForm(props: &ProblemFormProps) -> Html {
     }
 }
 
+/// The answer in the form that is graded, unless a part is missing or cannot be read.
+fn complete_answer(parts: &[Part], draft: &Draft) -> Option<String> {
+    let read = parts.iter().zip(draft.responses()).map(|(part, response)| part.read(response).ok());
+    Some(read.collect::<Option<Vec<_>>>()?.join(SEPARATOR))
+}
+
+/// One part of the answer. It says what is wrong with it only once it `is_checked`.
+fn field(
+    part: &Part,
+    index: usize,
+    response: &str,
+    is_checked: bool,
+    set: Callback<String>,
+) -> Html {
+    /// A choice among words of up to this many letters shares one row with its label.
+    const SHORT: usize = 8;
+    let is_row = part.input == Input::One && part.options.iter().all(|word| word.len() <= SHORT);
+    let error = if is_checked { part.read(response).err() } else { None };
+    html! {
+        <fieldset class={classes!("choices", is_row.then_some("is-one-row"))}>
+            <legend>{ &part.label }</legend>
+            { control(part, index, response, set) }
+            if let Some(error) = error { <p class="error" role="alert">{ error }</p> }
+        </fieldset>
+    }
+}
+
 fn control(part: &Part, index: usize, response: &str, set: Callback<String>) -> Html {
     if part.input == Input::Clock {
         return html! {
             <>
-                <input class="input mono" aria-label={part.label.clone()} autocomplete="off" autocapitalize="off" spellcheck="false"
+                <input class="input mono" aria-label={part.label.clone()} autocomplete="off" autocapitalize="none" autocorrect="off" spellcheck="false"
                     value={response.to_string()} oninput={on_type(move |text| set.emit(text))} />
                 <p class="hint">{ "Write it like the clocks above, or list the counters of " }{ part.options.join(", ") }{ " in this order." }</p>
             </>

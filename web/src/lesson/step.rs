@@ -19,7 +19,7 @@ use crate::kit::pane::pane;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::text::{Text, inlines};
-use crate::parts::reading::{KeptInView, read_on, use_reading_place};
+use crate::parts::reading::{KeptInView, MoreBelow, use_reading_place};
 use crate::platform::{location, progress, skip};
 use crate::state::store::{Dispatch, use_dispatch};
 use crate::state::surface::Surface;
@@ -202,8 +202,20 @@ impl Drawing<'_> {
     fn framed(&self, body: Html, buttons: Html, exit: Html) -> Html {
         // `shell.css` shows the exit in one of its two places.
         let body = html! { <>{ self.head() }{ body }<div class="lesson-end" />{ exit.clone() }{ self.props.after.clone() }</> };
-        let foot = html! { <div class="actions lesson-actions">{ buttons }{ exit }</div> };
+        let foot = html! {
+            <>
+                <MoreBelow last={self.last_to_read()} place={&self.place} />
+                <div class="actions lesson-actions">{ buttons }{ exit }</div>
+            </>
+        };
         self.article(pane("lesson-body", body, foot))
+    }
+
+    /// Selects the end of the text. An open exercise ends in its controls, which "More" must not
+    /// cover for the sake of the help below them.
+    fn last_to_read(&self) -> &'static str {
+        let is_open_exercise = self.props.study.is_at_exercise() && !self.is_over;
+        if is_open_exercise { ".lesson-controls" } else { ".lesson-end" }
     }
 
     fn article(&self, content: Html) -> Html {
@@ -299,14 +311,7 @@ fn main_button(
     };
     // Not `disabled`, which would drop the keyboard focus while the step plays.
     let is_waiting = is_playing && !is_over;
-    let dispatch = dispatch.clone();
-    let onclick = (!is_waiting).then(|| {
-        Callback::from(move |_: MouseEvent| {
-            if !(is_over && read_on(".lesson-actions > .is-main")) {
-                dispatch.dispatch(Action::Read(reader.clone()));
-            }
-        })
-    });
+    let onclick = (!is_waiting).then(|| dispatch.callback::<MouseEvent>(Action::Read(reader)));
     html! {
         <button type="button" class="button is-main" data-next={if is_over { "go to the next step" } else { "" }}
             aria-disabled={is_waiting.then_some("true")} {onclick}>{ name }</button>

@@ -17,7 +17,7 @@ use crate::kit::prelude::*;
 use crate::platform::{presentation, shortcuts};
 use crate::state::store::Dispatch;
 use crate::state::surface::Surface;
-use crate::timeline::transport::{present, toggle};
+use crate::timeline::transport::present;
 
 /// The controls that keep only Space.
 const KEEPS_SPACE: &str = "button:not([aria-disabled]), a, summary, label";
@@ -168,10 +168,6 @@ pub fn use_keys(dispatch: &Dispatch, open: UseStateSetter<Option<Open>>, form: F
                 if clicker::skips_exercise(&dispatch.session(), way) =>
             {
                 event.prevent_default();
-            }
-            Some(Asked::Act(Action::Playback(Playback::Toggle))) => {
-                event.prevent_default();
-                toggle(&dispatch);
             }
             Some(Asked::Act(action)) => {
                 event.prevent_default();

@@ -18,6 +18,8 @@ pub enum Part {
     Ring,
     /// The same with room for only the caption.
     Caption,
+    /// The ring of an open practice problem, which has no run yet.
+    Figure,
     Merge,
     /// The run beside its replay.
     Replay,
@@ -39,6 +41,8 @@ pub enum Desk {
     Question,
     /// A step of a lesson that has controls.
     Exercise,
+    /// An open practice problem that has a ring.
+    RingProblem,
     /// A presented lesson.
     Slide,
     /// The same at a question that has no run.
@@ -56,6 +60,10 @@ impl Desk {
             } else {
                 Desk::Slide
             };
+        }
+        let has_ring = study.problem().is_some_and(|problem| problem.figure.is_some());
+        if has_ring && session.reading().is_asking() {
+            return Desk::RingProblem;
         }
         if session.awaits_prediction() && !session.player.is_playing() {
             return Desk::Question;
@@ -91,7 +99,7 @@ impl Room {
 #[derive(Clone, Copy)]
 pub struct Wanted {
     pub desk: Option<Desk>,
-    /// Whether the desk needs the whole window.
+    /// Whether there is no run to show.
     pub is_text_only: bool,
     pub view: Option<Tab>,
     pub has_totals: bool,
@@ -157,6 +165,9 @@ impl Regions {
         }
         if let Some(part) = card.or(tool).or(views).filter(|_| wanted.fills_window) {
             return only(part);
+        }
+        if wanted.desk == Some(Desk::RingProblem) {
+            return Regions { panel: desk, side: tool, ..only(Part::Figure) };
         }
         if let Some(desk) = desk.filter(|_| wanted.is_text_only) {
             return Regions { side: tool, ..only(desk) };
@@ -232,7 +243,7 @@ impl Regions {
     /// Whether anything depends on the simulation time, so that the time bar is needed.
     pub fn is_timed(&self) -> bool {
         match self.stage {
-            Part::Desk(_) | Part::Replay => false,
+            Part::Desk(_) | Part::Figure | Part::Replay => false,
             Part::Tool(_) | Part::Merge => !self.is_single(),
             _ => true,
         }

@@ -47,7 +47,7 @@ pub fn shell(regions: &Regions, parts: Parts, class: Classes, node: NodeRef) -> 
                 // The header, which has the page's heading, is hidden then.
                 if is_modal { <h1 class="hidden">{ dynamo_words::page::NAME }</h1> }
                 { place(|it| matches!(it, Part::Desk(_)), html! { <div class="desk" tabindex="-1">{ parts.desk }</div> }) }
-                { place(|it| matches!(it, Part::Ring | Part::Caption), parts.ring) }
+                { place(|it| matches!(it, Part::Ring | Part::Caption | Part::Figure), parts.ring) }
                 { place(|it| it == Part::Merge, parts.merge) }
                 { place(|it| it == Part::Replay, parts.replay) }
                 { region(Some("notice"), parts.notice) }
@@ -77,10 +77,12 @@ fn name(part: Part) -> &'static str {
         Part::Desk(Desk::Lesson) => "lesson",
         Part::Desk(Desk::Question) => "lesson question",
         Part::Desk(Desk::Exercise) => "lesson exercise",
+        Part::Desk(Desk::RingProblem) => "problem",
         Part::Desk(Desk::Slide) => "slide",
         Part::Desk(Desk::TextSlide) => "slide text",
         Part::Ring => "ring",
         Part::Caption => "caption",
+        Part::Figure => "figure",
         Part::Merge => "merge",
         Part::Replay => "replay",
         Part::Views => "views",

@@ -1,11 +1,14 @@
 //! Keeps in view what the student has to read or use, in a panel that may be low.
 
+mod more_below;
+
 use std::rc::Rc;
 
+pub use more_below::MoreBelow;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
-use crate::kit::hooks::{find, focus_first, use_size, use_window_event};
+use crate::kit::hooks::{find, use_size, use_window_event};
 use crate::kit::pane::rewind;
 use crate::kit::prelude::*;
 
@@ -72,20 +75,6 @@ pub fn KeptInView(KeptInViewProps { children }: &KeptInViewProps) -> Html {
     html! { <div class="lesson-controls" ref={node}>{ children.clone() }</div> }
 }
 
-/// Scrolls on if the text of the step is cut off, and returns whether it has. `button` selects the
-/// control that would otherwise have left the step.
-pub fn read_on(button: &str) -> bool {
-    let Some((body, hidden)) = find(BODY).zip(hidden(END)) else { return false };
-    // An exercise that already has its result ends in controls, which nobody has to read.
-    let is_cut_off = hidden > 1.5 * GAP && find(GOAL).is_none();
-    let has_scrolled = is_cut_off && scroll(&body, hidden.min(page_height(&body)));
-    if has_scrolled {
-        // Not every click moves the focus, and `focus.js` would scroll back to a focused heading.
-        focus_first(button);
-    }
-    has_scrolled
-}
-
 /// Less than the height of the text's panel, so that the reader keeps their place.
 fn page_height(body: &Element) -> f64 {
     f64::from(body.client_height()) - 3.0 * GAP
@@ -96,22 +85,16 @@ fn hidden(part: &str) -> Option<f64> {
     Some((bottom(part)? + GAP - bottom(BODY)?).max(0.0))
 }
 
-/// Returns whether it has moved.
-fn scroll(body: &Element, distance: f64) -> bool {
-    let before = body.scroll_top();
-    body.set_scroll_top(before + distance.ceil() as i32);
-    body.scroll_top() != before
-}
-
 /// Scrolls to the `last` part, as far as the start of the `first` stays in view. Without a `first`,
 /// it passes over nothing that was not yet visible.
-fn reveal(first: &str, last: &str) -> Option<bool> {
+fn reveal(first: &str, last: &str) -> Option<()> {
     let body = find(BODY)?;
     let most = match top(first) {
         Some(first) => first - top(BODY)? - GAP,
         None => page_height(&body),
     };
-    Some(scroll(&body, hidden(last)?.min(most)))
+    body.set_scroll_top(body.scroll_top() + hidden(last)?.min(most).ceil() as i32);
+    Some(())
 }
 
 /// The height of the buttons and of a task with its controls, a verdict with its conclusion, or else

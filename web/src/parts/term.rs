@@ -2,7 +2,9 @@
 
 use dynamo_lessons::{Block, Inline, plain};
 use dynamo_words as say;
+use web_sys::Element;
 
+use crate::kit::pane::hidden_below;
 use crate::kit::prelude::*;
 use crate::words;
 
@@ -22,6 +24,8 @@ pub fn Term(TermProps { name, render }: &TermProps) -> Html {
     // The next text may have another term in the same place, which must not appear open.
     let opened = use_state_eq(|| None::<String>);
     let is_open = opened.as_ref() == Some(name);
+    let definition = use_node_ref();
+    use_in_view(&definition, is_open);
     let term = use_memo(name.clone(), |name| dynamo_lessons::term(name));
     let Some(term) = &*term else {
         return html! { <strong>{ name }</strong> };
@@ -39,7 +43,7 @@ pub fn Term(TermProps { name, render }: &TermProps) -> Html {
         <span class="term">
             <button type="button" class="term-name" aria-expanded={is_open.to_string()} {onclick}>{ name }</button>
             if is_open {
-                <span class="term-text" role="note">
+                <span ref={definition} class="term-text" role="note">
                     { for term.text.iter().map(paragraph) }
                     { " " }
                     <a href={format!("./#term={}", words::slug(&term.name))} target="_blank" rel="noopener">{ say::lesson::SEE }</a>
@@ -47,4 +51,26 @@ pub fn Term(TermProps { name, render }: &TermProps) -> Html {
             }
         </span>
     }
+}
+
+/// In a low pane, scrolls a definition into view when it opens.
+#[hook]
+fn use_in_view(definition: &NodeRef, is_open: bool) {
+    let definition = definition.clone();
+    use_effect_with(is_open, move |_| {
+        definition.cast::<Element>().and_then(|definition| reveal(&definition));
+    });
+}
+
+fn reveal(definition: &Element) -> Option<()> {
+    /// The room below it for the button "More", and above it for the term's line; in pixels.
+    const BELOW: f64 = 30.0;
+    const ABOVE: f64 = 24.0;
+    let body = definition.closest(".pane-body").ok()??;
+    let hidden = hidden_below(definition);
+    let top = definition.get_bounding_client_rect().top() - body.get_bounding_client_rect().top();
+    // The whole definition matters most, then the term that closes it, then the room below.
+    let distance = (hidden + BELOW).min(top - ABOVE).max(hidden).min(top);
+    body.set_scroll_top(body.scroll_top() + distance.max(0.0).ceil() as i32);
+    Some(())
 }

@@ -7,7 +7,6 @@ use dynamo_words as say;
 use crate::kit::icons::Icon;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::parts::reading::read_on;
 use crate::platform::presentation;
 use crate::state::store::{Dispatch, use_dispatch};
 
@@ -37,11 +36,11 @@ pub fn Transport(props: &TransportProps) -> Html {
             <button type="button" class="button is-icon is-quiet" aria-label={name} title={name} {onclick}>{ icon_html(icon) }</button>
         }
     };
-    let (player, presenter) = (dispatch.clone(), dispatch.clone());
+    let presenter = dispatch.clone();
     html! {
         <div class={classes!("transport", props.is_first.then_some("is-first"))} role="group" aria-label={say::time::TRANSPORT}>
             <button type="button" class="button is-main is-play" title={say::keyboard::SPACE}
-                onclick={move |_| toggle(&player)}>
+                onclick={dispatch.callback::<MouseEvent>(Playback::Toggle)}>
                 { icon }<span>{ name }</span>
             </button>
             { step(Way::Back, "Previous step", BACK) }
@@ -59,13 +58,6 @@ pub fn play_or_pause(is_playing: bool) -> (Html, &'static str) {
     match is_playing {
         true => (icon_html(PAUSE), say::time::PAUSE),
         false => (icon_html(PLAY), say::time::PLAY),
-    }
-}
-
-/// Plays or pauses. Like Next, Play shows the rest of a lesson's text before it leaves the step.
-pub fn toggle(dispatch: &Dispatch) {
-    if !(dispatch.session().play_leaves_step() && read_on(".is-play")) {
-        dispatch.dispatch(Playback::Toggle);
     }
 }
 

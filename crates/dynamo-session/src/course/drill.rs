@@ -1,6 +1,11 @@
-//! The practice problems that belong to built-in lessons.
+//! The practice problems that belong to built-in lessons, and the lesson to reread after mistakes.
 
+use dynamo_lessons::Entry;
 use dynamo_lessons::practice::{Kind, Set};
+
+use super::progress::lessons;
+use super::results::Results;
+use super::task::Practice;
 
 /// The number of problems of each kind in a drill.
 const PROBLEMS: u8 = 2;
@@ -22,4 +27,18 @@ pub fn of(lessons: &[&str]) -> Option<Set> {
     let empty = Kind::ALL.iter().fold(Set::default(), |set, kind| set.with(*kind, 0));
     let kinds = lessons.iter().filter_map(|lesson| kind(lesson));
     Some(kinds.fold(empty, |set, kind| set.with(kind, PROBLEMS))).filter(|set| *set != empty)
+}
+
+/// The lesson on the kind with the most mistakes, or on the earlier one of two such kinds.
+pub fn lesson_to_review(practice: &Practice, results: &Results) -> Option<Entry> {
+    let mut missed = Vec::new();
+    for (task, (kind, _)) in (1..).zip(&practice.problems) {
+        if results.wrong.contains(&task) {
+            missed.push(*kind);
+        }
+    }
+    let mistakes = |kind: &Kind| missed.iter().filter(|other| *other == kind).count();
+    // Of equals, `max_by_key` takes the last.
+    let worst = missed.iter().copied().rev().max_by_key(mistakes)?;
+    lessons().into_iter().find(|entry| kind(&entry.name) == Some(worst))
 }

@@ -129,15 +129,6 @@ impl Session {
         self.change(Edit::Replace(Tree::new(script), Place::Trunk));
     }
 
-    /// Whether Play would replace the text of the lesson's step with the next one.
-    pub fn play_leaves_step(&self) -> bool {
-        let study = self.document.lesson().filter(|study| study.practice.is_none());
-        let turn = study.and_then(|study| paging::play(study, self.playhead()));
-        turn.is_some_and(|turn| turn.step.is_some())
-            && !self.player.is_playing()
-            && !self.is_lecture()
-    }
-
     /// Applies Play to the lesson. False if it is an ordinary Play.
     pub(super) fn play_step(&mut self) -> bool {
         let (document, now) = (self.document.clone(), self.playhead());

@@ -1,7 +1,9 @@
 //! The ring of a practice problem: as it is asked, and with its answer marked on it.
 
+use std::cell::Cell;
+
 use dynamo_core::NodeId;
-use dynamo_lessons::practice::{Figure, Kind, Part};
+use dynamo_lessons::practice::{Figure, Kind, Part, Problem};
 use dynamo_session::course::study::Study;
 use dynamo_session::session::Session;
 
@@ -23,27 +25,47 @@ struct Answer {
     lines: Vec<String>,
 }
 
-/// Only what the statement gives: unlike the stage, it marks no range and no replica.
-pub(super) fn question(figure: &Figure) -> Html {
-    ring(figure, &Answer::default(), "The tokens and keys of the statement on a ring".into())
+/// Only what the statement gives: unlike the picture of the run, it marks no range and no replica.
+pub(super) fn question(problem: &Problem) -> Option<Html> {
+    // With N, the ring has every given, also once the statement has scrolled away.
+    let lines = vec![format!("N = {}", problem.script.setup.quorum.n())];
+    let label = "The tokens and keys of the statement on a ring".into();
+    Some(ring(problem.figure.as_ref()?, &Answer { lines, ..Answer::default() }, label))
+}
+
+/// The ring of the open problem, for the stage, which has no run until the problem is answered.
+pub fn asked(session: &Session) -> Html {
+    let ring = session.document.lesson().and_then(Study::problem).and_then(question);
+    html! { if let Some(ring) = ring { <div class="problem-asked">{ ring }</div> } }
 }
 
 /// The same with the answer, once that is given. A small stage shows it in place of the run, whose
 /// nodes, ranks and positions would all look alike there, unless the student replays that.
 #[hook]
 pub fn use_answered(session: &Session) -> Option<Html> {
-    let now = session.playhead().time;
-    let step = session.document.lesson().map(|study| study.step);
-    // The run first plays by itself, and goes back only when the student asks for it.
-    let furthest = use_mut_ref(|| (step, now));
-    if furthest.borrow().0 != step || furthest.borrow().1 < now {
-        furthest.replace((step, now));
-    }
-    let is_replayed = now < furthest.borrow().1;
-    if is_replayed || session.reading().is_asking() || session.is_lecture() {
+    let is_replayed = use_replay(session);
+    if session.reading().is_asking() || session.is_lecture() {
         return None;
     }
-    answered(session.document.lesson()?)
+    let ring = answered(session.document.lesson()?)?;
+    // `practice.css` simplifies the picture of a run that is replayed on a small stage.
+    let class = if is_replayed { "problem-replayed" } else { "problem-answered" };
+    Some(html! { <div {class}>{ ring }</div> })
+}
+
+/// Whether the student replays the run. It first plays by itself, and goes back only on request.
+#[hook]
+fn use_replay(session: &Session) -> bool {
+    let step = session.document.lesson().map(|study| study.step);
+    let now = session.playhead().time;
+    let before = use_mut_ref(|| now).replace(now);
+    let has_gone_back = use_memo(step, |_| Cell::new(false));
+    if now >= session.document.run.horizon() {
+        has_gone_back.set(false);
+    } else if now < before {
+        has_gone_back.set(true);
+    }
+    has_gone_back.get()
 }
 
 fn answered(study: &Study) -> Option<Html> {
@@ -56,7 +78,7 @@ fn answered(study: &Study) -> Option<Html> {
         (_, parts) => moves(figure, parts),
     };
     let label = format!("The ring of the problem with its answer: {}", answer.lines.join("; "));
-    Some(html! { <div class="problem-answered">{ ring(figure, &answer, label) }</div> })
+    Some(ring(figure, &answer, label))
 }
 
 /// The walk from the key to the first token of each primary and of the fallback.

@@ -49,11 +49,12 @@ impl Fit {
         // A diagram needs the whole width.
         let is_diagram = matches!(view, Tab::Messages | Tab::Merkle);
         let is_subject = chosen.unwrap_or(shown.step_view.takes_stage || is_pinned && is_diagram);
-        // The ring shows the replicas too, and it shows what is playing.
+        // The ring shows the replicas too, what is playing, and what a prediction is about.
+        let needs_ring = session.player.is_playing() || session.awaits_prediction();
         let is_wanted = chosen.is_none()
             && session.selection.view.is_some()
             && !(session.document.is_lesson() && view == Tab::Replicas)
-            && (is_high || is_pinned || !session.player.is_playing());
+            && (is_high || is_pinned || !needs_ring);
         match (is_subject, is_wide) {
             (false, true) => Fit::RingAndView,
             (false, false) if !is_wanted => Fit::Ring,

@@ -119,7 +119,7 @@ fn wanted_height(embed: &HtmlElement) -> i32 {
         return SLIDE;
     }
     let Some(stage) = find("[data-region=stage]") else { return embed.scroll_height() };
-    if let Some(text) = find("[data-region=stage] .lesson-body") {
+    if let Some(text) = find(":is([data-region=stage], [data-stage=figure]) .lesson-body") {
         return embed.scroll_height() + text.scroll_height() - text.client_height();
     }
     let below = find("[data-region=panel]").filter(|text| {

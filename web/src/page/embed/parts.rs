@@ -16,6 +16,7 @@ use super::remote::Remote;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::feedback::feedback;
+use crate::lesson::problem;
 use crate::lesson::score::Credit;
 use crate::lesson::slide::presented;
 use crate::lesson::step::LessonStep;
@@ -97,7 +98,11 @@ impl Drawing<'_> {
         let Situation { session, shown, surface, .. } = self.situation;
         html! {
             <div class={classes!("embed-stage", self.layout.fit.class())} ref={node}>
-                if !session.is_text_only() { <div class="embed-ring">{ self.ring() }</div> }
+                if session.is_text_only() {
+                    { problem::figure::asked(session) }
+                } else {
+                    <div class="embed-ring">{ self.ring() }</div>
+                }
                 { self.views() }
                 if surface.quorums && self.layout.view.is_none() { { quorums::drawing(shown, true) } }
             </div>

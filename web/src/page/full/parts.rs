@@ -11,7 +11,7 @@ use super::layout::Layout;
 use crate::kit::pane::pane;
 use crate::kit::prelude::*;
 use crate::lesson::feedback::feedback;
-use crate::lesson::slide;
+use crate::lesson::{problem, slide};
 use crate::page::desk::{desk, totals};
 use crate::page::dialogs::Open;
 use crate::page::header::Header;
@@ -75,7 +75,7 @@ impl Drawing<'_> {
     pub fn ring(&self) -> Html {
         let Drawing { session, shown, surface, layout, .. } = *self;
         if layout.wanted.is_text_only {
-            return Html::default();
+            return problem::figure::asked(session);
         }
         // The Load view has the same counts as the middle of the ring.
         let is_counted = layout.room == Room::Wide && layout.wanted.view == Some(Tab::Load);

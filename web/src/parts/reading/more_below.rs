@@ -1,0 +1,65 @@
+//! The button at the lower edge of a text that goes on below. No other button scrolls the text.
+
+use gloo_utils::window;
+use js_sys::{Array, Function, Reflect};
+use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
+use web_sys::{Element, IntersectionObserver};
+
+use crate::kit::hooks::find;
+use crate::kit::icons::Icon;
+use crate::kit::pane::{hidden_below, page_down_to};
+use crate::kit::prelude::*;
+use crate::platform::frame::{field, object};
+
+/// With no more than this below the edge, every letter is still visible; in pixels.
+const SLACK: f64 = 3.0;
+
+/// The props of [`MoreBelow`].
+#[derive(PartialEq, Properties)]
+pub struct MoreBelowProps {
+    /// Selects the last part that has to be read. Views or links may follow it.
+    pub last: &'static str,
+    /// Tells this text from the previous one, whose elements it may have replaced.
+    #[prop_or_default]
+    pub place: AttrValue,
+}
+
+/// It belongs in the footer of the text's pane, and is there only while the text is cut off.
+#[component]
+pub fn MoreBelow(MoreBelowProps { last, place }: &MoreBelowProps) -> Html {
+    let last = *last;
+    let is_cut_off = use_state_eq(|| false);
+    let set_cut_off = is_cut_off.setter();
+    use_effect_with((last, place.clone()), move |_| {
+        let measure = Closure::<dyn FnMut()>::new(move || {
+            set_cut_off.set(find(last).is_some_and(|part| hidden_below(&part) > SLACK));
+        });
+        let observer = find(last).and_then(|part| watch_lower_edge(&part, &measure));
+        move || {
+            observer.inspect(IntersectionObserver::disconnect);
+            drop(measure);
+        }
+    });
+    let onclick = move |_| _ = find(last).inspect(page_down_to);
+    html! {
+        if *is_cut_off {
+            <button type="button" class="more-below" aria-label="More below" {onclick}><span>{ "More" }{ Icon::Down.html() }</span></button>
+        }
+    }
+}
+
+/// Calls back at once, and whenever the end of `part` crosses the lower edge of its pane, be it by
+/// scrolling, a turn of the device or a text that grows.
+fn watch_lower_edge(part: &Element, then: &Closure<dyn FnMut()>) -> Option<IntersectionObserver> {
+    let body = part.closest(".pane-body").ok()??;
+    // The other three edges are moved out of reach.
+    let margin = format!("100000px 1000px {SLACK}px");
+    let options =
+        object(&[("root", body.into()), ("rootMargin", margin.into()), ("threshold", 1.into())]);
+    let class: Function = field(&window(), "IntersectionObserver").unchecked_into();
+    let observer = Reflect::construct(&class, &Array::of2(then.as_ref(), &options)).ok()?;
+    let observer: IntersectionObserver = observer.unchecked_into();
+    observer.observe(part);
+    Some(observer)
+}
