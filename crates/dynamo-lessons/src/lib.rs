@@ -136,6 +136,20 @@ pub struct Question {
 }
 
 impl Question {
+    /// The end of a prompt that reveals that only one option is right.
+    #[doc(hidden)]
+    pub const CHOOSE_ONE: &str = "Choose one.";
+
+    /// Whether it has one right option, and its prompt says so.
+    #[doc(hidden)]
+    pub fn is_single_choice(&self) -> bool {
+        let says_so = match self.prompt().last() {
+            Some(Block::Paragraph(text)) => plain(text).trim_end().ends_with(Question::CHOOSE_ONE),
+            _ => false,
+        };
+        says_so && self.options().iter().filter(|option| option.is_right).count() == 1
+    }
+
     /// The options of a graded question: a task list in its text with at least one `[x]`.
     #[doc(hidden)]
     pub fn options(&self) -> Vec<Answer> {

@@ -3,6 +3,7 @@
 
 mod authoring;
 mod editing;
+mod graded;
 mod lecture;
 mod pages;
 mod released;

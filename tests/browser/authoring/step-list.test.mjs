@@ -4,7 +4,7 @@ import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
 import { back, button, card, clean, fits, onRing, rested, seek, text, tool } from "../helpers/page.mjs";
 import { hosted } from "../helpers/hosted.mjs";
-import { field, list, reachExercise, row, solve, TASK, teach } from "../helpers/step-list.mjs";
+import { answer, field, list, QUESTION, reachExercise, reachQuestion, row, solve, TASK, teach } from "../helpers/step-list.mjs";
 import { opened } from "../helpers/support.mjs";
 import { FREE, openAt, perform } from "../helpers/views.mjs";
 
@@ -14,6 +14,8 @@ const labels = (page) => list(page).locator(".step-label");
 journey("clicks become a lesson that a student solves in an iframe", FREE, async (visit) => {
   const { page } = visit;
   await teach(page);
+  await clean(page, "a graded question", { part: ".tool" });
+  await list(page).getByRole("button", { name: /stale get/ }).click();
   await expect(list(page).locator(".loopholes")).toHaveText("");
   const verdicts = list(page).getByRole("table", { name: "Trial attempts" }).getByRole("row");
   await expect(field(page, "A client gets a stale read")).toBeChecked();
@@ -29,7 +31,7 @@ journey("clicks become a lesson that a student solves in an iframe", FREE, async
   await expect(button(card(page), "Release")).toBeVisible();
   await expect(page.getByRole("button", { name: /^Get through/ })).toHaveCount(0);
   await back(page).click();
-  await expect(page.locator(".lesson-place")).toHaveText(/3 of 3$/);
+  await expect(page.locator(".lesson-place")).toHaveText(/3 of 4$/);
   const buttons = page.getByRole("region", { name: "Exercise" }).getByRole("button");
   await expect(buttons).toHaveText(["Get"]);
   for (let press = 0; press < 10; press += 1) {
@@ -48,12 +50,17 @@ journey("clicks become a lesson that a student solves in an iframe", FREE, async
   await button(page, "Back to the steps").click();
   await page.reload();
   await expect(field(page, "Task")).toHaveValue(TASK);
+  await expect(list(page).getByRole("list", { name: "Graded questions" })).toContainText(QUESTION);
 
   await button(list(page), "Share").click();
   await expect(page.getByRole("dialog").getByRole("button", { name: /SCORM/ })).toBeEnabled();
   await hosted(visit, { html: await page.getByLabel("Embed code", { exact: true }).inputValue() }, async (_, frame) => {
     await solve(frame);
-    await frame.getByText("You earned 1 of 1 point.").waitFor();
+    await reachQuestion(frame);
+    await expect(frame.getByText("Select all that apply")).toHaveCount(0);
+    await frame.getByRole("radio", { name: "R = 3" }).check();
+    await answer(frame, "R = 2");
+    await frame.getByText("2 of 2 points").first().waitFor();
   });
 });
 

@@ -5,6 +5,7 @@ import { perform, rendered } from "./views.mjs";
 export const list = (page) => page.getByRole("region", { name: "Edit steps" });
 export const row = (page, number) => list(page).locator(".step-row").nth(number - 1);
 export const TASK = "Change the quorum, so that a get returns the basket without tea.";
+export const QUESTION = "With N = 3 and W = 2, what is the smallest R that prevents this stale read?";
 export const field = (page, name) => list(page).getByLabel(name, { exact: true });
 
 async function pressOnRing(page, name) {
@@ -12,8 +13,8 @@ async function pressOnRing(page, name) {
   await rested(await rendered(page));
 }
 
-// In a new cluster, clicks a stale read and makes a lesson of it, with a prediction and an exercise.
-// `stage` is called after "clicks", "prediction" and "exercise".
+// In a new cluster, clicks a stale read and makes a lesson of it, with a prediction, an exercise and a
+// graded question. `stage` is called after "clicks", "prediction", "exercise" and "question".
 export async function teach(page, stage = async () => {}) {
   await perform(page, "Put");
   await perform(page, "Put");
@@ -46,6 +47,12 @@ export async function teach(page, stage = async () => {}) {
   await list(page).locator(".loopholes[aria-busy=false]").waitFor({ state: "attached" });
   await field(page, "Task").evaluate((task) => task.closest(".step").scrollIntoView());
   await stage("exercise");
+  await button(list(page), "Add a graded question").click();
+  await field(page, "Question").fill(QUESTION);
+  await button(list(page), "Add an option").click();
+  for (const r of ["1", "2", "3"]) await field(page, `Option ${r}`).fill(`R = ${r}`);
+  await field(page, "Option 2 is correct").check();
+  await stage("question");
 }
 
 // Plays that lesson as a student, up to its exercise.
@@ -67,4 +74,18 @@ export async function solve(page) {
   await page.getByLabel("Send to", { exact: true }).selectOption("n3");
   await button(page, "Get").click();
   await page.getByText("Goal reached.").waitFor();
+}
+
+// Goes on from the solved exercise. The rest of the run plays before the graded question.
+export async function reachQuestion(page) {
+  await readAndGoOn(page);
+  await rested(await rendered(page));
+  await readAndGoOn(page);
+  await page.getByText(`${QUESTION} Choose one.`).waitFor();
+}
+
+// Submits an option of the graded question. "R = 2" is the right one.
+export async function answer(page, option) {
+  await page.getByRole("radio", { name: option }).check();
+  await button(page, "Submit").click();
 }

@@ -133,8 +133,8 @@ export const SCENES = [
     await look("its end");
   }],
   ["a teacher's work", "#free", async (page, look) => {
-    await teach(page);
-    await look("a goal");
+    await teach(page, (stage) => stage === "exercise" && look("a goal"));
+    await look("a graded question");
     await yourWork(page);
     await look("the documents");
   }],

@@ -19,6 +19,9 @@ pub struct OptionsProps {
     pub is_judged: bool,
     /// A graded question does not reveal how many options are right.
     pub is_graded: bool,
+    /// Whether its prompt does reveal that only one is.
+    #[prop_or_default]
+    pub is_single_choice: bool,
     /// Whether the lesson shows points. If not, nothing mentions grading.
     pub has_points: bool,
     /// The ID of the question, where a page has several.
@@ -30,11 +33,22 @@ pub struct OptionsProps {
 /// One click answers a prediction with one right option. Otherwise, all right options are needed.
 #[component]
 pub fn Options(props: &OptionsProps) -> Html {
-    let OptionsProps { options, submitted, is_judged, is_graded, has_points, prompt, on_submit } =
-        props;
+    let OptionsProps {
+        options,
+        submitted,
+        is_judged,
+        is_graded,
+        has_points,
+        prompt,
+        on_submit,
+        ..
+    } = props;
+    let is_single_choice = props.is_single_choice;
     let (dispatch, ticked) = (use_dispatch(), use_state_eq(Vec::<usize>::new));
     let right = right_options(options);
-    let (is_multiple, is_closed) = (*is_graded || right.len() > 1, submitted.is_some());
+    let needs_submit = *is_graded || right.len() > 1;
+    let is_multiple = needs_submit && !is_single_choice;
+    let is_closed = submitted.is_some();
     let has_verdict = is_closed && *is_judged;
     let chosen = submitted.as_ref().unwrap_or(&ticked);
     let option = |(index, option): (usize, &Answer)| {
@@ -52,37 +66,43 @@ pub fn Options(props: &OptionsProps) -> Html {
             false => say::lesson::WRONG,
         };
         let content = html! {
-            <><span data-say={(is_told && !is_chosen && !chosen.is_empty()).then_some("text")} data-say-as="The answer:">{ inlines(&dispatch, &option.text) }</span>if is_told { <b data-say={(is_chosen && !is_multiple).then_some("result")}>{ verdict }</b> }</>
+            <><span data-say={(is_told && !is_chosen && !chosen.is_empty()).then_some("text")} data-say-as="The answer:">{ inlines(&dispatch, &option.text) }</span>if is_told { <b data-say={(is_chosen && !needs_submit).then_some("result")}>{ verdict }</b> }</>
         };
         let toggle = {
             let (ticked, all) = (ticked.clone(), 0..options.len());
             move |_| {
-                ticked.set(all.clone().filter(|it| ticked.contains(it) != (*it == index)).collect())
+                let toggled = all.clone().filter(|it| ticked.contains(it) != (*it == index));
+                ticked.set(if is_single_choice { vec![index] } else { toggled.collect() });
             }
         };
         html! {
             // The explanations need the room of the options that are out of the question.
-            <li key={index} hidden={has_verdict && !is_told && !is_multiple}>
-                if is_multiple {
-                    <label {class}><input type="checkbox" checked={is_chosen} disabled={is_closed} onchange={toggle} />{ content }</label>
+            <li key={index} hidden={has_verdict && !is_told && !needs_submit}>
+                if needs_submit {
+                    <label {class}><input type={if is_single_choice { "radio" } else { "checkbox" }} name={prompt.clone()} checked={is_chosen} disabled={is_closed} onchange={toggle} />{ content }</label>
                 } else {
                     <button type="button" {class} disabled={is_closed} aria-pressed={is_chosen.to_string()}
                         onclick={on_submit.reform(move |_| vec![index])}>{ content }</button>
                 }
-                if is_told { <Text blocks={option.why.clone()} say={is_chosen.then_some(if is_multiple { "text" } else { "result" })} /> }
+                if is_told { <Text blocks={option.why.clone()} say={is_chosen.then_some(if needs_submit { "text" } else { "result" })} /> }
             </li>
         }
     };
     let rule = match (is_graded, is_multiple) {
         (_, true) if !has_points => "Select all that apply.",
-        (_, false) if !has_points || has_verdict => "",
-        (true, _) => "Select all that apply. Worth 1 point if all are right. You can submit once.",
+        (_, false) if !has_points => "",
+        (false, false) if has_verdict => "",
+        (true, false) => "Worth 1 point. You can submit once.",
+        (true, true) => {
+            "Select all that apply. Worth 1 point if all are right. You can submit once."
+        }
         (false, true) => "Select all that apply. Predictions are not graded.",
         (false, false) => "Predictions are not graded.",
     };
     let verdict = match submitted {
         _ if !has_verdict => "",
         Some(chosen) if *chosen == right => "Correct.",
+        Some(chosen) if !chosen.is_empty() && is_single_choice => "Incorrect.",
         Some(chosen) if !chosen.is_empty() => {
             "Incorrect: you need all right options and no others."
         }
@@ -100,7 +120,7 @@ pub fn Options(props: &OptionsProps) -> Html {
             <ul class="plain lesson-answers" aria-label={if *is_graded { "Options" } else { say::lesson::PREDICT }}>
                 { for options.iter().enumerate().map(option) }
             </ul>
-            if is_multiple {
+            if needs_submit {
                 <p class="actions">
                     <button type="button" class={classes!("button", submit.is_some().then_some("is-main"))} aria-disabled={submit.is_none().then_some("true")} onclick={submit}>{ "Submit" }</button>
                     <b data-say="result">{ verdict }</b>

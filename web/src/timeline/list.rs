@@ -6,7 +6,9 @@ mod change;
 mod controls;
 mod fields;
 mod goal;
+mod graded;
 pub mod loopholes;
+mod options;
 mod question;
 mod slices;
 
@@ -34,11 +36,15 @@ use crate::state::store::{Dispatch, use_dispatch};
 use crate::state::surface::Surface;
 use change::Change;
 use fields::Fields;
+use graded::GradedQuestions;
 use question::QuestionForm;
 use slices::use_slices;
 
 /// Automatic captions are listed for this many steps, because each needs the state at its time.
 const MOST_CAPTIONS: usize = 60;
+/// Where the focus goes after a move: to the same arrow, unless that is now disabled.
+const AFTER_MOVE_UP: &str = ".step-arrange > :first-child:enabled,.is-open > .step-row";
+const AFTER_MOVE_DOWN: &str = ".step-arrange > :nth-child(2):enabled,.is-open > .step-row";
 
 /// The props of [`StepList`].
 #[derive(PartialEq, Properties)]
@@ -91,7 +97,9 @@ pub fn StepList(props: &StepListProps) -> Html {
     // Steps that end together have one picture, so the playhead cannot tell them apart.
     let chosen = use_state_eq(|| 0);
     let end = |index: usize| steps.get(index).map(|it| it.end);
-    let open = current.map(|it| if end(*chosen) == end(it) { *chosen } else { it });
+    let selected = current.map(|it| if end(*chosen) == end(it) { *chosen } else { it });
+    let (open_question, on_open_question) = use_open_question(*current, outline.graded.len());
+    let open = selected.filter(|_| open_question.is_none());
     // Neither depends on the texts, so typing does not run them again.
     let roles = outline.items.iter().enumerate().map(|(index, it)| {
         (it.caption.is_empty(), it.question.goal.clone(), outline.exercise_of(index))
@@ -103,7 +111,7 @@ pub fn StepList(props: &StepListProps) -> Html {
     let (automatic, defects, shared) = (&facts.0, facts.1.borrow().defects.clone(), facts.clone());
     use_slices(Box::new(move |records| shared.1.borrow_mut().advance(records)));
     let role = open.and_then(|it| outline.items.get(it)).map(|it| it.question.role);
-    use_effect_with((open, role), |_| {
+    use_effect_with((open, role, open_question), |_| {
         let options = ScrollIntoViewOptions::new();
         options.set_block(ScrollLogicalPosition::Nearest);
         find(".step.is-open")
@@ -135,7 +143,9 @@ pub fn StepList(props: &StepListProps) -> Html {
         let automatic = automatic.get(index).map_or("", String::as_str);
         let onclick = {
             let (dispatch, chosen) = (dispatch.clone(), chosen.setter());
+            let on_open_question = on_open_question.clone();
             move |_| {
+                on_open_question.emit(None);
                 chosen.set(index);
                 dispatch.dispatch(Playback::GoTo(index));
             }
@@ -191,6 +201,9 @@ pub fn StepList(props: &StepListProps) -> Html {
                 if steps.is_empty() { { tag::hint("Each put, get or fault becomes a step here. You can then caption it, or make it a question for students.") } }
                 <ol class="plain">{ for rows }</ol>
                 { tag::button("link steps-add", open.filter(|it| it + 1 < steps.len()).map_or("Add steps".into(), |it| format!("Add steps after step {}", it + 1)), add) }
+                if !steps.is_empty() || !outline.graded.is_empty() {
+                    <GradedQuestions fields={fields.clone()} questions={outline.graded.clone()} open={open_question} on_open={on_open_question} />
+                }
             </div>
             if !steps.is_empty() {
                 <div class="pane-foot actions steps-foot">
@@ -211,6 +224,25 @@ fn pause_for_typing(dispatch: &Dispatch) -> Callback<FocusEvent> {
             dispatch.dispatch(Playback::Pause);
         }
     })
+}
+
+/// The graded question that is open in place of the step at the playhead, and the way to choose one.
+#[hook]
+fn use_open_question(
+    current_step: Option<usize>,
+    count: usize,
+) -> (Option<usize>, Callback<Option<usize>>) {
+    let open = use_state_eq(|| None::<usize>);
+    // Choosing a step on the time bar opens that step, but playback takes no form from its user.
+    let setter = open.setter();
+    use_effect_with(current_step, move |_| {
+        if find(".graded:focus-within").is_none() {
+            setter.set(None);
+        }
+    });
+    let setter = open.setter();
+    // Undo can remove the open question.
+    (open.filter(|index| *index < count), Callback::from(move |index| setter.set(index)))
 }
 
 /// The buttons that move and delete a step.
@@ -234,8 +266,8 @@ fn arrange(fields: &Fields, session: &Session, index: usize) -> Html {
     );
     html! {
         <div class="step-arrange">
-            { arrow(Way::Back, "Move up", Icon::Up, ".step-arrange > :first-child:enabled,.is-open > .step-row") }
-            { arrow(Way::Forward, "Move down", Icon::Down, ".step-arrange > :nth-child(2):enabled,.is-open > .step-row") }
+            { arrow(Way::Back, "Move up", Icon::Up, AFTER_MOVE_UP) }
+            { arrow(Way::Forward, "Move down", Icon::Down, AFTER_MOVE_DOWN) }
             { delete }
         </div>
     }

@@ -3,6 +3,7 @@
 
 mod check;
 mod goal;
+pub mod graded;
 mod lesson;
 mod question;
 
@@ -16,6 +17,7 @@ use crate::trace::shared::SharedRun;
 use crate::trace::stops;
 pub use check::Review;
 pub use goal::{Checklist, Entry};
+use graded::GradedQuestion;
 pub use question::{Question, Role};
 
 /// The steps of a run.
@@ -23,6 +25,8 @@ pub use question::{Question, Role};
 pub struct Outline {
     /// The steps, in the order of their ends.
     pub items: Vec<Item>,
+    /// The graded questions after the last step.
+    pub graded: Vec<GradedQuestion>,
 }
 
 /// A step.
@@ -56,7 +60,7 @@ impl Outline {
             let (question, stop) = (Question::read(&note.question), stops::step(shared, step));
             Item { caption: note.text, look, question, start, stop }
         });
-        Outline { items: items.collect() }
+        Outline { items: items.collect(), graded: graded::read(run.script()) }
     }
 
     /// The script of the run, with the notes in which this outline differs from the `old` one.
@@ -72,6 +76,9 @@ impl Outline {
                 }
                 note.write(&mut script, &run, steps, step);
             }
+        }
+        if self.graded != old.graded {
+            graded::write(&self.graded, &mut script);
         }
         script
     }
@@ -93,9 +100,9 @@ impl Outline {
         }
     }
 
-    /// Whether a step is a question, which makes the run a lesson.
+    /// Whether it asks students anything, which makes the run a lesson.
     pub fn has_questions(&self) -> bool {
-        self.items.iter().any(|it| it.question.role != Role::Watch)
+        !self.graded.is_empty() || self.items.iter().any(|it| it.question.role != Role::Watch)
     }
 
     /// The steps with which the solution of an exercise can begin: those with a command, back to

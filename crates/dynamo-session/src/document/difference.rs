@@ -35,6 +35,8 @@ impl Document {
             "editing a step"
         } else if new.about != old.about {
             "editing the title"
+        } else if new.closing != old.closing {
+            "editing a question"
         } else {
             return None;
         };

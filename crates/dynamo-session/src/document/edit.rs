@@ -226,6 +226,9 @@ impl Document {
         if script.about != tree.trunk().about {
             *tree = tree.titled(script.about.clone());
         }
+        if script.closing != tree.trunk().closing {
+            tree.set_closing(script.closing.clone());
+        }
         self.run.annotate(script);
     }
 

@@ -12,6 +12,7 @@ use dynamo_sim::{Command, Place, Script, Tree};
 
 use super::Document;
 use super::activity::Activity;
+use crate::course::outline::graded;
 use crate::sort::InOrder;
 use crate::tour::famous;
 
@@ -156,6 +157,7 @@ fn may_refer_to_letters(tree: &Tree, versions: usize) -> bool {
     // The first letter is also an article.
     let letters: Vec<String> = (1..versions.min(26)).map(letter).collect();
     captions.any(|caption| is_own(&caption))
+        || !graded::read(trunk).is_empty()
         || words.any(|word| letters.iter().any(|it| it == word))
 }
 

@@ -6,6 +6,7 @@ use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::{Command, Place, Saved, Script, Tree};
 
 use super::Document;
+use crate::course::outline::graded;
 use crate::document::activity::Activity;
 
 const TIMES_DECIDE: &str = "Commands run in the order of their times, not of their lines. \
@@ -82,6 +83,11 @@ impl Document {
 
     /// The result of replacing the script of the shown run, or all runs if it comes with branches.
     pub fn revised(&self, mut saved: Saved) -> Revised {
+        if let Some(trunk) = graded::moved_to_end(saved.tree.trunk())
+            && let Some((tree, _)) = saved.tree.rewritten(Place::Trunk, trunk)
+        {
+            saved.tree = tree;
+        }
         let (old, mut new) = (self.tree.script(self.place), saved.script());
         let is_reordered = !is_in_order(&new) && is_in_order(&old);
         let is_revision = descends(&new, &old);

@@ -114,6 +114,11 @@ impl Session {
             next.notice.take_if(|it| it.is_error);
             next.selection_mut().open_tool(Tool::Steps);
         });
+        // Students may already have results for questions that were written by hand. Another layout
+        // would give the lesson another hash, so such a file stays Markdown.
+        if !is_edit && !next.outline().graded.is_empty() && next.markdown() != text {
+            return None;
+        }
         Some(next.reduce(Playback::GoTo(self.current_step().filter(|_| is_edit).unwrap_or(0))))
     }
 

@@ -126,6 +126,12 @@ impl Tree {
         }
     }
 
+    /// Replaces the comments at the end of the text, which all its runs share.
+    #[doc(hidden)]
+    pub fn set_closing(&mut self, comments: Vec<String>) {
+        Shared::make_mut(&mut self.trunk).closing = comments;
+    }
+
     /// Replaces the comments above a line of a run, in whichever branch has that line.
     #[doc(hidden)]
     pub fn comment(&mut self, place: Place, line: &Line, comments: Vec<String>) {

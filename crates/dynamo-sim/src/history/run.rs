@@ -210,6 +210,7 @@ impl Run {
     #[doc(hidden)]
     pub fn annotate(&mut self, from: &Script) {
         self.script.about.clone_from(&from.about);
+        self.script.closing.clone_from(&from.closing);
         for (line, other) in self.script.lines.iter_mut().zip(&from.lines) {
             line.comments.clone_from(&other.comments);
         }

@@ -3,7 +3,7 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use dynamo_session::course::outline::one_line;
+use dynamo_session::course::outline::{Outline, one_line};
 use dynamo_session::session::Session;
 use yew::prelude::*;
 
@@ -71,6 +71,26 @@ impl Fields {
 
     pub fn button(&self, name: &'static str, class: &'static str, press: Press) -> Html {
         html! { <button type="button" {class} onclick={self.callback(press)}>{ name }</button> }
+    }
+
+    /// The handler of a control that changes the outline.
+    pub fn on_outline<E>(&self, change: impl Fn(&mut Outline) + 'static) -> Callback<E> {
+        let fields = self.clone();
+        Callback::from(move |_| fields.apply(&|session| session.with_outline(&change, false)))
+    }
+
+    /// The field for the text that `locate` finds in the outline.
+    pub fn outline_input(
+        &self,
+        id: &str,
+        value: &str,
+        placeholder: &str,
+        locate: impl Fn(&mut Outline) -> &mut String + 'static,
+    ) -> Html {
+        let typing: Typing = Rc::new(move |session, text, continues| {
+            session.with_outline(&|outline| locate(outline).clone_from(&text), continues)
+        });
+        self.input(id, value, placeholder, typing)
     }
 
     /// A text field. The keys that are typed in a row are one change for Undo.

@@ -10,11 +10,9 @@ use super::controls::Controls;
 use super::fields::Fields;
 use super::goal::Goal;
 use super::loopholes::OfStep;
+use super::options::OptionFields;
 use crate::kit::fields::{Field, use_select};
-use crate::kit::tag;
 
-/// A prediction has at most so many options.
-const MOST_OPTIONS: usize = 8;
 const ROLES: [(Role, &str); 3] = [
     (Role::Watch, "Students watch"),
     (Role::Predict, "Predict"),
@@ -48,25 +46,16 @@ pub fn QuestionForm(props: &QuestionFormProps) -> Html {
             });
         })
     };
-    let input =
-        |name: &str, value: &str, placeholder: &str, part: Rc<dyn Fn(&mut Item) -> &mut String>| {
-            // A caption has to fit below the ring.
-            let fields = if name == "caption" { fields.clone() } else { fields.long() };
-            fields.input(
-                &format!("step-{index}-{name}"),
-                value,
-                placeholder,
-                Rc::new(move |session, text, continues| {
-                    session
-                        .with_outline(&|it| part(&mut it.items[index]).clone_from(&text), continues)
-                }),
-            )
-        };
     let field = |name: &str, label, control| {
         Field { id: &format!("step-{index}-{name}"), label, ..Field::default() }.around(control)
     };
     let text = |name, label, value: &str, placeholder, part: fn(&mut Item) -> &mut String| {
-        field(name, label, input(name, value, placeholder, Rc::new(part)))
+        // A caption has to fit below the ring.
+        let fields = if name == "caption" { fields.clone() } else { fields.long() };
+        let id = format!("step-{index}-{name}");
+        let input =
+            fields.outline_input(&id, value, placeholder, move |it| part(&mut it.items[index]));
+        field(name, label, input)
     };
     let first = outline.beginning(index).to_string();
     let begins = use_select(
@@ -115,30 +104,14 @@ pub fn QuestionForm(props: &QuestionFormProps) -> Html {
                 "What will happen next?",
                 |it| &mut it.question.prompt,
             ));
-            let options = question.options.iter().enumerate().map(|(number, (is_right, value))| {
-                let (name, id) = (format!("Option {}", number + 1), format!("option-{number}"));
-                let toggle = on(fields, Rc::new(move |it, _, _| it.items[index].question.options[number].0 ^= true));
-                html! {
-                    <div class="step-option">
-                        <input type="checkbox" aria-label={format!("{name} is correct")} checked={*is_right} onchange={toggle.reform(|_| String::new())} />
-                        <label class="hidden" for={format!("step-{index}-{id}")}>{ &name }</label>
-                        { input(&id, value, &name, Rc::new(move |it| &mut it.question.options[number].1)) }
-                    </div>
-                }
-            });
-            let add = on(
-                &fields.focusing(".step-option:last-of-type > .input"),
-                Rc::new(move |it, _, text| it.items[index].question.options.push((false, text))),
-            );
-            parts.push(html! {
-                <fieldset key="options" class="step-options">
-                    <legend>{ "Options: tick the correct ones" }</legend>
-                    { for options }
-                    if question.options.len() < MOST_OPTIONS {
-                        { tag::button("link", "Add an option", add.reform(|_| String::new())) }
-                    }
-                </fieldset>
-            });
+            let options = OptionFields {
+                fields,
+                id: &format!("step-{index}"),
+                options: &question.options,
+                is_single_choice: false,
+                locate: Rc::new(move |outline| &mut outline.items[index].question.options),
+            };
+            parts.push(options.html());
         }
         Role::Exercise => {
             parts.push(text(
@@ -177,6 +150,9 @@ pub fn QuestionForm(props: &QuestionFormProps) -> Html {
     html! {
         <div class="step-form">
             <div class="segments" role="radiogroup" aria-label="What students do">{ for roles }</div>
+            if question.role == Role::Predict {
+                <p class="step-verdict">{ "Predictions earn no points. For a point, add a graded question after the last step." }</p>
+            }
             <>{ for parts }</>
         </div>
     }

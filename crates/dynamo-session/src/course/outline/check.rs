@@ -92,6 +92,11 @@ impl Outline {
         if let Err(wrong) = self.markdown(run).parse::<Lesson>() {
             return Some((None, format!("In “Edit as Markdown”, {wrong}.")));
         }
+        for (number, question) in (1..).zip(&self.graded) {
+            if let Some(omission) = question.omission() {
+                return Some((None, format!("Question {number}: {omission}")));
+            }
+        }
         let omission = (0..self.items.len()).find_map(|it| Some((it, self.omission(it)?)));
         let (step, text) = omission.or_else(|| {
             let mut review = self.review(run);

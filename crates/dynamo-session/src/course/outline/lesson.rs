@@ -9,6 +9,7 @@ use dynamo_scene::steps::notes::Note;
 use dynamo_sim::Script;
 use dynamo_sim::script::{Line, Trigger};
 
+use super::graded::{self, GradedQuestion};
 use super::{Outline, Question, Role, about, description, one_line};
 use crate::selection::look::Look;
 use crate::selection::step_view::StepView;
@@ -99,8 +100,9 @@ impl Outline {
         let mut text = format!("# {}\n", escaped(&title));
         paragraph(&mut text, "", &description(&script));
         script.about.clear();
+        graded::write(&[], &mut script);
         block(&mut text, "dynamo", &script.to_string());
-        text + &body
+        text + &body + &graded::markdown(&self.graded)
     }
 
     /// The run that a lesson file describes, unless its outline would lose something of the file.
@@ -145,6 +147,7 @@ impl Outline {
             new.begin(last, first);
             first = last + 1;
         }
+        new.graded = lesson.questions.iter().map(GradedQuestion::from_lesson).collect();
         // An automatic step inherits a look, so one that was just noted may have to be overridden.
         let script = new.annotated(&old, &run);
         run.annotate(&script);
@@ -166,7 +169,7 @@ fn letters(text: &str) -> impl Iterator<Item = char> {
 }
 
 /// The first paragraph of some blocks.
-fn words(blocks: &[Block]) -> String {
+pub(super) fn words(blocks: &[Block]) -> String {
     let first = blocks.iter().find_map(|block| match block {
         Block::Paragraph(text) => Some(plain(text)),
         _ => None,
@@ -185,7 +188,7 @@ fn block(into: &mut String, language: &str, code: &str) {
 }
 
 /// Markdown that shows exactly this text.
-fn escaped(text: &str) -> String {
+pub(super) fn escaped(text: &str) -> String {
     let (mut all, mut previous) = (String::new(), ' ');
     let marker = text.find(|it: char| !it.is_ascii_digit());
     for (index, letter) in text.char_indices() {
