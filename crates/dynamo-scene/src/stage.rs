@@ -189,6 +189,8 @@ pub struct Drawing<'a> {
     pub offers_one_token: bool,
     /// Whether an outage has only its headline, because a chart and a view say the rest.
     pub is_brief: bool,
+    /// Whether students have yet to predict what happens, which a label such as "Conflict" could tell.
+    pub is_asking: bool,
 }
 
 /// Where the tiles, ways and labels of One key were last drawn.
@@ -229,6 +231,7 @@ impl<'a> Drawing<'a> {
             has_links: false,
             offers_one_token: false,
             is_brief: false,
+            is_asking: false,
         }
     }
 
@@ -300,6 +303,7 @@ impl<'a> Drawing<'a> {
             has_shortcuts: has_power && self.has_shortcuts,
             has_links: self.has_links,
             offers_one_token: self.offers_one_token,
+            is_asking: self.is_asking,
             has_contexts,
             is_fast,
             is_animated,

@@ -48,6 +48,7 @@ pub fn Figure(FigureProps { session, caption }: &FigureProps) -> Html {
     sight.pick = sight.overlapped().map(Pick::Request);
     sight.magnifier = Magnifier::of(session, stage_room::get());
     sight.quorums = shown.quorums();
+    sight.is_asking = session.awaits_prediction();
     let view = shown.tab(session.selection.view);
     let caption = caption.clone().or_else(|| sight.caption(session.caption()).map(Html::from));
     // A view that the question has not chosen could answer it.

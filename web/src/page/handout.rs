@@ -50,7 +50,10 @@ pub fn Handout(HandoutProps { study, is_open }: &HandoutProps) -> Html {
             let selection = Selection::of(mode, first_key(&lesson.script));
             let moment =
                 if picture == Picture::Start { study.begins(step) } else { study.ends(step) };
-            let sight = Sight::at(&run, moment, &selection);
+            // Before the run starts, every node is down.
+            let mut sight = Sight::at(&run, moment.max(run.start()), &selection);
+            sight.is_asking =
+                picture == Picture::Start && !lesson.steps[step].prediction.is_empty();
             let caption = caption.or_else(|| sight.caption(None).map(Html::from));
             html! { <figure class="paper-picture">{ still::picture(&sight, Size::new(400.0, 400.0)) }<figcaption>{ caption }</figcaption></figure> }
         }

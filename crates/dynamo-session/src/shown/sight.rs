@@ -64,6 +64,8 @@ pub struct Sight {
     pub offers_one_token: bool,
     /// Whether an outage has only its headline, because a chart and a view say the rest.
     pub is_brief: bool,
+    /// Whether students have yet to predict what happens, which a label such as "Conflict" could tell.
+    pub is_asking: bool,
 }
 
 /// What decides whether a ring is magnified, and where.
@@ -116,6 +118,7 @@ impl Sight {
         let has_shortcuts = session.offers().shortcuts;
         Sight {
             has_shortcuts,
+            is_asking: session.awaits_prediction(),
             magnifier: Magnifier::of(session, None),
             ..Sight::at(session.pictured_run(), moment, &session.selection)
         }
@@ -152,6 +155,7 @@ impl Sight {
             has_links: false,
             offers_one_token: false,
             is_brief: false,
+            is_asking: false,
         }
     }
 
@@ -231,6 +235,7 @@ impl Sight {
             && self.magnifier == other.magnifier
             && self.offers_one_token == other.offers_one_token
             && self.is_brief == other.is_brief
+            && self.is_asking == other.is_asking
     }
 
     /// Some layers. The trail is brought up to date if they need it.
@@ -271,6 +276,7 @@ impl Sight {
             has_links: self.has_links,
             offers_one_token: self.offers_one_token,
             is_brief: self.is_brief,
+            is_asking: self.is_asking,
             eyes: self.eyes,
             focus,
             pick,

@@ -20,6 +20,7 @@ pub fn sight(session: &Session, shown: &Shown, surface: Surface, is_animated: bo
     let mut sight = Sight {
         offers_one_token: has_remedies && is_one_key && !is_changing(&shown.view),
         is_brief: has_remedies && shown.open_chart().is_some() && !surface.is_embed,
+        is_asking: session.awaits_prediction(),
         is_animated,
         is_fast: is_animated && session.is_fast(),
         has_shortcuts: offers.shortcuts && surface.commands,

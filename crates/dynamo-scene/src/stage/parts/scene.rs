@@ -68,6 +68,8 @@ pub(in crate::stage) struct Scene<'a> {
     pub offers_one_token: bool,
     /// Whether an outage has only its headline, because a chart and a view say the rest.
     pub is_brief: bool,
+    /// Whether students have yet to predict what happens, which a label such as "Conflict" could tell.
+    pub is_asking: bool,
 
     /// What All keys or Gossip is drawn from.
     pub overview: Option<Overview<'a>>,
@@ -120,6 +122,7 @@ impl<'a> Scene<'a> {
             has_links: false,
             offers_one_token: false,
             is_brief: false,
+            is_asking: false,
             overview: None,
             quorums: None,
             wait: None,
