@@ -173,6 +173,7 @@ fn ring(props: &RingProps, is_still: bool, dispatch: Dispatch) -> Html {
         sight.marked = waiting;
     } else if surface.power && !surface.commands {
         on_command = only_power(send);
+        sight.has_only_power = true;
     }
     let is_event = session.selection.lit.is_none() && shown.pick.is_none();
     html! {

@@ -8,6 +8,7 @@ use dynamo_words as say;
 use super::cluster::breaking::{self, Traffic};
 use super::cluster::offer::Offer;
 use super::cluster::settings::{Replicas, Settings};
+use super::merge;
 use super::modes::ring::{Weight, token_choice};
 use super::modes::{Place, members, merkle};
 use crate::kit::prelude::*;
@@ -30,31 +31,58 @@ pub fn ChosenControls(ChosenProps { shown, controls }: &ChosenProps) -> Html {
     let Some(key) = &shown.form_key() else {
         return Html::default();
     };
+    let is_merge_next = controls.can_read() && merge::is_offered(shown);
+    let leading = if is_merge_next { None } else { controls.leading() };
     let group = |control: Control| {
-        let body = parts(control, shown, key, dispatch)?;
-        Some(html! { <div class="chosen" data-control={control.name()}>{ body }</div> })
+        if !controls.has(control) {
+            return fixed_setting(control, shown).filter(|_| controls.has_quorum());
+        }
+        let is_main = leading == Some(control);
+        let body = parts(control, is_main, shown, key, dispatch)?;
+        let class = classes!("chosen", (is_main && !control.is_button()).then_some("is-leading"));
+        Some(html! { <div {class} data-control={control.name()}>{ body }</div> })
     };
-    controls.iter().filter_map(group).collect()
+    Control::ALL.into_iter().filter_map(group).collect()
+}
+
+/// N, R or W as text, in the place that its control would have.
+fn fixed_setting(control: Control, shown: &Shown) -> Option<Html> {
+    let quorum = shown.view.quorum();
+    let (value, about) = match control {
+        Control::N => (quorum.n(), say::controls::N),
+        Control::R => (quorum.r(), say::controls::R),
+        Control::W => (quorum.w(), say::controls::W),
+        _ => return None,
+    };
+    let text = format!("{} = {value}", control.label());
+    Some(html! { <span class="fixed-setting" title={about} translate="no">{ text }</span> })
 }
 
 /// The buttons or fields of a control, unless the request form has them.
-fn parts(control: Control, shown: &Shown, key: &Key, dispatch: &Dispatch) -> Option<Html> {
+fn parts(
+    control: Control,
+    is_main: bool,
+    shown: &Shown,
+    key: &Key,
+    dispatch: &Dispatch,
+) -> Option<Html> {
     let settings = || Settings::of(shown, key, false);
-    let preset = |name, preset| Offer::preset(name, shown, key, preset).html(dispatch);
+    let button = |offer: Offer| offer.main_if(is_main).html(dispatch);
+    let preset = |name, preset| button(Offer::preset(name, shown, key, preset));
     Some(match control {
         Control::Put | Control::Get | Control::Delete | Control::Key | Control::Client => {
             return None;
         }
         Control::Crash => html! {
-            <>{ breaking::crash(shown, key).html(dispatch) }{ breaking::restart(shown).html(dispatch) }</>
+            <>{ button(breaking::crash(shown, key)) }{ breaking::restart(shown).html(dispatch) }</>
         },
-        Control::Partition => breaking::partition(shown, key).html(dispatch),
+        Control::Partition => button(breaking::partition(shown, key)),
         Control::Conflict => preset(say::controls::CONFLICT, Preset::Conflict),
         Control::N => Replicas::of(shown, key).html(dispatch),
         Control::R => settings().r(dispatch),
         Control::W => settings().w(dispatch),
         Control::Sloppy => settings().sloppy(dispatch),
-        Control::AddKeys => members::add_keys().html(dispatch),
+        Control::AddKeys => button(members::add_keys()),
         Control::AddNode => preset(say::controls::ADD_NODE, Preset::AddNode),
         Control::Tokens => token_choice(shown, key, dispatch),
         Control::Weight => html! { <Weight shown={shown.clone()} focus={key.clone()} /> },

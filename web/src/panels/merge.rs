@@ -36,6 +36,21 @@ pub fn offer(
     client: ClientId,
     on_open: Callback<ClientId>,
 ) -> Option<Html> {
+    let read = read_to_merge(shown, client)?;
+    let open = dispatch.callback::<()>(Action::Merge(Merge::Open(read)));
+    let onclick = open.reform(move |_: MouseEvent| on_open.emit(read.client));
+    Some(
+        html! { <button type="button" id="merge-open" class="button is-main" data-next="" aria-label={say::merge::NAME} {onclick}><span>{ "Merge" }<span>{ " siblings" }</span></span></button> },
+    )
+}
+
+/// Whether some client can merge siblings.
+pub fn is_offered(shown: &Shown) -> bool {
+    shown.view.clients.keys().any(|client| read_to_merge(shown, *client).is_some())
+}
+
+/// The get whose siblings this client holds, or else another client's.
+fn read_to_merge(shown: &Shown, client: ClientId) -> Option<dynamo_core::RequestId> {
     let key = shown.focus.as_ref()?;
     // The clients of a workload reconcile by themselves.
     let held = |client: &ClientId| {
@@ -43,9 +58,5 @@ pub fn offer(
     };
     let mut others = shown.view.clients.keys().filter_map(held);
     let (read, _) = held(&client).or_else(|| others.find(|it| are_stored(shown, key, it.1)))?;
-    let open = dispatch.callback::<()>(Action::Merge(Merge::Open(read)));
-    let onclick = open.reform(move |_: MouseEvent| on_open.emit(read.client));
-    Some(
-        html! { <button type="button" id="merge-open" class="button is-main" data-next="" aria-label={say::merge::NAME} {onclick}><span>{ "Merge" }<span>{ " siblings" }</span></span></button> },
-    )
+    Some(read)
 }

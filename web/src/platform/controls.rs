@@ -118,6 +118,15 @@ impl Control {
         }
     }
 
+    /// Whether it is an action, and no field or setting.
+    pub fn is_button(self) -> bool {
+        use Control::*;
+        matches!(
+            self,
+            Put | Get | Delete | Crash | Partition | Conflict | AddKeys | AddNode | Merkle
+        )
+    }
+
     fn named(name: &str) -> Option<Control> {
         Control::ALL.into_iter().find(|control| control.name().eq_ignore_ascii_case(name))
     }
@@ -169,6 +178,23 @@ impl ControlSet {
     /// Whether one of them can return siblings, which have to be merged.
     pub fn can_read(self) -> bool {
         self.has(Control::Get) || self.has(Control::Conflict)
+    }
+
+    /// Whether it is only the Merkle experiment, which shows nothing without the trees.
+    pub fn is_only_merkle(self) -> bool {
+        self.completed() == ControlSet::of(&[Control::Merkle])
+    }
+
+    /// The control that a reader should try first: the first button of the row, or else its first
+    /// setting.
+    pub fn leading(self) -> Option<Control> {
+        let mut actions = self.iter().filter(|it| !matches!(it, Control::Key | Control::Client));
+        self.iter().find(|control| control.is_button()).or_else(|| actions.next())
+    }
+
+    /// Whether one of N, R and W can be set. That means little without the other two.
+    pub fn has_quorum(self) -> bool {
+        self.has(Control::N) || self.has(Control::R) || self.has(Control::W)
     }
 
     /// Its controls, in the order of [`Control::ALL`].

@@ -57,7 +57,9 @@ impl Offer {
 
     pub fn html(&self, dispatch: &Dispatch) -> Html {
         let (action, obstacle) = match self.press.clone() {
-            Press::Preset(Preset::Conflict) => return html! { <CreateConflict /> },
+            Press::Preset(Preset::Conflict) => {
+                return html! { <CreateConflict is_main={self.is_main} /> };
+            }
             Press::Do(command) => (Action::in_turn(command), None),
             Press::Preset(preset) => (Action::in_turn(preset), None),
             Press::AddKeys => (Action::InTurn(Input::AddKeys(BATCH)), None),

@@ -12,13 +12,20 @@ use crate::kit::prelude::*;
 use crate::state::dialogs::{Open, Proposal};
 use crate::state::store::{Dispatch, use_dispatch};
 
+/// The props of [`CreateConflict`].
+#[derive(PartialEq, Properties)]
+pub struct CreateConflictProps {
+    /// Whether it is the suggested next click.
+    pub is_main: bool,
+}
+
 /// The button that opens the dialog.
 #[component]
-pub fn CreateConflict() -> Html {
+pub fn CreateConflict(props: &CreateConflictProps) -> Html {
     let dispatch = use_dispatch();
     let onclick = move |_: MouseEvent| propose(&dispatch);
     html! {
-        <button type="button" class="button" aria-label={say::controls::CONFLICT} title={say::controls::CONFLICT} {onclick}>{ "Conflict" }</button>
+        <button type="button" class={classes!("button", props.is_main.then_some("is-main"))} aria-label={say::controls::CONFLICT} title={say::controls::CONFLICT} {onclick}>{ "Conflict" }</button>
     }
 }
 

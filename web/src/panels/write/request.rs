@@ -16,7 +16,7 @@ use crate::kit::tag;
 pub struct RequestProps {
     pub(crate) pieces: Vec<Piece>,
     pub state: RequestState,
-    /// Whether Put is the main button.
+    /// Whether its first button, Put or else Get, is the main one.
     pub is_main: bool,
 }
 
@@ -39,9 +39,9 @@ pub fn Request(RequestProps { pieces, state, is_main }: &RequestProps) -> Html {
     let has = |piece| pieces.contains(&piece);
     let ValueField { text: value, length, is_open, on_open, on_input, .. } = value.clone();
     let warning = replaced.as_ref().map(|siblings| format!("Put replaces {siblings}"));
-    let button = |name: &'static str, verb: Verb| {
+    let button = |name: &'static str, verb: Verb, is_main: bool| {
         let onclick = ask.reform(move |_: MouseEvent| verb);
-        tag::button("button", name, onclick)
+        tag::button(if is_main { "button is-main" } else { "button" }, name, onclick)
     };
     let put = ask.clone();
     let onkeydown = move |key: KeyboardEvent| {
@@ -70,8 +70,8 @@ pub fn Request(RequestProps { pieces, state, is_main }: &RequestProps) -> Html {
             </div>
             <div class="actions">
                 if has(Piece::Put) { <button type="submit" class={classes!("button", is_main.then_some("is-main"))} title={warning}>{ say::play::PUT }</button> }
-                if has(Piece::Get) { { button(say::play::GET, Verb::Get) } }
-                if has(Piece::Delete) { { button(say::play::DELETE, Verb::Delete) } }
+                if has(Piece::Get) { { button(say::play::GET, Verb::Get, *is_main && !has(Piece::Put)) } }
+                if has(Piece::Delete) { { button(say::play::DELETE, Verb::Delete, false) } }
             </div>
         </>
     }
