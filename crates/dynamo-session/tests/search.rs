@@ -1,45 +1,91 @@
-//! The search, without the article, which only a browser can fetch.
+//! The search, over the same texts as on the page.
 
-use dynamo_lessons::{Block, plain};
+use std::sync::LazyLock;
+
+use dynamo_lessons::practice::Kind;
 use dynamo_session::address;
 use dynamo_session::course::progress::lessons;
-use dynamo_session::course::search::{self, Entry, Place, Query};
+use dynamo_session::course::search::{self, Correction, Entry, Hit, Index, Place};
 use dynamo_session::course::study::Reader;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::session::{Action, Session, Touring};
+use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::famous::RUNS;
+use dynamo_sim::script::{COMMANDS, SETTINGS, standard_term};
+use regex_lite::Regex;
 
-struct Index(Vec<Entry>);
+static INDEX: LazyLock<Index> = LazyLock::new(|| Index::new(&article()));
 
-impl Index {
-    fn new() -> Index {
-        Index([search::glossary(), search::lessons_and_examples()].concat())
+/// The sections of the article, as `web/assets/article-text.js` finds them.
+fn article() -> Vec<Entry> {
+    let regex = |pattern: &str| Regex::new(pattern).unwrap();
+    let page = include_str!("../../../web/example/chapter.html");
+    let asides = r"(?s)^.*<main>|<figure.*?</figure>|<nav.*?</nav>|<thead.*?</thead>|<footer.*|<strong>The price</strong>";
+    let main = regex(asides).replace_all(page, "");
+    let marked = regex(r#"<h[12](?: id="(\w+)")?>"#).replace_all(&main, "\0$1\n");
+    let text = regex("<[^>]*>").replace_all(&marked, "");
+    let text = text.replace("&nbsp;", "\u{a0}").replace("&gt;", ">");
+    let section = |section: &str| {
+        let (id, rest) = section.split_once('\n').unwrap();
+        let (title, text) = rest.split_once('\n').unwrap();
+        Entry::of_article(id, title, text.trim())
+    };
+    text.split('\0').skip(1).map(section).collect()
+}
+
+/// Such as "term hint", "article repair" or "lesson 4".
+fn name(hit: &Hit) -> String {
+    let name = match &hit.place {
+        Place::Term => format!("term {}", hit.title),
+        Place::Article(id) => format!("article {id}"),
+        Place::Chapter(chapter) => format!("chapter {}", chapter.number()),
+        Place::Lesson { number, .. } => format!("lesson {number}"),
+        Place::Practice(kind) => format!("practice {}", kind.name()),
+        Place::Example(example) => format!("example {}", example.name),
+    };
+    name.trim().into()
+}
+
+fn names(typed: &str) -> Vec<String> {
+    INDEX.find(typed).hits.iter().map(name).collect()
+}
+
+fn first_three(typed: &str) -> Vec<String> {
+    names(typed).into_iter().take(3).collect()
+}
+
+#[track_caller]
+fn assert_among_first(typed: &str, place: &str) {
+    assert!(first_three(typed).iter().any(|name| name == place), "{typed}: {:?}", names(typed));
+}
+
+#[track_caller]
+fn assert_first_term(typed: &str, term: &str) {
+    assert_eq!(names(typed).first(), Some(&format!("term {term}")), "{typed}: {:?}", names(typed));
+}
+
+#[test]
+fn four_in_five_of_a_strangers_queries_have_their_answer_among_the_first_three_hits() {
+    let lines = include_str!("search/queries.txt").lines().filter(|line| !line.starts_with('#'));
+    let mut misses = Vec::new();
+    for line in lines.clone() {
+        let (typed, answers) = line.split_once(" | ").unwrap();
+        let first = first_three(typed);
+        if !answers.split(" | ").any(|answer| first.iter().any(|name| name == answer)) {
+            misses.push(format!("{typed}: {first:?}"));
+        }
     }
-
-    fn find(&self, typed: &str) -> Vec<(Place, String, String)> {
-        let hits = Query::new(typed).find(&self.0.iter().collect::<Vec<_>>());
-        let owned = |hit: &search::Hit| {
-            (hit.entry.place.clone(), hit.entry.title.clone(), hit.passage.to_string())
-        };
-        hits.iter().map(owned).collect()
-    }
-
-    fn first_term(&self, typed: &str) -> Option<String> {
-        let (place, title, _) = self.find(typed).into_iter().next()?;
-        (place == Place::Term).then_some(title)
-    }
+    assert!(misses.len() * 5 <= lines.count(), "{misses:#?}");
 }
 
 #[test]
 fn each_term_is_the_first_hit_for_its_name() {
-    let index = Index::new();
     for term in dynamo_lessons::glossary().unwrap() {
-        assert_eq!(index.first_term(&term.name), Some(term.name));
+        assert_first_term(&term.name, &term.name);
     }
 }
 
 #[test]
 fn the_papers_word_for_a_term_finds_it() {
-    let index = Index::new();
     for (typed, term) in [
         ("divergent versions", "sibling"),
         ("hinted replica", "hint"),
@@ -55,101 +101,180 @@ fn the_papers_word_for_a_term_finds_it() {
         ("heterogeneity", "virtual node"),
         ("data center", "zone"),
     ] {
-        let hits = index.find(typed);
-        assert!(hits.iter().take(3).any(|hit| hit.1 == term), "{typed}: {hits:?}");
+        assert_among_first(typed, &format!("term {term}"));
     }
 }
 
 #[test]
 fn case_plurals_hyphens_spelling_and_questions_do_not_matter() {
-    let index = Index::new();
     for (typed, term) in [
         ("  Virtual NODES ", "virtual node"),
         ("anti entropy", "anti-entropy"),
+        ("antientropy", "anti-entropy"),
         ("an", "anti-entropy"),
         ("What is a sloppy quorum?", "sloppy quorum"),
+        ("how does gossip work", "gossip"),
         ("merk", "Merkle tree"),
         ("hashes", "hash"),
         ("latencies", "latency"),
         ("keys", "key"),
         ("w", "W"),
+        ("hand-off", "hinted handoff"),
+        ("quorom", "quorum"),
+        ("tombstnoe", "tombstone"),
     ] {
-        assert_eq!(index.first_term(typed).as_deref(), Some(term), "{typed}");
+        assert_first_term(typed, term);
     }
-    assert_eq!(index.find("synchronisation"), index.find("synchronization"));
-    assert_eq!(index.find("paxos <b> ünïcode"), []);
-    assert!(Query::new(" ?! ").is_empty());
+    assert_eq!(names("synchronisation"), names("synchronization"));
+    assert!(!search::has_words(" ?! "));
+}
+
+#[test]
+fn an_abbreviation_or_another_systems_word_finds_its_term() {
+    for (typed, term) in [
+        ("LWW", "last write wins"),
+        ("clock skew", "last write wins"),
+        ("gc-grace", "tombstone"),
+        ("gc_grace", "tombstone"),
+        ("zombie", "tombstone"),
+        ("zombei", "tombstone"),
+        ("vnodes", "virtual node"),
+        ("p99", "percentile"),
+    ] {
+        assert_first_term(typed, term);
+    }
+}
+
+#[test]
+fn the_site_has_each_phrase_that_a_synonym_stands_for() {
+    let lines = include_str!("../src/course/search/synonyms.txt").lines();
+    for line in lines.filter(|line| !line.is_empty() && !line.starts_with('#')) {
+        let (_, written) = line.split_once('=').expect(line);
+        for phrase in written.split(',') {
+            assert!(INDEX.has_phrase(phrase), "{phrase}");
+        }
+    }
+}
+
+#[test]
+fn each_keyword_of_scripts_finds_something() {
+    let commands = COMMANDS.iter().map(|command| standard_term(command.name));
+    let settings = SETTINGS.iter().map(|setting| standard_term(setting.name));
+    let is_unknown = |keyword: &&str| {
+        let found = INDEX.find(keyword);
+        found.hits.is_empty() || !found.missing.is_empty() || !found.corrections.is_empty()
+    };
+    assert_eq!(commands.chain(settings).filter(is_unknown).collect::<Vec<_>>(), [""; 0]);
+}
+
+#[test]
+fn a_word_that_the_site_lacks_is_named_and_spoils_no_hit() {
+    let found = INDEX.find("Merkle tree Zebra");
+    assert_eq!(found.missing, ["Zebra"]);
+    assert_eq!(found.hits, INDEX.find("merkle tree").hits);
+
+    let correction = Correction { typed: "Quorom".into(), meant: "quorum".into() };
+    assert_eq!(INDEX.find("Quorom").corrections, [correction]);
+
+    let found = INDEX.find("<ünïcode> İİİİİİİ 数据库数据库");
+    assert_eq!(found.hits, []);
+    assert_eq!(found.missing, ["ünïcode", "İİİİİİİ", "数据库数据库"]);
 }
 
 #[test]
 fn a_number_is_found_as_a_whole() {
-    let index = Index::new();
-    assert_eq!(index.first_term("99.9").as_deref(), Some("percentile"));
-    let query = Query::new("(3,2,2)");
-    assert_eq!(query.count_in("The common choice was (3, 2, 2)."), 1);
-    assert_eq!(query.count_in("in strategies 2 and 3, §2.3"), 0);
+    assert_among_first("99.9", "term percentile");
+    assert_eq!(names("(3,2,2)")[0], "article practice");
+    let hits = INDEX.find("10").hits;
+    let pieces = hits.iter().flat_map(|hit| &hit.quote);
+    let matches: Vec<_> = pieces.filter(|piece| piece.is_match).collect();
+    assert!(!matches.is_empty() && matches.iter().all(|piece| piece.text == "10"), "{matches:?}");
 }
 
 #[test]
 fn each_example_and_each_lesson_is_found_once_by_its_title() {
-    let index = Index::new();
     for example in RUNS {
-        let hits = index.find(example.title());
-        assert!(hits.iter().take(3).any(|hit| hit.0 == Place::Example(example)), "{hits:?}");
+        assert_among_first(example.title(), &format!("example {}", example.name));
     }
-    for lesson in lessons() {
-        let is_lesson =
-            |place: &Place| matches!(place, Place::Lesson { name, .. } if *name == lesson.name);
-        let hits = index.find(&lesson.title);
-        assert_eq!(hits.iter().filter(|hit| is_lesson(&hit.0)).count(), 1, "{}", lesson.title);
+    for (index, lesson) in lessons().iter().enumerate() {
+        let place = format!("lesson {}", index + 1);
+        assert_among_first(&lesson.title, &place);
+        assert_eq!(names(&lesson.title).iter().filter(|name| **name == place).count(), 1);
+    }
+}
+
+#[test]
+fn a_chapter_is_found_by_its_subjects_and_practice_by_its_kind() {
+    for chapter in Chapter::all() {
+        let place = format!("chapter {}", chapter.number());
+        assert_among_first(&format!("tour {}", chapter.row().subjects), &place);
+        for subject in chapter.row().subjects.split(',') {
+            assert!(names(subject).contains(&place), "{subject}: {:?}", names(subject));
+        }
+    }
+    for kind in Kind::ALL {
+        assert_among_first(&format!("{} quiz", kind.title()), &format!("practice {}", kind.name()));
+    }
+}
+
+#[test]
+fn the_article_answers_what_is_asked_about_the_paper() {
+    for (typed, section, words) in [
+        ("How is Dynamo different from Big Table?", "need", "Bigtable"),
+        ("byzantine faults", "need", "no authentication"),
+        ("why no two-phase commit", "need", "synchronous commit"),
+        ("hot keys", "practice", "popular"),
+        ("load imbalance at low load", "practice", "imbalance is larger"),
+        ("can any node coordinate a write", "replication", "may coordinate"),
+        ("higher W rejects writes", "practice", "rejects more"),
+    ] {
+        let hits = INDEX.find(typed).hits;
+        let place = Place::Article(section.into());
+        let hit = hits.iter().take(3).find(|hit| hit.place == place);
+        assert!(
+            hit.is_some_and(|hit| hit.passage().contains(words)),
+            "{typed}: {:?} {hit:?}",
+            names(typed)
+        );
     }
 }
 
 #[test]
 fn a_hit_names_the_step_and_quotes_the_sentence() {
-    let place = Place::Lesson { name: "gossip".into(), number: 15, step: 2 };
+    let hit = &INDEX.find("roughly doubles").hits[0];
+    assert_eq!(hit.place, Place::Lesson { name: "gossip".into(), number: 15, step: 2 });
     let sentence = "At first, each round of gossip roughly doubles the number of informed nodes.";
-    assert_eq!(Index::new().find("roughly doubles"), [(place, "Gossip".into(), sentence.into())]);
+    assert_eq!(hit.passage(), sentence);
+    let by_title = &INDEX.find("gossip").hits[1];
+    assert_eq!(by_title.place, Place::Lesson { name: "gossip".into(), number: 15, step: 0 });
 }
 
 #[test]
-fn no_answer_reason_or_tip_is_quoted() {
-    let index = Index::new();
-    let mut count = 0;
-    for listed in lessons() {
-        let lesson = dynamo_lessons::named(&listed.name).unwrap().unwrap();
-        for step in &lesson.steps {
-            let reasons = step.prediction.iter().flat_map(|option| &option.why);
-            let paragraphs = step.after.iter().chain(reasons).filter_map(|block| match block {
-                Block::Paragraph(text) => Some(text),
-                _ => None,
-            });
-            // The first sentence is enough, and one that is short may also stand elsewhere.
-            let texts = paragraphs.chain(&step.hints).map(|text| plain(text));
-            for hidden in texts.filter_map(|text| Some(text.split(". ").next()?.to_string())) {
-                if hidden.len() > 50 {
-                    let entries = format!(
-                        "{:?}",
-                        index
-                            .0
-                            .iter()
-                            .filter(|entry| entry.title == lesson.title)
-                            .collect::<Vec<_>>()
-                    );
-                    assert!(!entries.contains(&hidden), "{hidden}");
-                    count += 1;
-                }
-            }
-        }
-    }
-    assert!(count > 100, "{count}");
+fn a_conclusion_is_found_but_not_quoted() {
+    let hits = INDEX.find("clock skew").hits;
+    let hit = hits.iter().find(|hit| name(hit) == "lesson 11").unwrap();
+    assert!(hit.is_in_conclusion && !hit.passage().contains("skew"), "{hit:?}");
+}
+
+fn from_search(hash: &str) -> Session {
+    let action = address::asked(&format!("{hash}{}", address::FROM_SEARCH), || 0);
+    Session::default().reduce(action.unwrap())
 }
 
 #[test]
 fn a_step_that_is_looked_up_becomes_progress_only_once_the_reader_acts() {
     let reached = |session: &Session| session.results(session.document.study().unwrap()).step;
-    let session = Session::default()
-        .reduce(address::asked("#lesson=gossip&step=3&from=search", || 0).unwrap());
+    let session = from_search("#lesson=gossip&step=3");
     assert_eq!((session.document.study().unwrap().step, reached(&session)), (2, 0));
     assert_eq!(reached(&session.reduce(Action::Read(Reader::GoesOn))), 3);
+}
+
+#[test]
+fn a_chapter_that_is_looked_up_becomes_progress_only_once_the_reader_acts() {
+    for chapter in Chapter::all() {
+        let session = from_search(&format!("#chapter={}", chapter.name())).at_result();
+        assert!(session.has_only_looked(), "{chapter:?}");
+        assert!(!session.reduce(Touring::Next).has_only_looked(), "{chapter:?}");
+    }
+    assert!(!Session::default().reduce(Touring::Chapter(Chapter::Repair)).has_only_looked());
 }

@@ -60,6 +60,8 @@ pub use command::{
     OperationKind,
 };
 pub use command_table::{COMMANDS, CommandSpec};
+#[doc(hidden)]
+pub use error::edit_distance;
 pub use error::{ParseError, nearest};
 #[doc(hidden)]
 pub use examples::REQUEST_EXAMPLES;

@@ -34,7 +34,10 @@ journey("the search leads to a term, an example that no card has, and a passage 
 
   await page.goBack();
   await field(page).fill("zebra");
-  await expect(page.locator(".hits")).toHaveText(/^Nothing found/);
+  await expect(page.locator(".hits")).toHaveText(/^Nothing found for “zebra”\. Try/);
+  await field(page).fill("merkel tree zebra");
+  await expect(page.locator(".hits > .hint")).toHaveText(/^Searched for “merkle” instead of “merkel”\. Nothing found for “zebra”\. \d+ results for the rest\.$/);
+  await expect(hits(page).first()).toContainText(/^Glossary Merkle tree/);
   await field(page).fill("Berkeley");
   await hits(page).filter({ hasText: /^Article Did it work\?/ }).click();
   await expect(page.getByText("Berkeley DB")).toBeInViewport();
@@ -72,6 +75,11 @@ journey("a hit opens its step of a lesson, also in a new tab, which becomes prog
   await tab.getByRole("heading", { name: "Exponential spread" }).waitFor();
   await settled(tab);
   await tab.close();
+  await field(page).fill("tour merkle");
+  await hits(page).filter({ hasText: "Tour, chapter 4" }).click();
+  await rested(page);
+  await page.goBack();
+  await field(page).fill("roughly doubles");
   await hit.click();
   await page.getByRole("heading", { name: "Exponential spread" }).waitFor();
   await settled(page);

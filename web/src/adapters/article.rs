@@ -1,6 +1,6 @@
 //! Fetches the text of the article, with `web/assets/article-text.js`.
 
-use dynamo_session::course::search::{Entry, Place};
+use dynamo_session::course::search::Entry;
 use js_sys::Array;
 use wasm_bindgen::prelude::*;
 
@@ -17,7 +17,7 @@ pub async fn sections() -> Vec<Entry> {
         let section = section.as_string()?;
         let (id, rest) = section.split_once('\n')?;
         let (title, text) = rest.split_once('\n')?;
-        Some(Entry::new(Place::Article(id.into()), title, text))
+        Some(Entry::of_article(id, title, text))
     };
     sections.unchecked_into::<Array>().iter().filter_map(entry).collect()
 }

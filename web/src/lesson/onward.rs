@@ -44,6 +44,11 @@ pub fn open(dispatch: &Dispatch, next: Next) -> Callback<MouseEvent> {
     })
 }
 
+/// A link to new problems of a set.
+pub fn link_to_practice(dispatch: &Dispatch, set: Set) -> Link {
+    Link { fragment: format!("practice={set}"), on_open: practise(dispatch, set) }
+}
+
 /// Opens new problems of a set.
 pub fn practise(dispatch: &Dispatch, set: Set) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();

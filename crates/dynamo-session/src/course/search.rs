@@ -1,228 +1,202 @@
-//! Finds words in the glossary, the article, the lessons and the examples.
+//! Ranks the glossary, the article and the course by what a user has typed.
+//!
+//! Each typed word has a weight, which is higher the rarer the word is. An entry scores that weight
+//! once if it has the word, again if its best sentence has it, and half of it for its title. BM25
+//! would do worse here, because it penalizes the long sections of the article.
 
-use dynamo_lessons::{Block, Lesson, plain};
+mod entries;
+mod query;
+mod vocabulary;
+mod words;
 
-use crate::course::progress::lessons;
+use std::cmp::Reverse;
+
 use crate::sort::InOrder;
-use crate::tour::famous::{Famous, RUNS};
+use entries::Passage;
+pub use entries::{Entry, Place};
+pub use query::Correction;
+use query::{Pattern, Query, Term};
+use vocabulary::Vocabulary;
 
-/// Words of a typed question or phrase that say nothing about its subject.
-const FILLERS: &str = "a an and are do does during for how in is of the to using what why with";
+/// Nobody reads further.
+pub const MOST_HITS: usize = 20;
+/// A hit needs this share of the best score, in percent. The rest have only a common word.
+const LEAST_SHARE: u32 = 40;
 
-/// Where a hit leads.
-#[derive(Clone, Debug, PartialEq)]
-pub enum Place {
-    /// A term of the glossary, which is the title of its entry.
-    Term,
-    /// A section of the article, by the ID of its heading.
-    Article(String),
-    /// A step of a built-in lesson.
-    Lesson {
-        /// The lesson's name in links.
-        name: String,
-        /// Its number in the course, from 1.
-        number: usize,
-        /// The step, from 0.
-        step: usize,
-    },
-    /// An example.
-    Example(Famous),
+/// Whether a text has anything to search for.
+pub fn has_words(typed: &str) -> bool {
+    typed.chars().any(char::is_alphanumeric)
 }
 
-impl Place {
-    fn lesson(&self) -> Option<&str> {
-        if let Place::Lesson { name, .. } = self { Some(name) } else { None }
-    }
+/// All that can be found.
+pub struct Index {
+    entries: Vec<Entry>,
+    vocabulary: Vocabulary,
 }
 
-/// A place with its text.
+/// The result of a search.
+#[derive(Debug, Default, PartialEq)]
+pub struct Found {
+    /// The best first. A lesson has at most one.
+    pub hits: Vec<Hit>,
+    /// The typed words that the site does not have.
+    pub missing: Vec<String>,
+    /// Those that were taken for a typo.
+    pub corrections: Vec<Correction>,
+}
+
+/// An entry that has some of the typed words.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Entry {
-    /// Where it is.
+pub struct Hit {
+    /// Where it leads.
     pub place: Place,
-    /// The term, or the title of the section, lesson or example.
+    /// What that is called.
     pub title: String,
-    /// The pieces of its text. A hit quotes one of them.
-    passages: Vec<String>,
+    /// The passage that fits best.
+    pub quote: Vec<Piece>,
+    /// Whether a conclusion of the lesson's step fits better than what can be quoted.
+    pub is_in_conclusion: bool,
 }
 
-impl Entry {
-    /// An entry whose passages are the sentences of a text, which has a paragraph on each line.
-    pub fn new(place: Place, title: &str, text: &str) -> Entry {
-        let sentences = text.lines().flat_map(|line| line.split_inclusive(". "));
-        let passages = sentences.map(|sentence| sentence.trim().to_string()).collect();
-        Entry { place, title: title.into(), passages }
+/// A part of a quote.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Piece {
+    /// Its text.
+    pub text: String,
+    /// Whether it was searched for.
+    pub is_match: bool,
+}
+
+impl Hit {
+    /// The text of its quote.
+    pub fn passage(&self) -> String {
+        self.quote.iter().map(|piece| piece.text.as_str()).collect()
     }
 }
 
-/// The entries of the glossary. A definition is short, so a hit quotes all of it.
-pub fn glossary() -> Vec<Entry> {
-    let mut entries = Vec::new();
-    for term in dynamo_lessons::glossary().unwrap_or_default() {
-        let passages = vec![paragraphs(&term.text).trim().to_string()];
-        entries.push(Entry { place: Place::Term, title: term.name, passages });
-    }
-    entries
-}
-
-/// An entry for each step of a lesson, and then one for each example.
-pub fn lessons_and_examples() -> Vec<Entry> {
-    let mut entries = Vec::new();
-    for (index, listed) in lessons().into_iter().enumerate() {
-        let Some(Ok(lesson)) = dynamo_lessons::named(&listed.name) else { continue };
-        for step in 0..lesson.steps.len() {
-            let place = Place::Lesson { name: listed.name.clone(), number: index + 1, step };
-            entries.push(Entry::new(place, &lesson.title, &unanswered_text(&lesson, step)));
-        }
-    }
-    for example in RUNS {
-        entries.push(Entry::new(Place::Example(example), example.title(), &example.about()));
-    }
-    entries
-}
-
-/// What a step shows before it is answered. Its options are left out, because most of them are false.
-fn unanswered_text(lesson: &Lesson, step: usize) -> String {
-    let introduction = if step == 0 { paragraphs(&lesson.about) } else { String::new() };
-    let step = &lesson.steps[step];
-    format!("{introduction}{}{}", paragraphs(&step.text), step.title)
-}
-
-/// The prose of some blocks, with a paragraph on each line.
-fn paragraphs(blocks: &[Block]) -> String {
-    let mut text = String::new();
-    for block in blocks {
-        match block {
-            Block::Paragraph(inlines) => text += &(plain(inlines) + "\n"),
-            Block::List { items, .. } => {
-                for (_, item) in items {
-                    text += &paragraphs(item);
-                }
-            }
-            // A quote may be a folded answer.
-            Block::Quote(_) | Block::Heading(..) | Block::Code(..) => {}
-        }
-    }
-    text
-}
-
-/// An entry that has all words of a query.
-#[derive(Clone, Copy, Debug)]
-pub struct Hit<'a> {
-    /// The entry.
-    pub entry: &'a Entry,
-    /// The first of its passages with the most of those words.
-    pub passage: &'a str,
-}
-
-/// How well an entry fits a query, the best first.
+/// How well an entry fits. Greater is better, and each field decides before the later ones.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Fit {
-    IsTitle,
-    InTitle,
-    InOnePassage,
-    Scattered,
+struct Rank {
+    /// Whether the query is a term of the glossary, and this is its definition.
+    is_definition: bool,
+    score: u32,
+    /// Whether the query is its title.
+    is_named: bool,
+    /// In how many passages the words occur.
+    mentions: usize,
+    is_term: bool,
 }
 
-/// What the user has typed.
-pub struct Query {
-    /// The beginnings of the words to find.
-    stems: Vec<String>,
-}
-
-impl Query {
-    /// Case, punctuation, plurals and the words of a question are ignored.
-    pub fn new(typed: &str) -> Query {
-        let mut stems = Vec::new();
-        let mut fillers = Vec::new();
-        for word in words(typed) {
-            if FILLERS.split(' ').any(|filler| filler == word) {
-                fillers.push(word);
-            } else {
-                stems.push(stem(&word).to_string());
-            }
-        }
-        // On its own, a filler is the beginning of a longer word, as "an" is of "anti-entropy".
-        Query { stems: if stems.is_empty() { fillers } else { stems } }
+impl Index {
+    /// The built-in entries, and the sections of the article if it is there.
+    pub fn new(article: &[Entry]) -> Index {
+        // Among hits of equal rank, this order decides.
+        let mut entries = entries::glossary();
+        entries.extend_from_slice(article);
+        entries.extend(entries::course());
+        Index { vocabulary: Vocabulary::new(&entries), entries }
     }
 
-    /// Whether it has no word.
-    pub fn is_empty(&self) -> bool {
-        self.stems.is_empty()
+    /// Whether some entry has these words in a row. Tests check the synonyms with it.
+    pub fn has_phrase(&self, phrase: &str) -> bool {
+        Pattern::Stems(words::stems(phrase)).rarity(&self.entries).is_some()
     }
 
-    /// The hits, the best first, and otherwise in the order of the entries. A lesson has at most one.
-    pub fn find<'a>(&self, entries: &[&'a Entry]) -> Vec<Hit<'a>> {
-        let found = entries.iter().filter_map(|entry| self.best_hit_in(entry));
+    /// The hits for a query.
+    pub fn find(&self, typed: &str) -> Found {
+        let query = Query::read(typed, &self.vocabulary, &self.entries);
+        let ranked = self.entries.iter().filter_map(|entry| Some((rank(&query, entry)?, entry)));
+        let ranked: Vec<_> = ranked.in_order(|(rank, _)| Reverse(*rank)).collect();
+        let best_score = ranked.iter().map(|(rank, _)| rank.score).max().unwrap_or(0);
+        let least_score = best_score * LEAST_SHARE / 100;
+
         let mut hits: Vec<Hit> = Vec::new();
-        for (_, hit) in found.in_order(|(fit, _)| *fit) {
-            let lesson = hit.entry.place.lesson();
-            if lesson.is_none() || hits.iter().all(|other| other.entry.place.lesson() != lesson) {
-                hits.push(hit);
+        for (rank, entry) in ranked {
+            let is_listed = hits.iter().any(|hit| is_same_lesson(&hit.place, &entry.place));
+            let is_good = rank.is_definition || rank.score >= least_score;
+            if is_good && !is_listed && hits.len() < MOST_HITS {
+                hits.push(hit(&query, entry));
             }
         }
-        hits
-    }
-
-    fn best_hit_in<'a>(&self, entry: &'a Entry) -> Option<(Fit, Hit<'a>)> {
-        let stem_count = self.stems.len();
-        if self.count_in(&format!("{} {}", entry.title, entry.passages.join(" "))) < stem_count {
-            return None;
-        }
-        let mut passage = entry.passages.first()?;
-        for other in &entry.passages {
-            if self.count_in(other) > self.count_in(passage) {
-                passage = other;
-            }
-        }
-        let fit = if Query::new(&entry.title).stems == self.stems {
-            Fit::IsTitle
-        } else if self.count_in(&entry.title) == stem_count {
-            Fit::InTitle
-        } else if self.count_in(passage) == stem_count {
-            Fit::InOnePassage
-        } else {
-            Fit::Scattered
-        };
-        Some((fit, Hit { entry, passage }))
-    }
-
-    /// How many of the typed words are in a text.
-    pub fn count_in(&self, text: &str) -> usize {
-        let words = words(text);
-        // A single letter is a word of its own, such as N, R or W.
-        let is_found = |stem: &&String| {
-            words.iter().any(|word| word == *stem || (stem.len() > 1 && word.starts_with(*stem)))
-        };
-        self.stems.iter().filter(is_found).count()
+        Found { hits, missing: query.missing, corrections: query.corrections }
     }
 }
 
-/// The words of a text in lower case. Every "iz" becomes "is", so that British spelling matches.
-/// Numbers that only punctuation separates are one word, such as "99.9" or "3, 2, 2".
-fn words(text: &str) -> Vec<String> {
-    let text = text.to_ascii_lowercase().replace("iz", "is");
-    let mut words: Vec<String> = Vec::new();
-    for word in text.split(|letter: char| !letter.is_alphanumeric()) {
-        match words.last_mut() {
-            _ if word.is_empty() => {}
-            Some(last) if is_digit(last.bytes().last()) && is_digit(word.bytes().next()) => {
-                last.push('.');
-                last.push_str(word);
-            }
-            _ => words.push(word.into()),
+fn is_same_lesson(one: &Place, other: &Place) -> bool {
+    match (one, other) {
+        (Place::Lesson { number, .. }, Place::Lesson { number: other, .. }) => number == other,
+        _ => false,
+    }
+}
+
+/// The sum of the weights of the typed words that occur in any of some passages.
+fn weight<'a>(query: &Query, passages: impl Iterator<Item = &'a Passage> + Clone) -> u32 {
+    let best = |term: &Term| passages.clone().map(|passage| term.weight_in(passage)).max();
+    query.terms.iter().filter_map(best).sum()
+}
+
+fn weight_of_sentence(query: &Query, sentence: &Passage) -> u32 {
+    query.terms.iter().map(|term| term.weight_in(sentence)).sum()
+}
+
+/// `None` if the entry has none of the typed words.
+fn rank(query: &Query, entry: &Entry) -> Option<Rank> {
+    let of_entry = weight(query, entry.all_passages());
+    if of_entry == 0 {
+        return None;
+    }
+    let is_term = entry.place == Place::Term;
+    let of_title = weight(query, entry.headings.iter());
+    let of_sentences: Vec<u32> =
+        entry.all_passages().map(|sentence| weight_of_sentence(query, sentence)).collect();
+    // A definition does not repeat its term, so the two are one sentence.
+    let of_best = if is_term { of_entry } else { of_sentences.iter().copied().max().unwrap_or(0) };
+    let is_named = is_title(query, &entry.headings[0]);
+    // A lesson that is found by its title opens at its first step, and not at the wordiest.
+    let is_found_by_title = of_title == of_entry;
+    let mentioning = of_sentences.iter().filter(|weight| **weight > 0);
+    let mentions = if is_found_by_title { 0 } else { mentioning.count() };
+    Some(Rank {
+        is_definition: is_term && is_named,
+        score: of_entry + of_best + of_title / 2,
+        is_named,
+        mentions,
+        is_term,
+    })
+}
+
+/// Whether a title has every typed word, and no other.
+fn is_title(query: &Query, title: &Passage) -> bool {
+    let mut words = title.words.iter().zip(query.marks(title));
+    query.terms.iter().all(|term| term.weight_in(title) > 0)
+        && words.all(|(word, is_marked)| is_marked || word.is_filler)
+}
+
+fn hit(query: &Query, entry: &Entry) -> Hit {
+    let weight_of = |passage: &Passage| weight_of_sentence(query, passage);
+    // Of equal passages, this is the first.
+    let quoted = entry.passages.iter().min_by_key(|passage| Reverse(weight_of(passage)));
+    let shown_weight = weight(query, entry.headings.iter().chain(quoted));
+    Hit {
+        place: entry.place.clone(),
+        title: entry.title.clone(),
+        quote: quoted.map(|passage| pieces(query, passage)).unwrap_or_default(),
+        is_in_conclusion: entry.conclusions.iter().any(|text| weight_of(text) > shown_weight),
+    }
+}
+
+/// Cuts a passage at the words that were searched for.
+fn pieces(query: &Query, passage: &Passage) -> Vec<Piece> {
+    let mut pieces = Vec::new();
+    let mut end = 0;
+    for (word, is_marked) in passage.words.iter().zip(query.marks(passage)) {
+        if is_marked {
+            pieces
+                .push(Piece { text: passage.text[end..word.range.start].into(), is_match: false });
+            pieces.push(Piece { text: passage.text[word.range.clone()].into(), is_match: true });
+            end = word.range.end;
         }
     }
-    words
-}
-
-fn is_digit(byte: Option<u8>) -> bool {
-    byte.is_some_and(|byte| byte.is_ascii_digit())
-}
-
-/// What the singular and the plural of a word both begin with, such as "hash" or "latenc".
-fn stem(word: &str) -> &str {
-    let stems = ["ies", "es", "s", "y", "e"].map(|ending| word.strip_suffix(ending));
-    // A shorter one would begin too many other words.
-    stems.into_iter().flatten().find(|stem| stem.len() > 2).unwrap_or(word)
+    pieces.push(Piece { text: passage.text[end..].into(), is_match: false });
+    pieces
 }

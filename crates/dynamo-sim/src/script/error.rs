@@ -95,7 +95,8 @@ pub fn nearest<'n>(word: &str, names: impl IntoIterator<Item = &'n str>) -> Opti
 pub(super) const LONGEST_NAME: usize = 40;
 
 /// How many letters must be added, removed, replaced, or swapped with the next.
-pub(super) fn edit_distance(from: &[u8], to: &[u8]) -> usize {
+#[doc(hidden)]
+pub fn edit_distance(from: &[u8], to: &[u8]) -> usize {
     let to = &to[..to.len().min(LONGEST_NAME)];
     let mut rows = [[0; LONGEST_NAME + 1], core::array::from_fn(|column| column)];
     for (i, a) in from.iter().enumerate() {

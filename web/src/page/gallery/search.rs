@@ -1,10 +1,11 @@
-//! The search in Lessons: its field, and its hits.
+//! The search in Lessons: its field, and what it has found.
 
-use dynamo_session::address;
-use dynamo_session::course::search::{self, Entry, Hit, Place, Query};
-use dynamo_session::document::route::Route;
-use dynamo_session::session::Navigate;
-use dynamo_session::words::{capital, slug};
+mod hit;
+
+use std::rc::Rc;
+
+use dynamo_session::course::search::{self, Correction, Entry, Found, Index};
+use itertools::Itertools;
 use wasm_bindgen_futures::spawn_local;
 
 use crate::adapters::article;
@@ -12,11 +13,10 @@ use crate::kit::fields::on_type;
 use crate::kit::hooks::focus_first;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::lesson::onward::Link;
-use crate::platform::{manual, random};
-use crate::state::store::{Dispatch, use_dispatch};
+use crate::platform::manual;
+use crate::state::store::use_dispatch;
 
-/// Limits the work for each keystroke. No term is longer.
+/// Limits the work for each keystroke.
 const MOST_CHARACTERS: &str = "100";
 
 /// The parts of the search.
@@ -30,35 +30,50 @@ pub struct Search {
 pub fn use_search() -> Search {
     let dispatch = use_dispatch();
     let typed = use_state_eq(String::new);
-    let query = Query::new(&typed);
-    // Most visitors never search, so nothing is parsed or fetched before the first letter.
-    let has_begun = use_mut_ref(|| false);
-    *has_begun.borrow_mut() |= !query.is_empty();
-    let has_begun = *has_begun.borrow();
-    let built_in = use_memo(has_begun, |has_begun| {
-        has_begun.then(|| (search::glossary(), search::lessons_and_examples()))
-    });
-    let sections = use_article(!query.is_empty());
-
-    let mut hits = Vec::new();
-    if let Some((glossary, course)) = &*built_in
-        && !query.is_empty()
-    {
-        let entries: Vec<&Entry> = glossary.iter().chain(&*sections).chain(course).collect();
-        hits = query.find(&entries);
-    }
-    let status = if query.is_empty() {
-        String::new()
-    } else if hits.is_empty() {
-        "Nothing found. Try fewer words, or browse the glossary.".into()
-    } else {
-        format!("{} found", hits.len())
-    };
-    let results = (!query.is_empty()).then(|| {
-        let rows: Html = hits.iter().map(|hit| row(&dispatch, &query, hit)).collect();
+    let found = use_found(&typed);
+    let status = Option::as_ref(&found).map(status).unwrap_or_default();
+    let results = Option::as_ref(&found).map(|found| {
+        let rows: Html = found.hits.iter().map(|hit| hit::row(&dispatch, hit)).collect();
         html! { <div class="hits">{ tag::hint(status.clone()) }<ul class="plain">{ rows }</ul></div> }
     });
     Search { field: field(&typed, status), results }
+}
+
+/// What the search finds, if a word is typed.
+#[hook]
+fn use_found(typed: &str) -> Rc<Option<Found>> {
+    let is_searching = search::has_words(typed);
+    // Most visitors never search, so nothing is parsed or fetched before the first letter.
+    let has_begun = use_mut_ref(|| false);
+    *has_begun.borrow_mut() |= is_searching;
+    let sections = use_article(is_searching);
+    let index = use_memo((*has_begun.borrow(), sections.len()), |(has_begun, _)| {
+        has_begun.then(|| Index::new(&sections))
+    });
+    use_memo((typed.to_string(), sections.len()), |(typed, _)| {
+        let index = Option::as_ref(&index).filter(|_| is_searching)?;
+        Some(index.find(typed))
+    })
+}
+
+/// How many hits there are, and what became of the words that the site does not have.
+fn status(found: &Found) -> String {
+    let mut sentences = Vec::new();
+    for Correction { typed, meant } in &found.corrections {
+        sentences.push(format!("Searched for “{meant}” instead of “{typed}”."));
+    }
+    let missing = found.missing.iter().map(|word| format!("“{word}”")).join(" or ");
+    if !missing.is_empty() {
+        sentences.push(format!("Nothing found for {missing}."));
+    }
+    let scope = if missing.is_empty() { "" } else { " for the rest" };
+    sentences.push(match found.hits.len() {
+        0 => "Try another word, or browse the glossary.".into(),
+        1 => format!("1 result{scope}."),
+        search::MOST_HITS => format!("The best {} results{scope}.", search::MOST_HITS),
+        count => format!("{count} results{scope}."),
+    });
+    sentences.join(" ")
 }
 
 /// The sections of the article, once they have arrived. After a failure, the next search tries again.
@@ -85,60 +100,10 @@ fn field(typed: &UseStateHandle<String>, status: String) -> Html {
     });
     html! {
         <div class="search" role="search">
-            <input id="search" class="input" type="search" aria-label="Find a term" placeholder="Find a term, such as “virtual nodes”"
+            <input id="search" class="input" type="search" aria-label="Find a term" placeholder="Find a term, or ask a question"
                 maxlength={MOST_CHARACTERS} autocomplete="off" autocapitalize="none" autocorrect="off" value={String::clone(typed)}
                 oninput={on_type(move |text| changed.set(text))} {onkeydown} />
             <span class="hidden" role="status">{ status }</span>
         </div>
     }
-}
-
-fn row(dispatch: &Dispatch, query: &Query, Hit { entry, passage }: &Hit) -> Html {
-    let source = match &entry.place {
-        Place::Term => "Glossary".into(),
-        Place::Article(_) => "Article".into(),
-        Place::Lesson { number, step, .. } => format!("Lesson {number}, step {}", step + 1),
-        Place::Example(_) => "Example".into(),
-    };
-    let highlight = |word: &str| match query.count_in(word) {
-        0 => Html::from(word),
-        _ => html! { <strong>{ word }</strong> },
-    };
-    let quoted: Html = passage.split_inclusive(' ').map(highlight).collect();
-    let content = html! {
-        <><small>{ source }</small>{ " " }<b>{ capital(&entry.title) }</b>{ " " }<span>{ quoted }</span></>
-    };
-    let link = match &entry.place {
-        Place::Article(id) => manual::article_link("hit", &passage_in(id, passage), content),
-        Place::Term => {
-            looking_up(dispatch, Route::Term(slug(&entry.title))).draw("hit", None, content)
-        }
-        Place::Lesson { name, step, .. } => {
-            looking_up(dispatch, Route::Lesson(name.clone(), *step)).draw("hit", None, content)
-        }
-        Place::Example(example) => {
-            let play = dispatch.callback(Navigate::PlayExample(*example));
-            Link::new(&Route::Example(*example, None), play).draw("hit", None, content)
-        }
-    };
-    html! { <li>{ link }</li> }
-}
-
-/// The fragment that highlights a passage of the article. Older browsers go to its section.
-fn passage_in(section: &str, passage: &str) -> String {
-    // A hyphen has a meaning of its own in a text fragment.
-    let text = String::from(js_sys::encode_uri_component(passage)).replace('-', "%2D");
-    format!("#{section}:~:text={text}")
-}
-
-/// A link that leaves the reader's progress as it is, here and in a new tab.
-fn looking_up(dispatch: &Dispatch, route: Route) -> Link {
-    let fragment = route.fragment().unwrap_or_default() + address::FROM_SEARCH;
-    let dispatch = dispatch.clone();
-    let on_open = Callback::from(move |_| {
-        if let Some(action) = address::looking_up(route.clone(), random::seed) {
-            dispatch.dispatch(action);
-        }
-    });
-    Link { fragment, on_open }
 }

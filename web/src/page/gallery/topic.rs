@@ -86,8 +86,7 @@ impl Cards<'_> {
         let kinds = Kind::ALL.iter().filter(|kind| set.count(**kind) > 0);
         let title = words::capital(&kinds.map(|kind| kind.title().to_lowercase()).join(", "));
         let about = format!("{} problems", set.entries().count());
-        let on_open = onward::practise(self.dispatch, set);
-        let link = Link { fragment: format!("practice={set}"), on_open };
+        let link = onward::link_to_practice(self.dispatch, set);
         Some(link.draw(ROW, Some(about), label("Practice", &title, None)))
     }
 

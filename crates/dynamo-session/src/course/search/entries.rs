@@ -1,0 +1,221 @@
+//! What can be found: the terms, the tour, the lessons, the kinds of practice and the examples.
+
+use dynamo_lessons::practice::Kind;
+use dynamo_lessons::{Block, Lesson, plain};
+
+use super::words::{self, Word};
+use crate::course::progress::lessons;
+use crate::tour::chapter::Chapter;
+use crate::tour::famous::{Famous, RUNS};
+use crate::words::capital;
+
+/// Where a hit leads.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Place {
+    /// A term of the glossary, which is the title of its entry.
+    Term,
+    /// A section of the article, by the ID of its heading.
+    Article(String),
+    /// A chapter of the tour.
+    Chapter(Chapter),
+    /// A step of a built-in lesson.
+    Lesson {
+        /// The lesson's name in links.
+        name: String,
+        /// Its number in the course, from 1.
+        number: usize,
+        /// The step, from 0.
+        step: usize,
+    },
+    /// Practice problems of one kind.
+    Practice(Kind),
+    /// An example.
+    Example(Famous),
+}
+
+/// A title or a sentence.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Passage {
+    pub text: String,
+    pub words: Vec<Word>,
+}
+
+impl Passage {
+    fn new(text: &str) -> Passage {
+        let text = text.trim();
+        Passage { text: text.into(), words: words::split(text) }
+    }
+}
+
+/// A place with its text.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Entry {
+    /// Where it is.
+    pub place: Place,
+    /// The term, or the title of the section, chapter, lesson, kind of problem or example.
+    pub title: String,
+    /// The title, and whatever else names its subject.
+    pub(super) headings: Vec<Passage>,
+    /// A hit quotes one of these.
+    pub(super) passages: Vec<Passage>,
+    /// They are matched but never quoted, because they answer a lesson's questions.
+    pub(super) conclusions: Vec<Passage>,
+}
+
+impl Entry {
+    /// An entry whose passages are the sentences of a text, which has a paragraph on each line.
+    fn new(place: Place, title: &str, text: &str) -> Entry {
+        Entry {
+            place,
+            title: title.into(),
+            headings: vec![Passage::new(title)],
+            passages: sentences(text),
+            conclusions: Vec::new(),
+        }
+    }
+
+    /// A section of the article. Its heading is often a question, and its ID names the subject.
+    pub fn of_article(id: &str, title: &str, text: &str) -> Entry {
+        let mut entry = Entry::new(Place::Article(id.into()), title, text);
+        entry.headings.push(Passage::new(id));
+        entry
+    }
+
+    pub(super) fn all_passages(&self) -> impl Iterator<Item = &Passage> + Clone {
+        self.headings.iter().chain(&self.passages).chain(&self.conclusions)
+    }
+}
+
+/// The entries of the glossary. A definition is short, so a hit quotes all of it.
+pub(super) fn glossary() -> Vec<Entry> {
+    let mut entries = Vec::new();
+    for term in dynamo_lessons::glossary().unwrap_or_default() {
+        let passages = vec![Passage::new(&paragraphs(&term.text))];
+        entries.push(Entry { passages, ..Entry::new(Place::Term, &term.name, "") });
+    }
+    entries
+}
+
+/// The entries of the lessons, the tour, the examples and the practice problems.
+pub(super) fn course() -> Vec<Entry> {
+    let mut entries = Vec::new();
+    for (index, listed) in lessons().iter().enumerate() {
+        if let Some(Ok(lesson)) = dynamo_lessons::named(&listed.name) {
+            entries.extend(steps(listed, index + 1, &lesson));
+        }
+    }
+    for chapter in Chapter::all() {
+        let row = chapter.row();
+        let mut entry = Entry::new(Place::Chapter(chapter), row.heading, &capital(row.subjects));
+        let heading = format!("Tour, chapter {}: {}", chapter.number(), row.subjects);
+        entry.headings.push(Passage::new(&heading));
+        entries.push(entry);
+    }
+    for example in RUNS {
+        entries.push(Entry::new(Place::Example(example), example.title(), &example.about()));
+    }
+    for kind in Kind::ALL {
+        let mut entry = Entry::new(Place::Practice(*kind), kind.title(), task(*kind));
+        entry.headings.push(Passage::new("Practice problems"));
+        entries.push(entry);
+    }
+    entries
+}
+
+/// An entry for each step, and one for the review. Options are left out, because most are false.
+fn steps(listed: &dynamo_lessons::Entry, number: usize, lesson: &Lesson) -> Vec<Entry> {
+    let entry = |step: usize, text: &str, conclusions: &str| {
+        let place = Place::Lesson { name: listed.name.clone(), number, step };
+        let mut entry = Entry::new(place, &lesson.title, text);
+        entry.headings.push(Passage::new(&listed.aim));
+        entry.conclusions = sentences(conclusions);
+        entry
+    };
+    let mut entries = Vec::new();
+    for (index, step) in lesson.steps.iter().enumerate() {
+        let mut text = paragraphs(&step.text) + &step.title;
+        if index == 0 {
+            text = format!("{}{text}\n{}", paragraphs(&lesson.about), capital(&listed.aim));
+        }
+        entries.push(entry(index, &text, &paragraphs(&step.after)));
+    }
+    let mut questions = String::new();
+    let mut answers = String::new();
+    for question in &lesson.questions {
+        // Whatever follows its first paragraph lists the options.
+        questions += &paragraphs(question.text.get(..1).unwrap_or_default());
+        answers += &paragraphs(&question.answer);
+    }
+    entries.push(entry(lesson.steps.len(), &questions, &answers));
+    entries
+}
+
+/// What the problems of a kind ask for.
+fn task(kind: Kind) -> &'static str {
+    match kind {
+        Kind::PreferenceList => "Find a key's replicas on a ring with virtual nodes.",
+        Kind::Membership => "Work out which keys move when a node joins or leaves.",
+        Kind::Clocks => "Decide whether two vector clocks are ordered or concurrent.",
+        Kind::Quorum => "Decide which requests reach their quorum in a network partition.",
+        Kind::History => "Follow a history of puts, and find the siblings that a get returns.",
+        _ => kind.title(),
+    }
+}
+
+fn sentences(text: &str) -> Vec<Passage> {
+    text.lines().flat_map(|line| line.split_inclusive(". ")).map(Passage::new).collect()
+}
+
+/// The prose of some blocks, with a paragraph on each line.
+fn paragraphs(blocks: &[Block]) -> String {
+    let mut text = String::new();
+    for block in blocks {
+        match block {
+            Block::Paragraph(inlines) => text += &(plain(inlines) + "\n"),
+            Block::List { items, .. } => {
+                for (_, item) in items {
+                    text += &paragraphs(item);
+                }
+            }
+            // A quote may be a folded answer.
+            Block::Quote(_) | Block::Heading(..) | Block::Code(..) => {}
+        }
+    }
+    text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Its conclusions, reasons, tips and answers.
+    fn answers(lesson: &Lesson) -> String {
+        let mut text = String::new();
+        for step in &lesson.steps {
+            text += &paragraphs(&step.after);
+            text.extend(step.prediction.iter().map(|option| paragraphs(&option.why)));
+            text.extend(step.hints.iter().map(|hint| plain(hint) + "\n"));
+        }
+        for question in &lesson.questions {
+            text += &paragraphs(&question.answer);
+            text.extend(question.options().iter().map(|option| paragraphs(&option.why)));
+        }
+        text
+    }
+
+    #[test]
+    fn no_conclusion_reason_tip_or_answer_can_be_quoted() {
+        let mut count = 0;
+        for listed in lessons() {
+            let lesson = dynamo_lessons::named(&listed.name).unwrap().unwrap();
+            let entries = steps(&listed, 1, &lesson);
+            // A short sentence may also stand elsewhere.
+            for answer in sentences(&answers(&lesson)).iter().filter(|it| it.text.len() > 50) {
+                let mut quotable = entries.iter().flat_map(|entry| &entry.passages);
+                assert!(!quotable.any(|it| it.text.contains(&answer.text)), "{}", answer.text);
+                count += 1;
+            }
+        }
+        assert!(count > 100, "{count}");
+    }
+}
