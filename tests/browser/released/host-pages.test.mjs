@@ -12,6 +12,7 @@ import { button, moment, rested, text } from "../helpers/page.mjs";
 import { statement } from "../helpers/problems.mjs";
 import { CAPTIONED, commands, eachSample, hasMode, hasNoError, hasView, json, lines, namedLines, sample } from "../helpers/released.mjs";
 import { DIST, opened } from "../helpers/support.mjs";
+import { rowButtons } from "../helpers/widgets.mjs";
 
 const post = (page, message) => page.evaluate((message) => frames[0].postMessage(message, "*"), message);
 const isResized = (page) => page.waitForFunction(() => document.querySelector("iframe").style.height !== "560px");
@@ -62,6 +63,20 @@ for (const controls of ["all", "time", "none"]) {
       for (const [part, isShown] of Object.entries(parts)) await expect(frame.locator(part).first(), part).toBeAttached({ attached: isShown });
     };
   }
+}
+
+// Widgets, with the buttons of their row and the view that they show.
+for (const [name, buttons, view] of [
+  ["hinted-handoff", ["Put", "Get", "Crash", "Restart"]],
+  ["vector-clocks", ["Put", "Get"], "[Sx:3, Sy:1, Sz:1]"],
+  ["without-view", ["Put", "Get"]],
+  ["merge-by-hand", ["Conflict"]],
+  ["virtual-nodes", ["1", "8", "32", "128"], "1 hashed token"],
+]) {
+  IFRAMES[name] = async (frame) => {
+    await expect.poll(() => rowButtons(frame)).toEqual(buttons);
+    await (view ? expect(frame.locator(".views")).toContainText(view) : expect(frame.locator(".views")).toBeHidden());
+  };
 }
 
 hostJourney("the iframe lines of Share show their run, time, view and controls", (visit) => eachSample("browser/iframes.txt", async (path) => {

@@ -81,6 +81,14 @@ for (const { path, release } of samples("browser/attempt.json")) {
   });
 }
 
+for (const { path, release } of samples("browser/clicked-lesson.json")) {
+  // The student has solved the exercise with its tip.
+  withStorage(`a lesson that was clicked in ${release} keeps its score`, json(path).local, async ({ page, visit }) => {
+    await visit(json(path).hash);
+    await page.getByText("You earned 0.75 of 1 point. Your score is 75%.").waitFor();
+  });
+}
+
 for (const { path, release } of samples("browser/clicked-attempt.json")) {
   // The student has opened the tip, and has read through a replica that is not stale.
   withStorage(`an unfinished exercise of a lesson that was clicked in ${release} continues`, json(path).local, async ({ page, visit }) => {

@@ -56,6 +56,11 @@ const TABS = {
     await hasFile(page, sample("83d39627/saved/adopted-replay.txt"));
     await expect(page.getByRole("switch", { name: "Sloppy quorum" })).not.toBeChecked();
   },
+  "62102dd7/browser/free-play.json": async (page) => {
+    await hasMode(page, "gossip");
+    await expect(page.locator("#put-key")).toHaveValue("session");
+    await expect(page.locator("#put-value")).toHaveValue("half typed");
+  },
 };
 
 async function hasReminders(page, count) {
