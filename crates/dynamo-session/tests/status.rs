@@ -48,7 +48,7 @@ fn healed() -> Session {
 }
 
 #[test]
-fn every_fault_is_named_as_soon_as_it_is_pressed_and_its_remedy_ends_it() {
+fn every_fault_has_its_remedy_at_once_and_is_named_when_the_picture_shows_it() {
     let cases = [
         ("crash n3", "n3 is down.", "Restart n3"),
         ("pause n3", "n3 is paused.", "Resume n3"),
@@ -63,7 +63,9 @@ fn every_fault_is_named_as_soon_as_it_is_pressed_and_its_remedy_ends_it() {
         let pressed = Session::default().reduce(command(PUT)).reduce(command(fault));
         let status = status(&pressed);
         let remedy = &status.problems[0].remedies[0];
-        assert_eq!((&*summary(&pressed), &*remedy.label), (headline, label));
+        assert_eq!(remedy.label, label);
+        assert_eq!(summary(&pressed), "All nodes are up.");
+        assert_eq!(summary(&pressed.at_result()), headline);
         assert!(!status.offers_recovery);
         assert_eq!(summary(&after(&pressed, Action::in_turn(remedy.command.clone()))), HEALTHY);
     }

@@ -82,6 +82,9 @@ fn the_playing_action_ends_under_its_own_captions_and_the_next_has_its_usual_pac
     let early = hasty(&HANDOFF[..4], 2_000);
     assert_eq!(labels(&early), ["put", "crash n3", "put", "hint", "restart n3", "handoff"]);
     let expected = [
+        "n1 sends B to n2 and n3.",
+        "n1 needs W = 2 acknowledgements.",
+        "Put succeeded: write quorum reached.",
         "Sloppy quorum: n4 stores B as a hint for n3.",
         "n3 is back. n4 waits for its next hint scan.",
         "Hinted handoff: n4 delivers B to n3.",

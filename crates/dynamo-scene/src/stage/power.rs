@@ -19,15 +19,17 @@ pub const POWER: &str = "power.";
 pub const REACH: &str = ".reach";
 
 const RADIUS: f64 = 12.0;
-/// How far a finger's target reaches from the button's centre toward the node's name and middle.
-const INWARD: f64 = 10.0;
+/// How far a finger's target reaches to the left of the button's centre: only as far as its sign,
+/// because the middle of a small tile is right beside that.
+const LEFTWARD: f64 = 6.0;
+const DOWNWARD: f64 = 12.0;
 
 /// A finger's target. It grows up and to the right, away from the name and the middle of the tile.
 fn reach(tile: &Tile) -> Area {
     let (at, _) = tile.power();
     // At the top of the picture it has to grow downward, where it is still beside the middle.
-    let top = (at.y + INWARD - FINGER.1).max(0.0);
-    Area::from_corner(at.x - INWARD, top, FINGER)
+    let top = (at.y + DOWNWARD - FINGER.1).max(0.0);
+    Area::from_corner(at.x - LEFTWARD, top, FINGER)
 }
 
 /// A shape that crashes or restarts a node.

@@ -264,6 +264,8 @@ impl Tile {
         let (right, top) = (self.area.right(), self.area.top());
         match self.power_inside() {
             true => (Point::new(right - self.pad() - 7.0, self.head_y()), true),
+            // The name fills such a tile, so the button keeps clear of it.
+            false if self.is_bare() => (Point::new(right + 4.0, top - 3.0), false),
             false => (Point::new(right - 2.0, top), false),
         }
     }
