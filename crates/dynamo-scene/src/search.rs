@@ -2,6 +2,7 @@
 //! (paper 4.7). The path is read from the exchange's messages, so it outlasts the repair.
 
 mod paint;
+mod spacing;
 
 use alloc::format;
 use alloc::string::String;

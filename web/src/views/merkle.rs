@@ -63,6 +63,8 @@ fn Trees(TreesProps { shown, scope }: &TreesProps) -> Html {
     let search = use_memo((shown.run.clone(), exchange.ok_or(events), key), |(.., key)| {
         scope.search(&sight, exchange, key.as_ref()?)
     });
+    let is_over = Option::as_ref(&search).is_some_and(|search| search.is_over(events));
+    use_result_in_view(&node, is_over, size);
     let Some(search) = &*search else { return html! {} };
     let (picture, label) = search.described(shown.run.get().trace(), &shown.view, events, size);
 
@@ -93,6 +95,17 @@ fn Trees(TreesProps { shown, scope }: &TreesProps) -> Html {
             <div class="figure-bar tree-notes">{ cost(search, events) }{ legend(search, shown) }<>{ for buttons }</></div>
         </>
     }
+}
+
+/// A tree that is too deep for its room scrolls. Once the search is over, its end matters most.
+#[hook]
+fn use_result_in_view(figure: &NodeRef, is_over: bool, size: (f64, f64)) {
+    let figure = figure.clone();
+    use_effect_with((is_over, size), move |_| {
+        if let Some(figure) = figure.cast::<web_sys::Element>() {
+            figure.set_scroll_top(if is_over { figure.scroll_height() } else { 0 });
+        }
+    });
 }
 
 /// The bytes of a finished exchange, beside those of all keys that its two nodes share.

@@ -7,6 +7,7 @@ use alloc::vec::Vec;
 use dynamo_core::{Hash, Versioning, Versions};
 use dynamo_sim::{Trace, View};
 
+use super::spacing::{Cards, Spacing};
 use super::{Level, Search, count, is_past};
 use crate::canvas::{Canvas, TEXT, cut, label_width};
 use crate::excerpt;
@@ -20,8 +21,6 @@ use crate::svg::Picture;
 
 const MARGIN: f64 = 10.0;
 const CELL: f64 = 24.0;
-/// A lower picture, as in an embed, moves its rows together.
-const LOW: f64 = 280.0;
 /// The most siblings on a replica's card, and the most keys that are dots below a branch.
 const SIBLINGS: usize = 3;
 const DOTS: usize = 12;
@@ -34,6 +33,7 @@ struct Painter<'a> {
     width: f64,
     /// The left edge of the tree. A wide picture has the headings of the rows beside it.
     left: f64,
+    spacing: Spacing,
     /// The indices of the texts that a screen reader skips: those of cells that do not differ.
     unspoken: Vec<usize>,
 }
@@ -55,6 +55,7 @@ impl Search {
     ) -> (Picture, String) {
         let (width, height) = size;
         let (left, large) = if width < 560.0 { (MARGIN, 14.0) } else { (160.0, 21.0) };
+        let spacing = Spacing::of(self.levels.len(), height, left > MARGIN);
         let mut it = Painter {
             search: self,
             view,
@@ -62,6 +63,7 @@ impl Search {
             canvas: Canvas::default(),
             width,
             left,
+            spacing,
             unspoken: Vec::new(),
         };
         let (mut headline, room) = (self.headline(view, events), width - 2.0 * MARGIN);
@@ -70,14 +72,7 @@ impl Search {
         }
         let headline = fitted(&headline, large * 0.86, room);
         it.canvas.text("heading", Point::new(MARGIN, large), &headline, large, Anchor::Start);
-        let rows = self.levels.len() as f64 + 1.0;
-        // Rows can be close together only if their headings stand beside them.
-        let (mut y, least_step) = match left > MARGIN {
-            true if height < LOW => (50.0, 42),
-            true => (66.0, 68),
-            false => (58.0, 68),
-        };
-        let step = f64::from((((height - y - 76.0) / rows) as u32).clamp(least_step, 128));
+        let mut y = spacing.root;
 
         let differs = self.differs();
         let pairs = [Some(self.roots), self.other_roots];
@@ -122,12 +117,12 @@ impl Search {
         };
         it.heading(y, None, heading, &range);
         for level in &self.levels {
-            y += step;
+            y += spacing.level;
             let Some(next) = it.level(level, from.shifted(0.0, CELL / 2.0), y) else { break };
             from = next;
         }
         if let Some((_, had)) = self.had.as_ref().filter(|it| is_past(Some(it.0), events)) {
-            y = it.replicas(trace, had, y + (step * 0.8).max(40.0));
+            y = it.replicas(trace, had, y + spacing.replicas);
         } else {
             y += 30.0;
         }
@@ -215,7 +210,10 @@ impl Painter<'_> {
             }
             if is_followed {
                 next = Some(at);
-            } else if !level.is_leaf && cells.iter().all(|it| it.0.len() <= DOTS) {
+            } else if self.spacing.has_dots
+                && !level.is_leaf
+                && cells.iter().all(|it| it.0.len() <= DOTS)
+            {
                 for dot in 0..keys.len() {
                     let (column, row) = ((dot % 4) as f64 - 1.5, (dot / 4) as f64);
                     let at = at.shifted(column * (width / 5.0).min(6.0), 17.0 + row * 5.0);
@@ -271,19 +269,26 @@ impl Painter<'_> {
         let is_repaired = is_past(self.search.repaired, self.events);
         let shown = [0, 1].map(|side| if is_repaired { &merged } else { &had[side] });
         let rows = shown[0].siblings().len().max(shown[1].siblings().len()).clamp(1, SIBLINGS);
-        let height = 48.0 + 23.0 * rows as f64;
+        let cards = self.spacing.cards;
+        let is_one_line = cards == Cards::OneLine;
+        let height = cards.height(rows);
+        let first_value = y + cards.first_value();
         for (side, sign) in [(0, -1.0), (1, 1.0)] {
             let centre = Point::new(middle + sign * (room - width) / 2.0, y - 12.0 + height / 2.0);
             let card = Area::new(centre, (width, height));
             self.canvas.add("replica-card", card.shape(9.0));
             let (at, is_stale) =
                 (Point::new(card.left() + 8.0, y + 1.0), !had[side].includes(&merged));
-            let name = cut(&view.name(self.search.nodes[side]), width - 60.0);
+            let name_room = if is_one_line { width / 2.0 } else { width - 60.0 };
+            let name = cut(&view.name(self.search.nodes[side]), name_room);
+            let indent = if is_one_line { text_width(&name, 14.0) + 6.0 } else { 0.0 };
             self.canvas.text("heading", at, &name, 14.0, Anchor::Start);
             if is_stale {
                 let (class, text) =
                     if is_repaired { ("current", "repaired") } else { ("stale", "stale") };
-                self.canvas.text(class, at.shifted(width - 16.0, 0.0), text, TEXT, Anchor::End);
+                if !is_one_line {
+                    self.canvas.text(class, at.shifted(width - 16.0, 0.0), text, TEXT, Anchor::End);
+                }
                 let reach = sign * (room / 2.0 - width - 2.0);
                 let ends = [-reach, reach].map(|x| Point::new(middle + x, centre.y + sign * 6.0));
                 let hue = letters.versions(&had[1 - side]).last().map_or("plain", |it| hue(*it));
@@ -293,11 +298,11 @@ impl Painter<'_> {
             let all = shown[side].siblings().len();
             for (row, (_, sibling)) in shown[side].siblings().take(SIBLINGS).enumerate() {
                 let area = Area::new(
-                    Point::new(centre.x, y + 23.0 * (row + 1) as f64),
-                    (width - 12.0, 20.0),
+                    Point::new(centre.x + indent / 2.0, first_value + 23.0 * row as f64),
+                    (width - indent - 12.0, 20.0),
                 );
                 let number = letters.index(sibling.request).unwrap_or_default();
-                let fits = |text: &str| label_width(text) < width - 32.0;
+                let fits = |text: &str| label_width(text) < width - indent - 32.0;
                 let value = excerpt::of(sibling.text().unwrap_or("deleted"), &values, &fits);
                 if row + 1 == SIBLINGS && all > SIBLINGS {
                     self.canvas.plate("equal", area, 5.0, &format!("{} more", all - row));
@@ -308,6 +313,9 @@ impl Painter<'_> {
                     }
                     self.canvas.plate(&format!("data {}", hue(number)), area, 5.0, &text);
                 }
+            }
+            if cards != Cards::Full {
+                continue;
             }
             let mut before = list(&letters.versions(&had[side]));
             if let (1, Some((dot, _))) = (had[side].siblings().len(), had[side].siblings().next()) {

@@ -255,3 +255,21 @@ fn a_sibling_is_not_said_to_replace_a_concurrent_version() {
     let drawn = format!("{picture:?}");
     assert!(drawn.contains(" is superseded") && !drawn.contains(" replace"), "{drawn}");
 }
+
+#[test]
+fn a_low_picture_has_room_for_the_repaired_values() {
+    let start = Session::default().reduce(Select::Topic(Topic::Merkle));
+    let session = steps(&start, &[AddKeys, MissWrite, Compare]);
+    let (search, _) = shown(&session, Scope::Cluster);
+    assert_eq!(search.levels.len(), 2);
+    let sight = Sight::of(&session, session.playhead());
+    for (width, lowest) in [(360.0, 212), (580.0, 176)] {
+        for height in (lowest..400).step_by(4).map(f64::from) {
+            let size = (width, height);
+            let picture = search.picture(sight.run.get().trace(), &sight.view, sight.events, size);
+            assert_eq!(picture.height, height, "{size:?}");
+            let values = picture.items.iter().filter_map(|item| item.shape.text());
+            assert_eq!(values.filter(|text| text.starts_with("B: ")).count(), 2, "{size:?}");
+        }
+    }
+}
