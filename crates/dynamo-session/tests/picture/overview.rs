@@ -498,3 +498,23 @@ fn a_new_weight_or_new_tokens_are_compared_with_the_state_before_the_click() {
         }
     }
 }
+
+#[test]
+fn long_news_stays_clear_of_the_arrows_on_a_phone() {
+    let start = with_setup("nodes=5 positions=even").reduce(Select::Mode(Mode::Keys));
+    let session = after(&start, Action::in_turn(Preset::Tokens(128)));
+    for size in [Size::new(390.0, 280.0), Size::new(360.0, 256.0), Size::new(440.0, 300.0)] {
+        let picture = picture(&session, Mode::Gossip, size);
+        let lines = picture.items.iter().filter(|item| has(item, "message-name"));
+        let lines: Vec<&Item> = lines.collect();
+        let words: Vec<&str> = lines.iter().filter_map(|item| item.shape.text()).collect();
+        let words = words.join(" ");
+        assert!(words.contains("“Nodes get 128 tokens each”"), "{size:?}: {words}");
+        assert!(words.contains("5 of 5 know"), "{size:?}: {words}");
+        // The arrows are all inside the ring.
+        let centre = Point::new(size.width / 2.0, size.height / 2.0);
+        for line in lines {
+            assert!(Bounds::of(line).distance(centre) > size.height / 3.0, "{size:?}: {}", line.id);
+        }
+    }
+}

@@ -14,7 +14,7 @@ use crate::overview::{Belief, Hop, Reason, Rumour, Telling};
 use crate::phrases::length;
 use crate::phrases::members::standing;
 use crate::phrases::overview::news;
-use crate::shape::{Item, Shape};
+use crate::shape::{Item, Point, Shape};
 use crate::stage::messages::flight::part;
 use crate::stage::parts::room::{Room, edges};
 use crate::stage::parts::scene::Scene;
@@ -148,7 +148,7 @@ fn lost_at(scene: &Scene<'_>, hop: &Hop) -> f64 {
     scene.plan.way(from, to).and_then(|way| barrier(scene, from, to, &way)).unwrap_or(LOST)
 }
 
-/// Draws the change and how many know it, outside the ring if there is room.
+/// Draws the change and how many know it, outside the ring if there is room. It never covers an arrow.
 pub(in crate::stage) fn paint_count(
     scene: &Scene<'_>,
     rumour: &Rumour,
@@ -156,39 +156,87 @@ pub(in crate::stage) fn paint_count(
     room: &mut Room<'_>,
     items: &mut Vec<Item>,
 ) {
-    let (Rumour::Change(spread, ..), plan) = (rumour, scene.plan) else { return };
-    let (known, all) = (spread.informed.len(), spread.informed.len() + spread.uninformed.len());
-    let (news, count) =
-        (format!("“{}”", news(scene.view, &spread.change)), format!("{known} of {all} know"));
+    let Rumour::Change(spread, ..) = rumour else { return };
+    let plan = scene.plan;
+    let known = spread.informed.len();
+    let count = format!("{known} of {} know", known + spread.uninformed.len());
+    let news = format!("“{}”", news(scene.view, &spread.change));
     let is_crossed = |area: &Area| {
         let mut ways = arrows.iter().filter_map(|it| plan.way(it.from.into(), it.to.into()));
         ways.any(|way| (0..=16).any(|step| area.distance(way.at(f64::from(step) / 16.0)) < 8.0))
     };
-    for (small, large) in [(14.0, 24.0), (SMALLEST, 15.0)] {
-        let size =
-            (text_width(&news, small * 0.9).max(text_width(&count, large)), small + large + 8.0);
+    let mut place = |headline: Headline<'_>| {
+        let size = headline.size();
         // A corner stays free as arrows appear, so the count does not jump.
-        let corner = Area::from_corner(small - 8.0, small - 8.0, size);
-        let outside = [corner].into_iter().chain(edges(plan, size));
+        let margin = headline.small - 8.0;
+        let outside =
+            [Area::from_corner(margin, margin, size)].into_iter().chain(edges(plan, size));
         let middle =
             [0.0, -1.0, 1.0].map(|it| Area::new(plan.centre.shifted(0.0, it * size.1), size));
-        let inside = middle.into_iter().filter(|it| !is_crossed(it));
-        let last = middle.into_iter().filter(|_| small == SMALLEST);
-        let area = room.take_clear(outside.chain(inside).chain(last));
-        let Some(area) = area else { continue };
-        let [above, below] =
-            [-large / 2.0 - 2.0, small / 2.0 + 2.0].map(|y| area.at.shifted(0.0, y));
-        items.push(Item::new(
-            "gossip.news",
-            "note plain message-name",
-            centred(above, news, small),
-        ));
-        items.push(Item::new(
-            "gossip.count",
-            "headline message-name",
-            centred(below, count, large),
-        ));
-        return;
+        let area = room.take_clear(outside.chain(middle).filter(|it| !is_crossed(it)));
+        area.inspect(|area| headline.paint(*area, items)).is_some()
+    };
+    let (start, end) = halves(&news);
+    let large = Headline { news: &[&news], count: Some(&count), small: 14.0, large: 24.0 };
+    let small = Headline { small: SMALLEST, large: 15.0, ..large };
+    let wrapped = Headline { news: &[start, end], ..small };
+    if ![large, small, wrapped].into_iter().any(&mut place) {
+        // No corner has room for both, so each takes one of its own.
+        place(Headline { news: &[], ..small });
+        place(Headline { count: None, ..wrapped });
+    }
+}
+
+/// A text before and after the space that is nearest to its middle.
+fn halves(text: &str) -> (&str, &str) {
+    let spaces = text.match_indices(' ').map(|(at, _)| at);
+    match spaces.min_by_key(|at| at.abs_diff(text.len() / 2)) {
+        Some(at) => (&text[..at], &text[at + 1..]),
+        None => (text, ""),
+    }
+}
+
+/// The lines of the news in `small` type, above the count in `large` type.
+#[derive(Clone, Copy)]
+struct Headline<'a> {
+    news: &'a [&'a str],
+    count: Option<&'a str>,
+    small: f64,
+    large: f64,
+}
+
+impl Headline<'_> {
+    /// The space around each line.
+    const LEADING: f64 = 4.0;
+
+    fn size(&self) -> (f64, f64) {
+        let mut width = 0.0_f64;
+        let mut height = 0.0;
+        for line in self.news {
+            width = width.max(text_width(line, self.small * 0.9));
+            height += self.small + Self::LEADING;
+        }
+        if let Some(count) = self.count {
+            width = width.max(text_width(count, self.large));
+            height += self.large + Self::LEADING;
+        }
+        (width, height)
+    }
+
+    fn paint(&self, area: Area, items: &mut Vec<Item>) {
+        let mut top = area.top();
+        let mut next_line = |text: &str, font: f64| {
+            let height = font + Self::LEADING;
+            top += height;
+            centred(Point::new(area.at.x, top - height / 2.0), text.into(), font)
+        };
+        for (id, text) in ["gossip.news", "gossip.news.end"].into_iter().zip(self.news) {
+            items.push(Item::new(id, "note plain message-name", next_line(text, self.small)));
+        }
+        if let Some(count) = self.count {
+            let shape = next_line(count, self.large);
+            items.push(Item::new("gossip.count", "headline message-name", shape));
+        }
     }
 }
 
