@@ -8,6 +8,7 @@ use dynamo_session::course::progress::{Next, Progress, lessons};
 use dynamo_session::course::results::Results;
 use dynamo_session::course::standing::Standing;
 use dynamo_session::course::study::Reader;
+use dynamo_session::course::task::Practice;
 use dynamo_session::selection::step_view::StepView;
 use dynamo_session::session::{Action, Session, Touring};
 use dynamo_session::shown::sight::{Frame, Sight};
@@ -70,6 +71,20 @@ fn every_chapter_and_every_kind_of_problem_has_a_topic() {
     let set = drill::of(&names).expect("problems");
     assert!(Kind::ALL.iter().all(|kind| set.count(*kind) > 0));
     assert_eq!(drill::of(&["gossip"]), None);
+}
+
+#[test]
+fn a_practice_set_leads_to_the_lesson_on_the_kind_with_the_most_mistakes() {
+    let set = "preference-list:1,clocks:2,quorum:1".parse().expect("a set");
+    let practice = Practice::new(set, 7, None);
+    let lesson = |wrong: &[usize]| {
+        let results = Results { wrong: wrong.to_vec(), ..Results::default() };
+        drill::lesson_to_review(&practice, &results).map(|entry| entry.title)
+    };
+    assert_eq!(lesson(&[]), None);
+    assert_eq!(lesson(&[4]).as_deref(), Some("Sloppy quorums and stale reads"));
+    assert_eq!(lesson(&[4, 1]).as_deref(), Some("Virtual nodes"));
+    assert_eq!(lesson(&[1, 2, 3, 4]).as_deref(), Some("Vector clocks"));
 }
 
 #[test]

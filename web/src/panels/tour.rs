@@ -11,6 +11,7 @@ use super::quorums;
 use crate::kit::pane::{pane, rewind};
 use crate::kit::prelude::*;
 use crate::kit::tag;
+use crate::parts::reading::MoreBelow;
 use crate::parts::{Term, chip, version};
 use crate::platform::presentation::use_presenting;
 use crate::platform::{location, manual, progress};
@@ -139,7 +140,7 @@ pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html
     };
     html! {
         <article ref={node} class={classes!("tour", is_opening.then_some("is-opening"), insight.has_quorums.then_some("has-drawing"), answers.map(|_| "is-asking"))}>
-            { pane("tour-body", body, footer) }{ exit.or(links).unwrap_or_default() }
+            { pane("tour-body", body, html! { <><MoreBelow last=".tour-text" />{ footer }</> }) }{ exit.or(links).unwrap_or_default() }
         </article>
     }
 }
