@@ -3,9 +3,11 @@
 pub mod drill;
 pub mod exercise;
 pub mod gradebook;
+pub mod hand_in;
 pub mod handout;
 pub mod lecture;
 pub mod loose_notes;
+pub mod moves;
 pub mod outdated;
 pub mod outline;
 pub mod pages;

@@ -7,6 +7,8 @@ mod authored;
 mod belongings;
 mod browser;
 mod edits;
+mod embedded;
+mod hand_in;
 mod lecture;
 mod random;
 mod released;

@@ -94,6 +94,23 @@ impl Results {
         self.right.contains(&task) || self.wrong.contains(&task)
     }
 
+    /// Whether the student has answered a task or opened a tip.
+    pub fn has_work(&self) -> bool {
+        !self.right.is_empty() || !self.wrong.is_empty() || !self.hints.is_empty()
+    }
+
+    /// Only the work on the other tasks, without the step or a stored score.
+    pub(crate) fn without(&self, tasks: &[usize]) -> Results {
+        let mut rest = Results::default();
+        for (task, count) in self.hints.iter().filter(|(task, _)| !tasks.contains(task)) {
+            rest.note_hints(*task, *count);
+        }
+        for task in self.right.iter().chain(&self.wrong).filter(|task| !tasks.contains(task)) {
+            rest.note(*task, self.right.contains(task), self.responses.get(task).cloned());
+        }
+        rest
+    }
+
     /// Whether nothing is left to do: every task has its result, or a lesson without any has been
     /// read to its end. Full marks stay complete if a later version finds another task in the file.
     pub fn is_complete(&self, study: &Study) -> bool {

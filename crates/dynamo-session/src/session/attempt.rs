@@ -5,6 +5,8 @@
 use dynamo_sim::{Command, Moment, Place, Saved, Script, Tree};
 
 use super::Session;
+use crate::course::results::Results;
+use crate::course::study::Study;
 use crate::document::Edit;
 use crate::trace::order;
 
@@ -33,6 +35,20 @@ impl Session {
     pub fn homework(&self) -> Option<String> {
         let study = self.document.followed_lesson().filter(|study| study.is_at_exercise())?;
         (!self.is_lecture() && !self.is_trial()).then(|| format!("{}.{}", study.id, study.step + 1))
+    }
+
+    /// The state with stored results merged in. Unlike the action, it lets playback go on.
+    pub(crate) fn with_earlier_results(&self, study: &Study, stored: Results) -> Session {
+        let mut next = self.clone();
+        next.restore_results(study.id.clone(), stored);
+        next
+    }
+
+    /// The state with other results for a lesson, which has to be opened again to show them.
+    pub(crate) fn with_results(&self, study: &Study, results: Results) -> Session {
+        let mut next = self.clone();
+        next.user.grades.change(study, &|old| old.clone_from(&results));
+        next
     }
 
     /// The student's commands in the open exercise, wherever the playhead is.

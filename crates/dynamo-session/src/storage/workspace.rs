@@ -7,8 +7,11 @@
 mod attempts;
 mod draft;
 mod embed_choices;
+mod embedded;
 pub mod file;
+mod homework;
 mod labels;
+mod moves;
 mod reminders;
 mod start;
 
@@ -23,6 +26,7 @@ use crate::selection::tool::Tool;
 use crate::session::{Action, Navigate, Notice, Select, Session};
 use crate::storage::library::{Content, Entry, FREE_PLAY, Kind, Library, Scope, Version};
 pub use draft::Draft;
+pub use embedded::Address;
 pub use start::Arrival;
 
 /// In the tab's storage: whether free play is open, and the ID of the open document.
@@ -69,12 +73,15 @@ pub struct Workspace {
     library: Library,
     bindings: Vec<Binding>,
     /// The open document and that of free play at the last commit. `None` in an embed, which is never
-    /// started and stores nothing.
+    /// started and stores no document.
     last: Option<(Rc<Document>, Handle)>,
     /// The document with the last warning, and that warning until it is dismissed.
     warning: Option<(Handle, Option<Notice>)>,
     draft: Option<Draft>,
     exercise: Option<attempts::OpenExercise>,
+    recorder: moves::Recorder,
+    /// Where an embed keeps its lesson.
+    embedded: Option<embedded::Embedded>,
     reminders: reminders::StoredReminders,
     /// The last document that was given the stored names of its versions.
     labelled: Option<Handle>,
@@ -92,6 +99,8 @@ impl Workspace {
             warning: None,
             draft: None,
             exercise: None,
+            recorder: Default::default(),
+            embedded: None,
             reminders: Default::default(),
             labelled: None,
             unstored_choices: BTreeMap::new(),
@@ -125,7 +134,7 @@ impl Workspace {
             (Action::Quiet(number), Some((_, warning))) => {
                 drop(warning.take_if(|it| it.number == *number))
             }
-            (Action::ForgetResults, _) => self.forget_attempts(),
+            (Action::ForgetResults, _) => self.forget_homework(),
             (Action::Undo, _) if session.selection.tool == Some(Tool::Work) => {
                 return self.library.last_deleted().map(|id| self.restore(&id)).is_some();
             }
@@ -135,14 +144,22 @@ impl Workspace {
     }
 
     /// Stores what has changed, and returns the state to show.
-    pub fn commit(&mut self, session: Session) -> Session {
-        if self.last.is_none() {
-            return session;
+    pub fn commit(&mut self, mut session: Session) -> Session {
+        if let Some(embedded) = &mut self.embedded {
+            session = embedded.follow(session);
         }
         let session = self.follow_attempt(session);
+        self.follow_moves(&session);
+        if !self.is_started() {
+            return session;
+        }
         let session = self.follow_document(session);
         let session = self.follow_labels(session);
         self.follow_reminders(session)
+    }
+
+    fn is_started(&self) -> bool {
+        self.last.is_some()
     }
 
     /// Stores a text for all tabs. One that is empty or does not fit removes the outdated one.
