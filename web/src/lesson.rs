@@ -4,6 +4,7 @@ mod ending;
 pub mod feedback;
 pub mod glossary;
 pub mod grading;
+pub mod hand_in;
 mod help;
 mod interlude;
 pub mod onward;

@@ -1,8 +1,10 @@
 //! The library of documents in the browser's storage.
 
 use dynamo_session::storage::library::{Library, Scope, Storage};
+use dynamo_session::storage::workspace::{Address, Workspace};
 
 use crate::platform::storage::Area;
+use crate::platform::{frame, location};
 
 /// An event of the window when this tab changes the library. Only other tabs get `storage`.
 pub const CHANGED: &str = "dynamo:stored";
@@ -42,7 +44,23 @@ impl Storage for Browser {
     }
 }
 
-/// Opens it.
+/// The workspace of this window, which is not started yet.
+pub fn workspace() -> Workspace {
+    let workspace = Workspace::new(open());
+    // A preview and a slide have no student, and are to begin at their first page each time.
+    let is_homework =
+        location::is_embedded() && !frame::is_preview() && location::parameter("clicker").is_none();
+    if !is_homework {
+        return workspace;
+    }
+    // An entry of the history gets a state when the embed writes its address.
+    let state = gloo_utils::window().history().and_then(|history| history.state());
+    let has_state = state.is_ok_and(|state| !state.is_null());
+    let address = if has_state { Address::Rewritten } else { Address::Given };
+    workspace.for_embed(Box::new(Browser([Area::browser(), Area::embed()])), address)
+}
+
+/// Opens the library.
 pub fn open() -> Library {
     let nonce = (js_sys::Math::random() * f64::from(u32::MAX)) as u32;
     Library::new(Box::new(Browser([Area::browser(), Area::tab()])), nonce)

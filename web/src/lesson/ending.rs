@@ -11,12 +11,14 @@ use dynamo_session::session::{Action, Select};
 use dynamo_words as say;
 use yew::prelude::*;
 
+use super::hand_in::HAND_IN;
 use super::onward;
 use super::options::Options;
-use super::score::{self, Credit};
+use super::score::{self, Credit, Keeping};
 use super::text::Text;
 use crate::kit::tag;
-use crate::platform::progress;
+use crate::platform::{frame, progress};
+use crate::state::dialogs::Open;
 use crate::state::store::Dispatch;
 use crate::state::surface::Surface;
 
@@ -59,18 +61,26 @@ pub fn ending(
         html! {
             <li key={format!("{} {index}", study.id)} data-say-id={index.to_string()}>
                 <div id={prompt.clone()}><Text blocks={question.prompt()} /></div>
-                if !options.is_empty() { <Options prompt={prompt.clone()} {options} {submitted} is_judged=true is_graded=true {has_points} {on_submit} /> }
+                if !options.is_empty() { <Options prompt={prompt.clone()} {options} {submitted} is_judged=true is_graded=true is_single_choice={question.is_single_choice()} {has_points} {on_submit} /> }
                 if !question.answer.is_empty() && !is_open {
                     <details data-say="text"><summary data-say="off" aria-describedby={prompt}>{ say::lesson::ANSWER }{ is_ungraded.then_some(" (not graded)") }</summary><Text blocks={question.answer.clone()} /></details>
                 }
             </li>
         }
     };
+    let hand_in = hand_in_place(dispatch, study, credit);
+    let is_hand_in_next = hand_in == Some(Place::Foot) && is_answered && open_step.is_none();
+    let is_onward_next = is_answered && !is_hand_in_next;
+    let hand_in_at = |place| {
+        html! {
+            if hand_in == Some(place) { { hand_in_button(dispatch, is_hand_in_next) } }
+        }
+    };
     let text = html! {
         <>
             <h2 tabindex="-1" data-focus="end">{ title }</h2>
             if !questions.is_empty() { <ol class="lesson-questions" data-say="off" data-next={(!is_answered).then_some("answer the review questions")}>{ for questions.iter().enumerate().map(question) }</ol> }
-            if let Some(credit) = credit { { score::summary(study, results, credit, Surface::of(&dispatch.session()).stores) } }
+            if let Some(credit) = credit { { score::summary(study, results, credit, keeping(dispatch), hand_in_at(Place::Score)) } }
         </>
     };
     let buttons = html! {
@@ -78,11 +88,51 @@ pub fn ending(
             { tag::button("button", say::lesson::BACK, dispatch.callback::<MouseEvent>(Action::Read(Reader::Turns(study.pages.previous(study.step).unwrap_or(0))))) }
             { drill_button(dispatch, study).unwrap_or_default() }
             if let Some((name, onclick)) = onward {
-                <button type="button" class={classes!("button", is_answered.then_some("is-main"))} data-next={is_answered.then_some("")} {onclick}>{ name }</button>
+                <button type="button" class={classes!("button", is_onward_next.then_some("is-main"))} data-next={is_onward_next.then_some("")} {onclick}>{ name }</button>
             }
+            { hand_in_at(Place::Foot) }
         </>
     };
     (text, buttons)
+}
+
+/// Where the button "Hand in" is.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Place {
+    /// Among the buttons that lead on.
+    Foot,
+    /// Below the score.
+    Score,
+}
+
+/// A student hands in only points that are shown, and that no platform records.
+fn hand_in_place(dispatch: &Dispatch, study: &Study, credit: Option<Credit>) -> Option<Place> {
+    let session = dispatch.session();
+    if credit != Some(Credit::Private) || study.tasks.is_empty() || session.is_trial() {
+        return None;
+    }
+    // In the page's own course, most readers have no teacher, and go on to the next lesson.
+    let is_from_teacher = Surface::of(&session).is_embed || study.text.is_some();
+    Some(if is_from_teacher { Place::Foot } else { Place::Score })
+}
+
+fn hand_in_button(dispatch: &Dispatch, is_main: bool) -> Html {
+    let dispatch = dispatch.clone();
+    let onclick = move |_| dispatch.open_dialog(Open::HandIn);
+    html! {
+        <button type="button" class={classes!("button", is_main.then_some("is-main"))} data-next={is_main.then_some("")} {onclick}>{ HAND_IN }</button>
+    }
+}
+
+fn keeping(dispatch: &Dispatch) -> Keeping {
+    let session = dispatch.session();
+    if session.is_trial() || frame::is_preview() || dispatch.workspace().loses_homework() {
+        Keeping::Nowhere
+    } else if Surface::of(&session).stores {
+        Keeping::Device
+    } else {
+        Keeping::Tab
+    }
 }
 
 /// The button for a lesson's drill, or for more problems of the open set.

@@ -2,6 +2,8 @@
 //! the host has stored, so it waits until that has been read and merged. The exceptions are a
 //! perfect score, and the final score for a host that never responds. The state is read again when
 //! the student returns to the tab, because another tab may have added to it.
+//!
+//! Until a host responds, the embed has what its tab has stored; see `workspace/embedded.rs`.
 
 use std::rc::Rc;
 
@@ -40,6 +42,8 @@ struct Grade {
     losses: u32,
     /// Whether the host has said that it records nothing, as in a preview.
     is_ungraded: bool,
+    /// Whether the tab's storage has supplied work, which may be another student's.
+    has_restored_work: bool,
     is_loaded: bool,
     has_failed: bool,
     /// Whether the host has said that it does not know the protocol, as Canvas does.
@@ -61,9 +65,20 @@ impl Grade {
             return;
         }
         self.has_failed = error.is_truthy();
-        if !self.has_failed {
-            self.load(message, dispatch);
+        if self.has_failed {
+            return;
         }
+        if self.is_loaded {
+            self.load(message, dispatch);
+            return;
+        }
+        // Loading merges, so what the tab has restored has to go first.
+        self.has_restored_work = false;
+        dispatch.change(&|workspace, session| workspace.defer_to_host(session));
+        self.load(message, dispatch);
+        // Turning to the stored step would drop an attempt that was resumed before.
+        let student = student(message).unwrap_or_default();
+        dispatch.change(&|workspace, session| workspace.name_student(session, &student));
     }
 
     /// Whether to go on asking for the stored state. A host that has failed may still record scores.
@@ -77,7 +92,8 @@ impl Grade {
         let is_stateless =
             !self.has_failed && (self.is_unsupported || self.retries >= STATELESS_AFTER);
         let is_over = results.is_done || results.is_complete(assigned);
-        let is_final = is_over && (is_stateless || results.score(assigned) >= 1.0);
+        let is_perfect = results.score(assigned) >= 1.0 && !self.has_restored_work;
+        let is_final = is_over && (is_stateless || is_perfect);
         !self.is_ungraded && ((self.is_loaded && !is_untouched(assigned, results)) || is_final)
     }
 
@@ -100,18 +116,13 @@ impl Grade {
         let is_first = !std::mem::replace(&mut self.is_loaded, true);
         self.is_ungraded = field(message, "ungraded").is_truthy();
         let (assigned, session) = (self.assigned.as_mut()?, dispatch.session());
-        let text = |value: JsValue| {
-            value.as_string().or_else(|| JSON::stringify(&value).ok()?.as_string())
-        };
         let stored = text(field(message, "state")).and_then(|it| Results::read(&it, assigned));
         let open = session.document.study().filter(|it| it.id == assigned.id);
         // A student who has already started is not interrupted.
         let resumes =
             is_first && open.is_some() && is_untouched(assigned, &session.results(assigned));
         if let Some(practice) = assigned.practice.clone() {
-            let student = Some(field(message, "user_id")).filter(JsValue::is_truthy);
-            let own =
-                student.and_then(text).zip(practice.salt).map(|(id, salt)| seed_of(&id, salt));
+            let own = student(message).zip(practice.salt).map(|(id, salt)| seed_of(&id, salt));
             // Otherwise the problems that this visit has drawn at random stay.
             let is_new = field(message, "new_problems").is_truthy() && practice.salt.is_some();
             let seed = stored.as_ref().and_then(|it| it.seed).or(own);
@@ -139,6 +150,16 @@ impl Grade {
         }
         Some(())
     }
+}
+
+/// A host may send a field as a string, or as any other JSON value.
+fn text(value: JsValue) -> Option<String> {
+    value.as_string().or_else(|| JSON::stringify(&value).ok()?.as_string())
+}
+
+/// The ID of the student, if the host's response has one.
+fn student(message: &JsValue) -> Option<String> {
+    Some(field(message, "user_id")).filter(JsValue::is_truthy).and_then(text)
 }
 
 fn request_state() {
@@ -175,6 +196,7 @@ pub fn use_grading(session: &Session) -> Credit {
         (use_mut_ref(Grade::default), use_dispatch(), use_force_update());
     use_messages({
         let (shared, render) = (shared.clone(), render.clone());
+        let dispatch = dispatch.clone();
         move |message| {
             if field(&message, "subject") == "SPLICE.getState.response" {
                 shared.borrow_mut().receive(&message, &dispatch);
@@ -197,7 +219,9 @@ pub fn use_grading(session: &Session) -> Credit {
     use_window_event("focus", move |_| refresh());
     let mut grade = shared.borrow_mut();
     if grade.assigned.is_none() {
-        grade.assigned = session.document.study().cloned();
+        let workspace = dispatch.workspace();
+        grade.assigned = workspace.assigned_lesson().or_else(|| session.document.study().cloned());
+        grade.has_restored_work = workspace.has_restored_work();
     }
     let counted = shared.clone();
     use_effect_with(grade.is_waiting(), move |is_waiting| {

@@ -53,7 +53,7 @@ pub fn ProblemForm(props: &ProblemFormProps) -> Html {
     let (_, problem) = &props.practice.problems[props.step];
     let dispatch = use_dispatch();
     let render = use_force_update();
-    let draft = use_mut_ref(|| Draft::load(&props.practice, props.step));
+    let draft = use_mut_ref(|| Draft::load(&dispatch.workspace(), &props.practice, props.step));
     let refusals = use_state_eq(|| 0_u32);
     // Submit is always in view, but the part that is missing may not be.
     use_effect_with(*refusals, |_| {
@@ -64,11 +64,12 @@ pub fn ProblemForm(props: &ProblemFormProps) -> Html {
         let task = props.step + 1;
         let draft = draft.clone();
         let refusals = refusals.clone();
+        let dispatch = dispatch.clone();
         move || {
             let Some(answer) = complete_answer(&parts, &draft.borrow()) else {
                 return refusals.set(*refusals + 1);
             };
-            draft.borrow().forget();
+            draft.borrow().forget(&dispatch.workspace());
             dispatch.dispatch(Action::Read(Reader::Answers(task, answer)));
         }
     });
@@ -76,8 +77,9 @@ pub fn ProblemForm(props: &ProblemFormProps) -> Html {
     let fields = problem.parts.iter().enumerate().map(|(index, part)| {
         let draft = draft.clone();
         let render = render.clone();
+        let dispatch = dispatch.clone();
         let set = Callback::from(move |response| {
-            draft.borrow_mut().set(index, response);
+            draft.borrow_mut().set(&dispatch.workspace(), index, response);
             render.force_update();
         });
         field(part, index, &responses[index], *refusals > 0, set)

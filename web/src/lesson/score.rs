@@ -23,6 +23,30 @@ pub enum Credit {
     Hidden,
 }
 
+/// Where a score stays that no platform records.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Keeping {
+    /// In the browser's storage.
+    Device,
+    /// In the tab's storage, as in an embed.
+    Tab,
+    /// Only in memory.
+    Nowhere,
+}
+
+impl Keeping {
+    fn sentence(self) -> &'static str {
+        match self {
+            Keeping::Device => " This score stays on this device, unless you hand it in.",
+            Keeping::Tab => {
+                " No learning platform has confirmed that it records this score. Hand it in before \
+                 you close this tab."
+            }
+            Keeping::Nowhere => " This score is not stored.",
+        }
+    }
+}
+
 /// The query parameter of a page that was opened from a graded activity.
 pub const UNGRADED: &str = "ungraded";
 
@@ -41,7 +65,7 @@ pub fn use_stored_results(session: &Session) {
                 dispatch.dispatch(Action::Restore(id.clone(), Box::new(stored)));
             }
             Some(stored) if stored == **results => {}
-            _ if results.right.len() + results.wrong.len() + results.hints.len() == 0 => {}
+            _ if !results.has_work() => {}
             _ => progress::keep_results(id, &results.written(&study)),
         }
     });
@@ -88,8 +112,14 @@ pub fn help_cost(study: &Study, results: &Results, is_tip: bool) -> Option<Strin
     (cost > 0.0).then(|| format!("−{cost} {}", if cost < 1.0 { "points" } else { "point" }))
 }
 
-/// The score, the points of each task, and the rule.
-pub fn summary(study: &Study, results: &Results, credit: Credit, is_stored: bool) -> Html {
+/// The score, the points of each task, and the rule. `hand_in` follows them.
+pub fn summary(
+    study: &Study,
+    results: &Results,
+    credit: Credit,
+    keeping: Keeping,
+    hand_in: Html,
+) -> Html {
     if study.tasks.is_empty() {
         return html! {};
     }
@@ -120,10 +150,9 @@ pub fn summary(study: &Study, results: &Results, credit: Credit, is_stored: bool
                 }
                 if credit == Credit::Reported && standing.open > 0 { { format!(" Your course counts a task as 0 until you answer it, so it has {reported}% for now.") } }
                 if is_kept { { " Your higher score from an earlier visit is kept." } }
-                if credit == Credit::Private {
-                    { if is_stored { " This score stays on this device and is not sent to a teacher." } else { " No learning platform has confirmed that it records this score." } }
-                }
+                if credit == Credit::Private { { keeping.sentence() } }
             </p>
+            { hand_in }
         </section>
     }
 }

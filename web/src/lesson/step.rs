@@ -242,9 +242,20 @@ impl Drawing<'_> {
             </div>
             if self.credit == Credit::None && !study.tasks.is_empty() {
                 <p class="lesson-ungraded"><b>{ "Not graded." }</b>{ " Work in this copy is not sent to your course." }</p>
+            } else if self.warns_of_loss() {
+                <p class="lesson-ungraded"><b>{ "This browser does not save your answers here." }</b>{ " Hand them in before you reload or leave this page." }</p>
             }
             </>
         }
+    }
+
+    /// Whether the answers would not survive a reload. Once a task is graded, the room is needed.
+    fn warns_of_loss(&self) -> bool {
+        let StepProps { study, results, .. } = self.props;
+        let is_graded =
+            self.credit == Credit::Private && self.has_points() && !study.tasks.is_empty();
+        let has_result = study.tasks.iter().any(|task| results.is_graded(task.number));
+        is_graded && !has_result && self.dispatch.workspace().loses_homework()
     }
 
     fn heading(&self, text: &str) -> Html {

@@ -13,6 +13,7 @@ use super::paper::Preview;
 use crate::adapters::pictures::Diagrams;
 use crate::kit::dialog::{self, Dialog};
 use crate::kit::prelude::*;
+use crate::lesson::hand_in::HandInDialog;
 use crate::panels::cluster::new_cluster::size_dialog;
 use crate::panels::merge::ConflictDialog;
 use crate::panels::run_text::RunText;
@@ -74,6 +75,9 @@ pub fn dialog(
             let preview = Callback::from(|text: String| html! { <Preview {text} /> });
             html! { <RunText script={source(session, &open)} {preview} {on_close} /> }
         }
+        Open::HandIn => html! {
+            if let Some(study) = session.document.study().cloned() { <HandInDialog {study} {on_close} /> }
+        },
         Open::Help => html! { <Help {on_close} /> },
         Open::Conflict(proposal) => html! { <ConflictDialog {proposal} {on_close} /> },
         Open::NewCluster => size_dialog(dispatch, on_close),

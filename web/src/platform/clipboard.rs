@@ -1,7 +1,26 @@
 //! The clipboard.
 
-use wasm_bindgen::JsCast;
+use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::HtmlTextAreaElement;
+
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(catch, js_namespace = document, js_name = execCommand)]
+    fn exec_command(name: &str) -> Result<bool, JsValue>;
+}
+
+/// Selects a field and copies its text. Unlike [`copy`], this needs no permission from the page
+/// around an embed.
+pub fn copy_field(field: &HtmlTextAreaElement, then: impl FnOnce(bool) + 'static) {
+    // The command copies the selection of the focused field.
+    _ = field.focus();
+    field.select();
+    match exec_command("copy") {
+        Ok(true) => then(true),
+        _ => copy(&field.value(), then),
+    }
+}
 
 /// Copies a text to the clipboard, and reports whether the browser allowed it.
 pub fn copy(text: &str, then: impl FnOnce(bool) + 'static) {

@@ -12,6 +12,14 @@ use yew::prelude::*;
 use crate::kit::hooks::use_window_event;
 use crate::platform::location::hash;
 
+/// The `name` of the iframe in which Share shows an embed to its author.
+pub const PREVIEW: &str = "dynamo-preview";
+
+/// Whether this page is in that iframe.
+pub fn is_preview() -> bool {
+    window().name().is_ok_and(|name| name == PREVIEW)
+}
+
 /// The author's text in the fragment, such as that of `description=`.
 pub fn text_option(name: &str) -> Option<String> {
     let hash = hash();

@@ -1,4 +1,5 @@
-//! The browser's storage. The whole site shares it, so names have a prefix. An embed does not use it.
+//! The browser's storage. The whole site shares it, so names have a prefix. An embed has only
+//! [`Area::embed`].
 
 use std::cell::Cell;
 
@@ -7,46 +8,60 @@ use web_sys::Storage;
 use crate::platform::location;
 
 const PREFIX: &str = "dynamo.";
+const EMBED_PREFIX: &str = "dynamo.embedded.";
 
 thread_local! {
     static HAS_REFUSED: Cell<bool> = const { Cell::new(false) };
 }
 
 /// Local or session storage. If it is blocked, it is empty and refuses every write.
-pub struct Area(Option<Storage>);
+pub struct Area {
+    storage: Option<Storage>,
+    prefix: &'static str,
+}
 
 impl Area {
     /// The storage that all tabs share.
     pub fn browser() -> Area {
         let window = web_sys::window().filter(|_| !location::is_embedded());
-        Area(window.and_then(|it| it.local_storage().ok()?))
+        Area { storage: window.and_then(|it| it.local_storage().ok()?), prefix: PREFIX }
     }
 
     /// The storage that lasts as long as this tab.
     pub fn tab() -> Area {
         let window = web_sys::window().filter(|_| !location::is_embedded());
-        Area(window.and_then(|it| it.session_storage().ok()?))
+        Area { storage: window.and_then(|it| it.session_storage().ok()?), prefix: PREFIX }
+    }
+
+    /// The part of this tab's storage in which embeds keep their lessons.
+    pub fn embed() -> Area {
+        let storage = web_sys::window().and_then(|it| it.session_storage().ok()?);
+        Area { storage, prefix: EMBED_PREFIX }
+    }
+
+    fn key(&self, name: &str) -> String {
+        format!("{}{name}", self.prefix)
     }
 
     /// The names of all texts.
     pub fn names(&self) -> Vec<String> {
-        let keys = self.0.iter().flat_map(|it| js_sys::Object::keys(it));
-        keys.filter_map(|it| Some(it.as_string()?.strip_prefix(PREFIX)?.into())).collect()
+        let keys = self.storage.iter().flat_map(|it| js_sys::Object::keys(it));
+        keys.filter_map(|it| Some(it.as_string()?.strip_prefix(self.prefix)?.into())).collect()
     }
 
     /// The text that is stored under a name.
     pub fn read(&self, name: &str) -> Option<String> {
-        self.0.as_ref()?.get_item(&(PREFIX.to_string() + name)).ok()?
+        self.storage.as_ref()?.get_item(&self.key(name)).ok()?
     }
 
     /// Stores a text. If the browser refuses, it returns false and the old text stays.
     pub fn write(&self, name: &str, text: &str) -> bool {
-        self.0.as_ref().is_some_and(|it| it.set_item(&(PREFIX.to_string() + name), text).is_ok())
+        self.storage.as_ref().is_some_and(|it| it.set_item(&self.key(name), text).is_ok())
     }
 
     /// Removes a text.
     pub fn remove(&self, name: &str) {
-        self.0.iter().for_each(|it| _ = it.remove_item(&(PREFIX.to_string() + name)));
+        self.storage.iter().for_each(|it| _ = it.remove_item(&self.key(name)));
     }
 }
 

@@ -15,6 +15,8 @@ pub enum Open {
     Lesson,
     /// The list of steps as a lesson in Markdown.
     Markdown,
+    /// A student's work on the open lesson, as a text for their teacher.
+    HandIn,
     /// The help.
     Help,
     /// The two values of a conflict.

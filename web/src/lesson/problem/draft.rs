@@ -2,8 +2,7 @@
 //! return to the problem.
 
 use dynamo_session::course::task::Practice;
-
-use crate::platform::storage::{self, Area};
+use dynamo_session::storage::workspace::Workspace;
 
 /// What the student has selected or typed so far.
 #[derive(Clone, PartialEq)]
@@ -16,9 +15,9 @@ pub(super) struct Draft {
 
 impl Draft {
     /// The stored draft of the problem at `step`, or else an empty one.
-    pub fn load(practice: &Practice, step: usize) -> Draft {
+    pub fn load(workspace: &Workspace, practice: &Practice, step: usize) -> Draft {
         let name = format!("problem-draft.{}&step={step}", practice.fragment());
-        let stored = storage::read_here(&name).unwrap_or_default();
+        let stored = workspace.entered(&name);
         let mut responses: Vec<String> = stored.lines().map(String::from).collect();
         let (_, problem) = &practice.problems[step];
         responses.resize(problem.parts.len(), String::new());
@@ -30,13 +29,13 @@ impl Draft {
     }
 
     /// Changes the response to one part, and stores the draft.
-    pub fn set(&mut self, part: usize, response: String) {
+    pub fn set(&mut self, workspace: &Workspace, part: usize, response: String) {
         self.responses[part] = response;
-        storage::keep_here(&self.name, &self.responses.join("\n"));
+        workspace.keep_entered(&self.name, &self.responses.join("\n"));
     }
 
     /// Removes it from storage, once the results have the answer.
-    pub fn forget(&self) {
-        Area::tab().remove(&self.name);
+    pub fn forget(&self, workspace: &Workspace) {
+        workspace.keep_entered(&self.name, "");
     }
 }

@@ -55,6 +55,12 @@ pub fn has_points_at_stake(session: &Session, credit: Credit) -> bool {
         && !session.results(study).is_complete(study)
 }
 
+/// Whether the student has a score that the full page would not know of.
+pub fn has_private_score(session: &Session, credit: Credit) -> bool {
+    let Some(study) = session.document.study() else { return false };
+    credit == Credit::Private && session.results(study).has_work()
+}
+
 /// The head, unless it would be empty.
 pub fn head(title: Option<String>, description: Option<&str>, buttons: Option<Html>) -> Html {
     let is_untitled = title.is_none() && description.is_none();

@@ -13,12 +13,14 @@ use crate::state::store::{Dispatch, use_dispatch};
 pub struct OpenLinkProps {
     /// Whether the embed is a graded activity, which its copy must not be mistaken for.
     pub is_graded: bool,
+    /// Whether the student has a score that only this embed keeps.
+    pub has_score: bool,
 }
 
 /// A link to the playground with the run as it is now. Its address is found when somebody is
 /// about to follow it: while time passes it would change with every frame.
 #[component]
-pub fn OpenLink(&OpenLinkProps { is_graded }: &OpenLinkProps) -> Html {
+pub fn OpenLink(&OpenLinkProps { is_graded, has_score }: &OpenLinkProps) -> Html {
     let (node, dispatch) = (use_node_ref(), use_dispatch());
     let aim = |dispatch: Dispatch, node: NodeRef| {
         Callback::from(move |event: MouseEvent| {
@@ -36,9 +38,15 @@ pub fn OpenLink(&OpenLinkProps { is_graded }: &OpenLinkProps) -> Html {
         })
     };
     let aim = aim(dispatch, node.clone());
+    // A phone shows no tooltip, so the link itself has to say it.
+    let (text, name) = if has_score {
+        ("Open without score", "Open without score in the playground")
+    } else {
+        ("Open", say::page::OPEN_HERE)
+    };
     html! {
-        <a ref={node} class="button is-small is-quiet" href="./" target="_blank" rel="noopener" aria-label={say::page::OPEN_HERE} title={say::page::OPEN_HERE} onmousedown={aim.clone()} onclick={aim}>
-            { "Open ↗\u{fe0e}" }
+        <a ref={node} class="button is-small is-quiet" href="./" target="_blank" rel="noopener" aria-label={name} title={name} onmousedown={aim.clone()} onclick={aim}>
+            { format!("{text} ↗\u{fe0e}") }
         </a>
     }
 }

@@ -54,7 +54,7 @@ impl Drawing<'_> {
                     }
                     if surface.chosen.is_some() { { quiet_button(say::controls::RESET, reset(self.dispatch)) } }
                     if !head::has_points_at_stake(session, self.credit) {
-                        <OpenLink is_graded={self.credit != Credit::Private} />
+                        <OpenLink is_graded={self.credit != Credit::Private} has_score={head::has_private_score(session, self.credit)} />
                     }
                 </>
             }

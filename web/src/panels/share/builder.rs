@@ -11,7 +11,7 @@ use crate::adapters::embed_code::{Embedding, Kind, Options};
 use crate::kit::fields::{Choice, Field, typed};
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::platform::location;
+use crate::platform::{frame, location};
 use crate::state::store::use_dispatch;
 
 const CODE: &str = "share-embed";
@@ -102,7 +102,7 @@ fn use_preview(url: Option<String>) -> Html {
                 <div class="embed-preview">
                     <small>{ "Preview" }</small>
                     // The key replaces the iframe, because a new `src` would add to the history.
-                    <iframe key={url.clone()} src={url.clone()} title="Preview of the embed" />
+                    <iframe key={url.clone()} src={url.clone()} name={frame::PREVIEW} title="Preview of the embed" />
                 </div>
             }
         }
