@@ -1,4 +1,4 @@
-// The main job, the documented embed, the packed module and trace hashes in Firefox and WebKit, over WebDriver.
+// The main job, Back, the documented embed, the packed module and trace hashes in Firefox and WebKit, over WebDriver.
 // `cargo xtask test browsers` runs this file.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
@@ -140,6 +140,34 @@ function describeBrowser([name, [[program, ...args], capabilities]]) {
     test("the main job works", async () => {
       await visit("#free");
       await mainJob();
+    });
+
+    test("Back closes a dialog and an explanation, also after a reload, and a button leaves no entry", async () => {
+      const has = (selector, count) => wait(async () => {
+        const isLate = (await driver.findElements(By.css("[data-late]"))).length > 0;
+        return !isLate && (await driver.findElements(By.css(selector))).length === count;
+      }, `${count} of ${selector}`);
+      // WebDriver's own Back may wait for a page load that never comes.
+      const go = (entries) => driver.executeScript((delta) => window.history.go(delta), entries);
+      await visit("#page=lessons");
+      await click("Close");
+      await fixFrames();
+      for (const label of ["New cluster", "5 nodes", "Put"]) await click(label);
+      await shows("Acknowledged by n1 and n3");
+      for (const label of ["Why?", "Share"]) await click(label);
+      await has("dialog[open]", 1);
+      await go(-1);
+      await has("dialog", 0);
+      await driver.navigate().refresh();
+      await has(".explanation", 1);
+      await go(-1);
+      await has(".explanation", 0);
+      await go(1);
+      await has(".explanation", 1);
+      await driver.actions().sendKeys(Key.ESCAPE).perform();
+      await has(".explanation", 0);
+      await go(-1);
+      await has(".tool.is-full", 1);
     });
 
     test("the iframe line of the manual plays in real time", async () => {

@@ -4,7 +4,6 @@ pub mod address;
 pub mod animation;
 pub mod api;
 pub mod article;
-pub mod back;
 pub mod clock;
 pub mod embed_code;
 pub mod files;

@@ -55,8 +55,7 @@ pub fn App() -> Html {
     use_playback(session.player.is_playing() && is_seen, &dispatch);
     use_repeated(session.player.search().is_some(), Action::Clock(Clock::SearchOn), &dispatch);
     use_repeated(session.is_loading(), Action::Clock(Clock::LoadOn), &dispatch);
-    let set_dialog = use_dialog_setter(&dispatch);
-    keyboard::use_keys(&dispatch, set_dialog, form);
+    keyboard::use_keys(&dispatch, form);
     use_window_event("click", |click| _ = submit_on_click(click));
     history::use_history(&session, &dispatch);
     reload::use_reload(&session, &dispatch);
@@ -78,21 +77,6 @@ pub fn App() -> Html {
             { narration }
         </ContextProvider<Dispatch>>
     }
-}
-
-/// A setter through which a key opens a dialog.
-#[hook]
-fn use_dialog_setter(dispatch: &Dispatch) -> UseStateSetter<Option<dialogs::Open>> {
-    let asked = use_state_eq(|| None);
-    let dispatch = dispatch.clone();
-    let reset = asked.setter();
-    use_effect_with((*asked).clone(), move |asked| {
-        if let Some(dialog) = asked.clone() {
-            dispatch.open_dialog(dialog);
-            reset.set(None);
-        }
-    });
-    asked.setter()
 }
 
 /// Follows up on a press while the module was loading; see `start.js`.

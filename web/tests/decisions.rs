@@ -13,7 +13,7 @@ use dynamo_session::shown::sight::Sight;
 use dynamo_sim::Command;
 use dynamo_web::page::embed::fit::Fit;
 use dynamo_web::page::embed::layout::{self as embed, Choices, Situation, Space, Subject};
-use dynamo_web::page::full::layout::{Layout, closable_panels};
+use dynamo_web::page::full::layout::Layout;
 use dynamo_web::page::regions::{Desk, Part, Room};
 use dynamo_web::page::ring::sight::sight;
 use dynamo_web::panels::bar::Width;
@@ -108,7 +108,6 @@ fn the_page_has_its_views_beside_the_ring_or_below_the_controls() {
     assert_eq!(layout(&merkle, Room::Wide).regions.stage, Part::Views);
     let log = free.reduce(Select::Tool(Some(Tool::Log)));
     assert_eq!(layout(&log, Room::Wide).visible_tool(), Some(Tool::Log));
-    assert_eq!([closable_panels(&free), closable_panels(&log)], [0, 1]);
 }
 
 #[test]

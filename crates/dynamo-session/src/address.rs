@@ -1,16 +1,19 @@
 //! The fragment of an address: what it opens, and which one stands for a session.
 
+pub mod entries;
 pub mod options;
 pub mod practice_link;
+pub mod repair;
 
 use dynamo_sim::link::MAX_CHARACTERS;
 use dynamo_sim::script::nearest;
 use dynamo_words as say;
+use options::Screen;
 
 use crate::course::study::Study;
 use crate::document::route::{Route, part};
 use crate::selection::step_view::StepView;
-use crate::session::{Action, Navigate, Select, Session, Touring};
+use crate::session::{Action, Layer, Layers, Navigate, Select, Session, Touring};
 use crate::{files, words};
 
 /// What the link of a search hit ends with, so that it is no progress in a new tab either.
@@ -76,6 +79,16 @@ pub fn looking_up(route: Route, new_seed: fn() -> u32) -> Option<Action> {
 
 /// The address of the open lesson at its step, or of the shown run: the part after the `#`.
 pub fn fragment(session: &Session) -> Result<String, String> {
+    // In a lesson, an explanation or a replay would answer its questions.
+    fragment_with(session, session.document.shared_lesson().is_none())
+}
+
+/// The same for an embed, which opens neither an explanation nor a replay.
+pub fn embedded_fragment(session: &Session) -> Result<String, String> {
+    fragment_with(session, false)
+}
+
+fn fragment_with(session: &Session, has_layers: bool) -> Result<String, String> {
     let (document, lesson) = (&session.document, session.document.shared_lesson());
     // Without the seed, the link cannot be used to look up the answers.
     if let Some(practice) = lesson.and_then(|it| it.practice.as_ref()) {
@@ -86,6 +99,32 @@ pub fn fragment(session: &Session) -> Result<String, String> {
     let implied = lesson.map(|it| StepView::of(&it.lesson, it.step));
     let (mode, view) =
         implied.map_or_else(|| (session.default_mode(), None), |it| (it.mode, it.tab));
-    let whole = fragment.clone() + &options::of_link(session, mode, view);
+    let mut screen = Screen::of_link(session, mode, view);
+    if !has_layers {
+        screen.layers = Layers::default();
+    }
+    let whole = format!("{fragment}{screen}");
     Ok(if whole.len() <= MAX_CHARACTERS { whole } else { fragment })
+}
+
+/// Says what is open in a session, and what a link to it does not open.
+pub fn left_out(session: &Session, link: &str) -> Option<String> {
+    let linked = Screen::parse(link).layers;
+    let mut missing = Vec::new();
+    for layer in session.layers() {
+        match layer {
+            Layer::Merge => missing.push("the merge"),
+            Layer::Why if linked.why.is_none() => missing.push("the explanation"),
+            Layer::Replay if linked.replay.is_none() => missing.push("the replay"),
+            _ => {}
+        }
+    }
+    let comparison = session.document.comparison.as_ref();
+    if comparison.is_some_and(|other| other.variant.is_none()) {
+        missing.push("the second branch");
+    }
+    if missing.is_empty() {
+        return None;
+    }
+    Some(format!("This link opens without {}.", missing.join(" and ")))
 }

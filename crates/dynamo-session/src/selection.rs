@@ -56,6 +56,8 @@ pub struct Selection {
     pub tool: Option<Tool>,
     /// Whether the view or the diagram takes the stage, if the user has chosen.
     pub enlarged: Option<bool>,
+    /// Whether the user has enlarged it with its button, and not a step or an example.
+    pub(super) is_enlarged_by_user: bool,
     /// Whether the user prefers the true ring to a magnified one.
     pub is_to_scale: bool,
     /// Whether the user has moved a wide tool from the stage to the side.
@@ -148,6 +150,7 @@ impl Selection {
     pub(super) fn show(&mut self, look: Look) {
         self.show_mode(look.mode);
         (self.view, self.enlarged) = (look.view, look.enlarged);
+        self.is_enlarged_by_user = self.has_user_enlarged();
     }
 
     /// Changes the mode, and closes what only another one can show.

@@ -20,6 +20,13 @@ pub fn unused_lines(markdown: &str) -> Vec<String> {
     dynamo_lessons::warnings(markdown).into_iter().map(sentence).collect()
 }
 
+/// Names the parts of a link that were left out.
+pub fn ignored_parts(names: &[String]) -> String {
+    let quoted: Vec<String> = names.iter().map(|name| format!("“{}”", text(name))).collect();
+    let (parts, were) = if names.len() == 1 { ("part", "was") } else { ("parts", "were") };
+    format!("The link’s {parts} {} could not be used, and {were} ignored.", quoted.join(", "))
+}
+
 /// Says why a change of the branches is refused.
 pub fn unfit(unfit: BranchError) -> String {
     say::act::unfit(unfit)

@@ -92,7 +92,7 @@ fn the_explained_variant_is_drawn_played_and_linked_in_its_place() {
 
     assert_eq!(asking.link().script, *variant.get().script());
     assert!(!address::fragment(&asking).expect("a link").contains("compare="));
-    assert!(address::options::options(&asking, Mode::Key, None).contains("compare=sloppy"));
+    assert!(address::options::Screen::of(&asking).to_string().contains("compare=sloppy"));
 
     let own = asking.reduce(bars(&asking, 0).pop().expect("a bar"));
     assert!(own.selection.why.is_some() && own.pictured_variant().is_none());

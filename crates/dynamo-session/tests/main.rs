@@ -34,6 +34,7 @@ mod races;
 mod released;
 mod replay;
 mod rewording;
+mod screen;
 mod search;
 mod sentences;
 mod session;

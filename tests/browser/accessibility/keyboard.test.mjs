@@ -1,8 +1,7 @@
 // The keys of the page, and whoever hears it, wants less motion or takes it along on paper.
 import assert from "node:assert/strict";
 import { journey } from "../helpers/journey.mjs";
-import { answer, card, conflict, moment, onRing, rested, seek, tool } from "../helpers/page.mjs";
-import { begun } from "../helpers/support.mjs";
+import { answer, card, conflict, moment, onRing, rested, seek, settled, tool } from "../helpers/page.mjs";
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 
@@ -56,19 +55,10 @@ journey("? opens the help with every key, Escape closes it and gives the keyboar
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 
 journey("a phone's Back button closes the card, then the tool, and a merge, and stays on the page", PHONE, async ({ page }) => {
-  // Nothing here can press that button. A browser answers it by closing the last watcher.
-  await page.addInitScript(() => {
-    globalThis.watchers = [];
-    globalThis.CloseWatcher = class extends CloseWatcher {
-      constructor() {
-        super();
-        watchers.push(this);
-      }
-    };
-  });
-  await page.reload();
-  await begun(page);
-  const back = () => page.evaluate(() => watchers.at(-1).close());
+  const back = async () => {
+    await settled(page);
+    await page.goBack();
+  };
   await tool(page, "Log");
   await button(page, "Shrink this panel").click();
   await onRing(page, "n2").press("Enter");
@@ -80,14 +70,12 @@ journey("a phone's Back button closes the card, then the tool, and a merge, and 
   await page.getByRole("heading", { name: "Log", exact: true }).waitFor({ state: "hidden" });
 
   await conflict(page);
-  const entries = await page.evaluate(() => history.length);
   await button(page, "Merge siblings").click();
   await button(page, "Union").click();
   await back();
   await page.locator(".merge").waitFor({ state: "detached" });
   await button(page, "Merge siblings").click();
   await page.getByRole("button", { name: "Union", pressed: true }).waitFor();
-  assert.equal(await page.evaluate(() => history.length), entries);
 });
 
 journey("whoever asked for less motion sees still frames", { reducedMotion: "reduce" }, async ({ page }) => {

@@ -1,11 +1,16 @@
 // Back closes the top layer, and a reload or a link keeps what is on screen.
 import assert from "node:assert/strict";
+import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { button, settled, text, tool } from "../helpers/page.mjs";
+import { answer, ask, button, card, fits, go, menu, notice, rested, settled, text, tool } from "../helpers/page.mjs";
+import { begun, opened } from "../helpers/support.mjs";
 
 const FREE = { hash: "#free", reducedMotion: "reduce" };
 const TABLET = { ...FREE, viewport: { width: 1180, height: 820 }, hasTouch: true };
+const PHONE = { ...FREE, viewport: { width: 360, height: 664 }, hasTouch: true, isMobile: true };
 
+const replay = (page) => page.getByRole("region", { name: "Replay" });
+const hash = (page) => new URL(page.url()).hash;
 const dialog = (page) => page.locator("dialog");
 
 async function back(page) {
@@ -13,6 +18,76 @@ async function back(page) {
   await page.goBack();
   await settled(page);
 }
+
+async function reload(page) {
+  await page.reload();
+  await begun(page);
+}
+
+// A replay of a put with W = 3, over the second step of its explanation.
+async function openReplay(page) {
+  await ask(page, "Put");
+  await rested(page);
+  await answer(page).getByRole("button", { name: "Why?" }).click();
+  for (const key of ["ArrowRight", "ArrowRight"]) await page.keyboard.press(key);
+  const step = await card(page).locator("[aria-current=step]").innerText();
+  await button(card(page), /^(What if|Another setting)/).click();
+  await button(page, /W had been 3/).click();
+  await button(page, "Previous").waitFor();
+  return { step, comparison: await replay(page).innerText() };
+}
+
+journey("Back closes a dialog, a replay and its explanation in turn, also after a reload, and Forward opens them", FREE, async ({ page }) => {
+  const { step, comparison } = await openReplay(page);
+  await tool(page, "Share");
+  await back(page);
+  await expect(dialog(page)).toHaveCount(0);
+  await page.goForward();
+  await expect(dialog(page)).toHaveCount(1);
+
+  // A dialog is not restored, so its entry goes.
+  await reload(page);
+  await expect(replay(page)).toHaveText(comparison, { useInnerText: true });
+  await back(page);
+  await expect(replay(page)).toHaveCount(0);
+  assert.equal(await card(page).locator("[aria-current=step]").innerText(), step);
+  await back(page);
+  await expect(card(page)).toHaveCount(0);
+  assert.match(await text(page), /put basket/);
+  await page.goForward();
+  await expect(card(page).locator("[aria-current=step]")).toHaveText(step, { useInnerText: true });
+  await page.goForward();
+  await expect(replay(page)).toHaveText(comparison, { useInnerText: true });
+
+  await button(page, "Back to your run").click();
+  await page.keyboard.press("Escape");
+  await settled(page);
+  await page.goBack();
+  assert.equal(page.url(), "about:blank");
+});
+
+journey("a phone shares its replay, whose link survives a chat", PHONE, async ({ page, context }) => {
+  const { comparison } = await openReplay(page);
+  await fits(page);
+  await button(page.getByRole("banner"), "Share").click();
+  const link = await page.locator("#share-link").inputValue();
+  const reader = await context.newPage();
+  await opened(reader, `${link.replace(/(&by=[^&]*)\w/, "$1").replaceAll("&", "&amp;")}).`);
+  await expect(replay(reader)).toHaveText(comparison, { useInnerText: true });
+  await expect(notice(reader)).toContainText("“by”");
+});
+
+journey("Lessons takes the entry of Menu, and a reload keeps the mode that was chosen last", PHONE, async ({ page }) => {
+  await go(page, "free&mode=gossip");
+  await page.getByRole("banner").getByRole("combobox").selectOption({ label: "All keys" });
+  await menu(page).click();
+  await tool(page, "Lessons");
+  await back(page);
+  assert.equal(hash(page), "#free&mode=gossip");
+  await expect(page.locator(".tool-list")).toHaveCount(0);
+  await reload(page);
+  await expect(page.getByRole("banner").getByRole("combobox").locator(":checked")).toHaveText("All keys");
+});
 
 journey("Conflict keeps its text when the device turns, and after Back has closed it", TABLET, async ({ page }) => {
   const first = page.getByLabel("One client puts");
@@ -26,7 +101,7 @@ journey("Conflict keeps its text when the device turns, and after Back has close
 
   await back(page);
   assert.equal(await dialog(page).count(), 0);
-  await tool(page, "Free play");
+  assert.equal(hash(page), "#free");
   await button(page, "Create a conflict").click();
   assert.equal(await first.inputValue(), "two tickets");
   await button(page, "Put both").click();

@@ -182,7 +182,7 @@ journey("a broken link says what is wrong with it, and a healthy cluster stands 
   for (const [hash, said] of [
     [packed.slice(0, packed.length / 2), /truncated or corrupted; copy it again/],
     [link.replace("run=1.", "run=9."), /version "9", but this playground reads version 1/],
-    [link.replace(/&t=[^&]*/, "&t=soon"), /invalid parameter: t \(simulation time\)/],
+    [link.replace(/&t=[^&]*/, "&t=soon"), /part “t” could not be used, and was ignored/],
     [`run=1.${"A".repeat(9000)}`, /9006 characters and the limit is 8000/],
     ["open=the-write-that-flies", /There is no example “the-write-that-flies”. Available examples: .*the-write-that-survives, /],
   ]) {

@@ -74,6 +74,8 @@ const rendered = (page) => (page.evaluate ? page : page.locator("html")).evaluat
 
 // Changes the fragment without loading the page again. It must differ from the current one.
 export async function go(page, fragment) {
+  // The page may still be on its way back from the entry of a closed layer.
+  await page.locator("html[data-late]").waitFor({ state: "detached" });
   await page.evaluate((hash) => new Promise((heard) => {
     addEventListener("hashchange", () => heard(), { once: true });
     location.hash = hash;
@@ -92,7 +94,7 @@ export async function seek(page, micros) {
   await settled(page);
 }
 
-// Until the page shows this moment and the checks have read up to it.
+// Until the page shows this moment, the checks have read up to it, and the history has followed.
 export async function settled(page) {
   await rendered(page);
   await page.locator("[data-late]").first().waitFor({ state: "detached" });

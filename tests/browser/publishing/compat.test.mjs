@@ -40,7 +40,7 @@ async function newerStyles(code) {
 }
 
 // The page has a fallback for each of these.
-const DETECTED = ["checkVisibility", "CloseWatcher", "startViewTransition"];
+const DETECTED = ["checkVisibility", "startViewTransition"];
 
 // Returns a function that lists what is too new in a script.
 function scriptLinter() {

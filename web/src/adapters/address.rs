@@ -1,6 +1,6 @@
 //! The address of the page: which run or lesson it opens, and in which form.
 
-use dynamo_session::address::options::with_options;
+use dynamo_session::address::options::{with_options, with_options_and_layers};
 use dynamo_session::address::{self, fragment, lesson};
 use dynamo_session::course::progress::Next;
 use dynamo_session::document::route::Route;
@@ -12,7 +12,7 @@ use dynamo_sim::Setup;
 
 use crate::adapters::{library, reload};
 pub use crate::platform::location::Form;
-use crate::platform::location::{base, hash, packaged_lesson, parameter};
+use crate::platform::location::{base, hash, packaged_lesson, parameter, repaired};
 use crate::platform::{progress, random};
 use crate::state::surface::Surface;
 
@@ -38,17 +38,26 @@ fn home() -> Option<Action> {
 pub fn session() -> (Session, Workspace) {
     let mut workspace = Workspace::new(library::open());
     let session = match Form::of_the_address() {
-        Form::Page => with_options(reload::resumed(begun(free_play()), &mut workspace), &hash()),
-        Form::Paper => with_options(begun(free_play()), &hash()),
+        Form::Page => reload::resumed(begun(free_play()), &mut workspace, with_address),
+        Form::Paper => with_address(begun(free_play())),
         Form::Embed => embedded(),
     };
     (workspace.commit(session), workspace)
 }
 
+/// Applies the options of the address to the session that it has opened.
+pub fn with_address(session: Session) -> Session {
+    let address = repaired();
+    address.report(match Form::of_the_address() {
+        Form::Page => with_options_and_layers(session, &address.hash),
+        Form::Embed | Form::Paper => with_options(session, &address.hash),
+    })
+}
+
 /// The session that an embed begins with.
 pub fn embedded() -> Session {
     // Released hosts rely on the results of their commands with this seed.
-    let mut session = with_options(begun(tour_cluster()), &hash());
+    let mut session = with_address(begun(tour_cluster()));
     let surface = Surface::of(&session);
     if !surface.other_runs {
         session = session.without_branches();

@@ -118,7 +118,7 @@ impl Embedding {
     /// The open lesson, or else the shown run with the view beside its ring. Fails if it does not fit
     /// in a URL.
     pub fn of(session: &Session, view: Tab) -> Result<Self, String> {
-        let fragment = &dynamo_session::address::fragment(session)?;
+        let fragment = &dynamo_session::address::embedded_fragment(session)?;
         let (document, trunk) = (&session.document, session.document.tree.trunk());
         if let Some(study) = document.shared_lesson() {
             let mut lesson = Self::new(Kind::Lesson, fragment, &study.lesson.title);

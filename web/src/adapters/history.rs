@@ -1,15 +1,19 @@
-//! The browser's history. Each run, lesson, gallery and the laboratory gets an entry, so that Back
-//! and Forward lead between them. The steps of a lesson share one, and an iframe adds none.
+//! The browser's history. Each run, lesson, gallery and the laboratory gets an entry, and so does
+//! each layer that the user opens there. The steps of a lesson share one, and an iframe adds none.
+//!
+//! `address/entries.rs` in `dynamo-session` decides which entries to write.
+
+mod tab;
+mod visits;
 
 use std::rc::Rc;
 
-use dynamo_session::address::options::with_options;
-use dynamo_session::document::activity::Activity;
+use dynamo_session::address::entries::{Browser, Entries, Entry, Place, reopened};
 use dynamo_session::document::route::Route;
-use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Navigate, Select, Session};
-use gloo_utils::window;
-use wasm_bindgen::JsValue;
+use js_sys::Date;
+use tab::{Tab, has_own_history};
+use visits::{Visits, run_of, section_of};
 
 use crate::adapters::address;
 use crate::kit::hooks::use_window_event;
@@ -17,134 +21,202 @@ use crate::kit::prelude::*;
 use crate::platform::location::{hash, is_embedded};
 use crate::state::store::Dispatch;
 
-const FREE_PLAY: &str = "#free";
-/// Browsers keep about this many entries.
-const MOST_VISITS: usize = 50;
-
-/// What an entry shows: a run, which is 0 for the user's own, and the section that covers it.
-type Place = (u32, Option<Tool>);
-
-fn place(session: &Session) -> Place {
-    let run = if session.is_own() { 0 } else { session.handle() };
-    (run, session.selection.tool.filter(|it| it.is_full_width()))
-}
-
-/// A run other than the user's own that has been open since the page was loaded.
-struct Visit {
-    run: u32,
-    /// The link that opened it.
-    hash: Option<String>,
-}
+/// A browser may ignore the request to go back. The page waits for so many milliseconds.
+const PATIENCE: f64 = 5_000.0;
 
 struct History {
-    /// Tells the entries of this page load from earlier ones, whose runs are no longer in memory.
-    load: u64,
-    visits: Vec<Visit>,
-    /// The session of the last render.
+    tab: Tab,
+    entries: Entries,
+    visits: Visits,
+    /// The session of the last render, and whether a dialog was open over it.
     shown: Rc<Session>,
-    /// Whether the browser has changed the address, so that the current entry is the right one.
+    had_dialog: bool,
+    /// Whether the browser has come to another place, whose address then stays.
     has_arrived: bool,
+    /// Whether it has come to any entry, whose address may be of an earlier step.
+    has_travelled: bool,
+    /// When the page last began to go back.
+    waiting_since: f64,
+    /// The ID of the newest place.
+    last_id: u64,
 }
 
 impl History {
-    fn state(&self, run: u32) -> JsValue {
-        format!("{} {run}", self.load).into()
+    /// Begins at the entry that the page was loaded in. After a reload, its layers keep theirs.
+    fn new(session: &Rc<Session>) -> History {
+        let tab = Tab::default();
+        let load = Date::now() as u64;
+        let mut entry = tab.entry().unwrap_or(Entry::of(Place { load, run: 0, id: load }));
+        entry.place.load = load;
+        entry.place.run = run_of(session);
+        History {
+            tab,
+            entries: Entries::at(entry),
+            visits: Visits::default(),
+            shown: session.clone(),
+            had_dialog: false,
+            has_arrived: true,
+            has_travelled: true,
+            waiting_since: 0.0,
+            last_id: load,
+        }
     }
 
-    /// Makes the address and the history agree with a session.
-    fn follow(&mut self, session: &Rc<Session>) {
+    fn new_place(&mut self, session: &Session) -> Place {
+        // The time keeps it apart from the places of other page loads.
+        self.last_id = (self.last_id + 1).max(Date::now() as u64);
+        Place { load: self.entries.place().load, run: run_of(session), id: self.last_id }
+    }
+
+    /// Makes the address and the history agree with what the page shows.
+    fn follow(&mut self, session: &Rc<Session>, has_dialog: bool) {
         let before = std::mem::replace(&mut self.shown, session.clone());
+        let had_dialog = std::mem::replace(&mut self.had_dialog, has_dialog);
         let has_arrived = std::mem::take(&mut self.has_arrived);
-        let ((run, section), left) = (place(session), place(&before));
-        let (activity, route) =
-            (&session.document.activity, |it: &Session| it.document.activity.route());
-        let has_moved = (run, section) != left;
-        let is_same =
-            Rc::ptr_eq(&session.document, &before.document) || route(session) == route(&before);
-        if !has_arrived && !has_moved && is_same {
-            return;
+        let mut must_write = std::mem::take(&mut self.has_travelled);
+
+        let has_moved = !has_arrived && !is_same_place(&before, session);
+        if has_arrived || has_moved || !has_same_route(&before, session) {
+            self.tab.hash = self.visits.hash_for(session, has_arrived.then(hash));
+            must_write = true;
         }
-        let arrived_at = has_arrived.then(hash);
-        if run != 0 && self.visits.iter().all(|it| it.run != run) {
-            self.visits.drain(..usize::from(self.visits.len() == MOST_VISITS));
-            let hash = arrived_at.clone().filter(|_| section.is_none());
-            self.visits.push(Visit { run, hash });
+        if !has_own_history() {
+            return self.follow_in_frame(session, must_write);
         }
-        let link = self.visits.iter().find(|it| it.run == run).and_then(|it| it.hash.clone());
-        let route = section.map(Route::Page).or_else(|| activity.route());
-        let printed = route.and_then(|it| Some(format!("#{}", it.fragment().ok()?)));
-        let next = match (section, activity) {
-            (Some(_), _) | (_, Activity::Own) => arrived_at.or(printed),
-            (_, Activity::Chapter(..)) => arrived_at.filter(|it| !it.is_empty()).or(printed),
-            (_, Activity::Lesson(_) | Activity::Sandbox(_)) => printed.or(link),
-            (_, Activity::Example(_) | Activity::Opened) => link.or(printed),
-        };
-        let next = next.unwrap_or(FREE_PLAY.into());
-        if is_embedded() {
-            // Its address names what the host has assigned, and the host stores a student's seed.
-            let is_lesson = |it: &str| it.starts_with("#lesson=") || it.starts_with("#md=");
-            let has_left =
-                next == FREE_PLAY && (is_lesson(&hash()) || hash().starts_with("#practice="));
-            if !is_lesson(&next) && !has_left {
+        if has_moved {
+            let place = self.new_place(session);
+            self.entries.move_to(place);
+        }
+        if must_write || has_dialog != had_dialog || !is_next_frame(&before, session) {
+            must_write |= self.entries.follow(&before, session, has_dialog);
+        }
+        if must_write {
+            self.write(session);
+        }
+    }
+
+    /// An iframe only changes its address.
+    fn follow_in_frame(&mut self, session: &Session, must_write: bool) {
+        if must_write && (self.tab.hash.is_some() || !is_embedded()) {
+            let entry = Entry::of(self.new_place(session));
+            self.tab.replace(&entry);
+        }
+    }
+
+    fn write(&mut self, session: &Session) {
+        if self.entries.is_waiting() {
+            if Date::now() - self.waiting_since < PATIENCE {
                 return;
             }
+            // The entries beneath are out of reach, so the current one begins a place.
+            let entry = Entry::of(self.new_place(session));
+            self.tab.replace(&entry);
+            self.entries = Entries::at(entry);
         }
-        let is_top = window().top().is_ok_and(|top| top == Some(window()));
-        let url = Some(if next.is_empty() && !has_arrived { FREE_PLAY } else { &next });
-        let url = url.filter(|it| !it.is_empty());
-        // A page in a sandbox may not change its address. Everything else works there, too.
-        let _ = window().history().and_then(|history| {
-            match has_moved && !has_arrived && is_top && !is_embedded() {
-                true => history.push_state_with_url(&self.state(run), "", url),
-                false => history.replace_state_with_url(&self.state(run), "", url),
-            }
-        });
+        self.entries.write(&mut self.tab);
+        self.waiting_since = Date::now();
+        self.mark_waiting();
     }
 
-    /// The state of the entry that the browser has gone to.
-    fn arrive(&self, session: &Session) -> Session {
+    /// Lets tools that drive the page see that its address is about to change.
+    fn mark_waiting(&self) {
+        let root = gloo_utils::document_element();
+        let _ = root.toggle_attribute_with_force("data-late", self.entries.is_waiting());
+    }
+
+    /// Follows the browser to an entry. `None` if the page has only removed entries of closed layers.
+    fn arrive(&mut self, session: &Session) -> Option<Arrival> {
+        let entry = self.tab.entry();
+        let is_awaited = self.entries.end_waiting(entry.as_ref());
+        self.mark_waiting();
+        if is_awaited {
+            self.write(session);
+            return None;
+        }
+        self.has_travelled = true;
+        if let Some(entry) = &entry
+            && entry.place.is_same(self.entries.place())
+            && has_own_history()
+        {
+            let session = self.entries.travel(session, entry);
+            return Some(Arrival { session, has_dialog: self.entries.has_dialog() });
+        }
+
+        self.has_arrived = true;
+        let mut session = self.opened_by(session, entry.as_ref());
+        let place = self.new_place(&session);
+        let mut entry = entry.unwrap_or(Entry::of(place));
+        entry.place = Place { id: entry.place.id, ..place };
+        session = reopened(&session, &entry.layers, &entry.screen);
+        self.entries = Entries::at(entry);
+        Some(Arrival { session, has_dialog: false })
+    }
+
+    /// The run and the section of another place. A link that was just followed has no entry yet.
+    fn opened_by(&self, session: &Session, entry: Option<&Entry>) -> Session {
         let asked = address::asked(&hash());
-        let state = window().history().and_then(|it| it.state()).unwrap_or_default();
-        let visit = self.visits.iter().find(|it| state == self.state(it.run));
         let is_free = asked.is_none() && matches!(Route::parse(&hash()), Some(Ok(Route::Free)));
-        let run = match visit {
-            Some(visit) if session.has(visit.run) => Action::Navigate(Navigate::Revisit(visit.run)),
-            _ if state == self.state(0) || is_free && !is_embedded() => {
-                Action::Navigate(Navigate::FreePlay)
-            }
+        let place = entry.map(|entry| entry.place);
+        let known = place.filter(|place| place.load == self.entries.place().load);
+        let run = match known.map(|place| place.run) {
+            Some(0) => Navigate::FreePlay,
+            Some(run) if self.visits.has(run) && session.has(run) => Navigate::Revisit(run),
+            _ if is_free && !is_embedded() => Navigate::FreePlay,
             // A link, or an entry from before a reload.
-            _ => return with_options(after(session.clone(), asked), &hash()),
+            _ => return address::with_address(after(session.clone(), asked)),
         };
-        let next = after(
-            session.reduce(run),
-            asked.filter(|it| matches!(it, Action::Select(Select::Tool(_)))),
-        );
-        if state.is_null() { with_options(next, &hash()) } else { next }
+        let section = asked.filter(|action| matches!(action, Action::Select(Select::Tool(_))));
+        let next = after(session.reduce(run), section);
+        if entry.is_none() { address::with_address(next) } else { next }
     }
 }
 
+/// What the page shows at the entry that Back, Forward or a link has led to.
+struct Arrival {
+    session: Session,
+    has_dialog: bool,
+}
+
 fn after(session: Session, action: Option<Action>) -> Session {
-    action.map(|it| session.reduce(it)).unwrap_or(session)
+    action.map(|action| session.reduce(action)).unwrap_or(session)
+}
+
+fn is_same_place(before: &Session, session: &Session) -> bool {
+    run_of(before) == run_of(session) && section_of(before) == section_of(session)
+}
+
+fn has_same_route(before: &Session, session: &Session) -> bool {
+    Rc::ptr_eq(&before.document, &session.document)
+        || before.document.activity.route() == session.document.activity.route()
+}
+
+/// Whether only time has passed, which opens and closes no layer.
+fn is_next_frame(before: &Session, session: &Session) -> bool {
+    let is_playing = before.player.is_playing() && session.player.is_playing();
+    is_playing && Rc::ptr_eq(&before.selection, &session.selection)
 }
 
 /// Keeps the address up to date, and follows Back, Forward and links.
 #[hook]
 pub fn use_history(session: &Rc<Session>, dispatch: &Dispatch) {
-    let history = use_mut_ref(|| History {
-        load: js_sys::Date::now() as u64,
-        visits: Vec::new(),
-        shown: session.clone(),
-        has_arrived: true,
-    });
+    let history = use_mut_ref(|| History::new(session));
     use_effect({
         let (history, dispatch) = (history.clone(), dispatch.clone());
-        move || history.borrow_mut().follow(&dispatch.session())
+        move || {
+            let has_dialog = dispatch.dialogs().current().is_some();
+            history.borrow_mut().follow(&dispatch.session(), has_dialog);
+        }
     });
     let dispatch = dispatch.clone();
     // Unlike `hashchange`, it also fires between two entries with the same address.
     use_window_event("popstate", move |_| {
-        let next = history.borrow().arrive(&dispatch.session());
-        history.borrow_mut().has_arrived = true;
-        dispatch.replace(next);
+        let arrival = history.borrow_mut().arrive(&dispatch.session());
+        let Some(Arrival { session, has_dialog }) = arrival else { return };
+        dispatch.replace(session);
+        let dialog = dispatch.dialogs().last_closed();
+        match dialog {
+            Some(dialog) if has_dialog => dispatch.open_dialog(dialog),
+            _ => dispatch.close_dialog(),
+        }
     });
 }

@@ -4,12 +4,13 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use dynamo_core::{ClientId, RequestId};
-use dynamo_session::address::options::{options, with_options};
+use dynamo_core::RequestId;
+use dynamo_session::address::options::Screen;
 use dynamo_session::merge::Draft;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Merge, Select, Session};
 use dynamo_session::storage::workspace::{Arrival, Workspace};
+use dynamo_session::trace::asked::request_named;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
 use web_sys::{
@@ -21,13 +22,13 @@ use crate::kit::prelude::*;
 use crate::platform::{location, storage};
 use crate::state::store::Dispatch;
 
-/// In storage: the mode of the stage, then the other options of an address.
+/// In storage: the mode of the stage, then the text of the [`Screen`].
 const MODE: &str = "mode";
 /// In storage: the get of the open merge table, then the choices.
 const MERGE: &str = "merge";
 /// In storage: the typed fields, one `ID=TEXT` in each line.
 const TYPED: &str = "typed";
-/// In storage: set while the list of steps is open.
+/// In storage: set by earlier releases while the list of steps was open.
 const STEPS: &str = "steps";
 /// In storage: whether steps are being added.
 const ADDING: &str = "adding";
@@ -77,33 +78,58 @@ fn arrival(hash: &str) -> Arrival {
 }
 
 /// The page with the user's own run, and as it was before a reload. `begun` is the page that the
-/// address asks for.
-pub fn resumed(begun: Session, workspace: &mut Workspace) -> Session {
-    let (tool, hash) = (begun.selection.tool, location::hash());
-    let (resumed, is_same) = workspace.start(begun, &hash, arrival(&hash));
+/// address opens. `with_address` applies its options, unless the user has moved on from those.
+pub fn resumed(
+    begun: Session,
+    workspace: &mut Workspace,
+    with_address: fn(Session) -> Session,
+) -> Session {
+    let section = begun.selection.tool;
+    let hash = location::hash();
+    let (session, is_same) = workspace.start(begun, &hash, arrival(&hash));
     IS_RESUMED.set(is_same);
-    let is_restored = is_resumed() && resumed.document.study().is_none();
-    let options = storage::read_here(MODE)
-        .filter(|it| is_restored && !it.is_empty())
-        .map(|it| format!("run=&mode={it}"));
-    let has_steps = is_restored && storage::read_here(STEPS).is_some_and(|it| !it.is_empty());
-    let tool = tool.or(has_steps.then_some(Tool::Steps));
-    let resumed = with_options(resumed, &options.unwrap_or_default()).reduce(Select::Tool(tool));
-    let is_adding =
-        is_restored && tool.is_none() && storage::read_here(ADDING).as_deref() == Some("true");
-    let resumed = if is_adding { resumed.adding_steps(None) } else { resumed };
-    let has_run = is_restored || is_resumed() && resumed.homework().is_some();
-    let merge = stored_merge().filter(|_| has_run).into_iter().flatten();
-    merge.fold(resumed, |it, action| it.reduce(Action::Merge(action)))
+    // A lesson starts again at its step.
+    let is_restored = is_same && session.document.study().is_none();
+    if is_restored && let Some(screen) = stored_screen() {
+        return restored(session, screen, section);
+    }
+    let session = with_address(session.reduce(Select::Tool(section)));
+    match stored_merge() {
+        Some((read, draft)) if is_restored || is_same && session.homework().is_some() => session
+            .reduce(Action::Merge(Merge::Choose(draft)))
+            .reduce(Action::Merge(Merge::Open(read))),
+        _ => session,
+    }
 }
 
-fn stored_merge() -> Option<[Merge; 2]> {
+/// Shows a stored screen, beneath the gallery or the Laboratory that the address names.
+fn restored(session: Session, mut screen: Screen, section: Option<Tool>) -> Session {
+    let mut session = screen.restore_look(session.reduce(Select::Tool(None)));
+    let has_list = screen.layers.tool == Some(Tool::Steps);
+    if !has_list && section.is_none() && storage::read_here(ADDING).as_deref() == Some("true") {
+        session = session.adding_steps(None);
+    }
+    if let Some((read, draft)) = stored_merge() {
+        session = session.reduce(Action::Merge(Merge::Choose(draft)));
+        screen.layers.merge = Some(read);
+    }
+    session = screen.show_layers(session);
+    if section.is_some() { session.reduce(Select::Tool(section)) } else { session }
+}
+
+fn stored_screen() -> Option<Screen> {
+    let text = storage::read_here(MODE).filter(|text| !text.is_empty())?;
+    let mut screen = Screen::parse(&format!("mode={text}"));
+    if storage::read_here(STEPS).is_some_and(|text| !text.is_empty()) {
+        screen.layers.tool = Some(Tool::Steps);
+    }
+    Some(screen)
+}
+
+fn stored_merge() -> Option<(RequestId, Rc<Draft>)> {
     let text = storage::read_here(MERGE)?;
     let (read, draft) = text.split_once('\n')?;
-    let (client, operation) = read.strip_prefix('c')?.split_once('.')?;
-    let read =
-        RequestId { client: ClientId(client.parse().ok()?), operation: operation.parse().ok()? };
-    Some([Merge::Choose(Rc::new(Draft::parse(draft)?)), Merge::Open(read)])
+    Some((request_named(read)?, Rc::new(Draft::parse(draft)?)))
 }
 
 /// Restores the typed fields, and stores run and fields when the page is hidden or closes.
@@ -130,12 +156,8 @@ pub fn use_reload(session: &Rc<Session>, dispatch: &Dispatch) {
         }
         let session = dispatch.session();
         dispatch.workspace().close(&session, &location::hash());
-        let mode = session.mode();
-        storage::keep_here(MODE, &format!("{}{}", mode.name(), options(&session, mode, None)));
-        storage::keep_here(
-            STEPS,
-            if session.selection.tool == Some(Tool::Steps) { "yes" } else { "" },
-        );
+        storage::keep_here(MODE, &format!("{}{}", session.mode().name(), Screen::of(&session)));
+        storage::keep_here(STEPS, "");
         storage::keep_here(ADDING, &session.adding_after().is_some().to_string());
         let merge = session.selection.merging.as_ref();
         let merge = merge.map(|it| format!("{}\n{}", it.read, it.draft.print()));

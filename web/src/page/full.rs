@@ -8,7 +8,7 @@ use std::rc::Rc;
 use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
 use dynamo_words as say;
-use layout::{Layout, closable_panels};
+use layout::Layout;
 use parts::Drawing;
 
 use super::card::{card, use_crash_key};
@@ -18,14 +18,13 @@ use super::notices::use_unstored_progress;
 use super::regions::{Desk, Room, Wanted};
 use super::shell::{Parts, shell};
 use super::tools::{self, Tools};
-use crate::adapters::back::use_back_button;
 use crate::adapters::files;
-use crate::kit::hooks::{WIDE, find, use_media, use_readable, use_window_event};
+use crate::kit::hooks::{WIDE, find, use_media, use_readable};
 use crate::kit::prelude::*;
 use crate::lesson::score::use_stored_results;
 use crate::platform::theme;
 use crate::stage::replay;
-use crate::state::store::{Dispatch, use_dispatch};
+use crate::state::store::use_dispatch;
 use crate::state::surface::use_surface;
 use crate::timeline::bar::TimeBar;
 use crate::timeline::health::HealthPanel;
@@ -49,8 +48,6 @@ pub fn Page(PageProps { session, shown, open }: &PageProps) -> Html {
     use_crash_key(dispatch, shown, surface);
     // A new callback would render its receivers again in every frame.
     let on_open = use_callback(dispatch.clone(), dialogs::show);
-    use_closing_at_back(dispatch);
-    use_back_button(closable_panels(session), shown.merging.is_some(), dispatch);
 
     let layout = Layout::of(session, shown, Room::of(surface, use_media(WIDE)));
     let Layout { wanted, regions, .. } = layout;
@@ -85,13 +82,6 @@ pub fn Page(PageProps { session, shown, open }: &PageProps) -> Html {
         ..Parts::default()
     };
     shell(&regions, parts, Classes::new(), NodeRef::default())
-}
-
-/// The browser's Back and Forward close a dialog.
-#[hook]
-fn use_closing_at_back(dispatch: &Dispatch) {
-    let dispatch = dispatch.clone();
-    use_window_event("popstate", move |_| dispatch.close_dialog());
 }
 
 /// On a phone the user has scrolled down to the views, which then leave the panel. A new mode or run

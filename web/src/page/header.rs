@@ -30,6 +30,8 @@ pub struct HeaderProps {
     pub is_tour: bool,
     /// The name of the document that is open for editing.
     pub editing: Option<String>,
+    /// Whether an explanation or a replay is open. Menu would close it, so Share leaves Menu.
+    pub has_finding: bool,
     /// The open tool.
     pub tool: Option<Tool>,
     /// The mode of free play, if its menu takes the place of the title.
@@ -84,6 +86,7 @@ pub fn Header(props: &HeaderProps) -> Html {
     };
     let (name, rest) = say::page::NAME.split_once(' ').unwrap_or((say::page::NAME, ""));
     let tools = html! { <><span class="is-wide">{ say::top::TOOLS }</span><span class="is-narrow">{ "Menu" }</span></> };
+    let share_class = if props.has_finding { "nav-item" } else { "nav-item is-wide" };
     html! {
         <header class="header">
             { skip::links(skips) }
@@ -106,11 +109,11 @@ pub fn Header(props: &HeaderProps) -> Html {
                     { history(say::controls::REDO, Icon::Redo, say::controls::REDO_KEYS, Action::Redo, *can_redo) }
                 </div>
             }
-            <nav class="nav">
+            <nav class={classes!("nav", props.has_finding.then_some("has-finding"))}>
                 <button type="button" class="nav-item is-wide" aria-current={(current_tool.is_none() && *is_tour).then_some("page")} onclick={dispatch.callback::<MouseEvent>(Touring::Return)}>{ "Tour" }</button>
                 <button type="button" class="nav-item is-wide" aria-current={(current_tool.is_none() && *is_own).then_some("page")} onclick={free_play}>{ FREE_PLAY }</button>
                 { opener(say::lesson::LESSONS.into(), Tool::Lessons) }
-                { tag::button("nav-item is-wide", say::top::SHARE, on_open.reform(|_: MouseEvent| Open::Share)) }
+                { tag::button(share_class, say::top::SHARE, on_open.reform(|_: MouseEvent| Open::Share)) }
                 { opener(tools, Tool::All) }
             </nav>
         </header>

@@ -139,7 +139,7 @@ fn asked(event: &KeyboardEvent, session: &Session) -> Option<Asked> {
 
 /// Listens to the keyboard while the page is open.
 #[hook]
-pub fn use_keys(dispatch: &Dispatch, open: UseStateSetter<Option<Open>>, form: Form) {
+pub fn use_keys(dispatch: &Dispatch, form: Form) {
     let dispatch = dispatch.clone();
     use_window_event("fullscreenchange", {
         let dispatch = dispatch.clone();
@@ -177,7 +177,7 @@ pub fn use_keys(dispatch: &Dispatch, open: UseStateSetter<Option<Open>>, form: F
                 event.prevent_default();
                 element.set_scroll_top(element.scroll_top() + distance);
             }
-            Some(Asked::Help) => open.set(Some(Open::Help)),
+            Some(Asked::Help) => dispatch.open_dialog(Open::Help),
             Some(Asked::Present(true)) => present(&dispatch),
             Some(Asked::Present(false)) => presentation::set(false),
             None => {}

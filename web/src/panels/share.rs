@@ -9,7 +9,7 @@ mod teaching;
 
 use std::rc::Rc;
 
-use dynamo_session::address::practice_link;
+use dynamo_session::address::{left_out, practice_link};
 use dynamo_session::course::predicted::Predicted;
 use dynamo_session::course::study::Reader;
 use dynamo_session::course::task::Practice;
@@ -122,6 +122,7 @@ pub fn Share(props: &ShareProps) -> Html {
         Some(fragment.map(|fragment| address::with_fragment(Form::Page, &fragment)))
     });
     let link = Option::as_ref(&from_start).filter(|_| !*starts_here).unwrap_or(link);
+    let unlinked = link.as_ref().ok().and_then(|link| left_out(&props.session, link));
     let on_start = {
         let (starts_here, copied) = (starts_here.setter(), copied.setter());
         Callback::from(move |on| {
@@ -184,6 +185,7 @@ pub fn Share(props: &ShareProps) -> Html {
                 { local::warning(for_others) }
                 { tag::hint(about_link) }
                 { line(LINK, say::share::LINK_TO_THIS_RUN, link, &copied) }
+                { tag::warnings(unlinked.as_slice()) }
                 if tried.is_some() { { switch("Open at the current step", *starts_here, on_start) } }
                 if let Some(long) = link.as_ref().ok().map(String::len).filter(|it| *it > SAFE) {
                     { tag::hint(say::share::long_link(long)) }

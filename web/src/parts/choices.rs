@@ -56,8 +56,6 @@ pub fn Choices(ChoicesProps { request, tree, open }: &ChoicesProps) -> Html {
         Callback::from(move |event: KeyboardEvent| {
             if is_open && event.key() == "Escape" {
                 event.stop_propagation();
-                // In a narrow window, the browser would also take it for its Back button.
-                event.prevent_default();
                 show.emit(false);
             }
         })

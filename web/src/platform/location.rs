@@ -1,5 +1,8 @@
 //! The parts of the page's URL.
 
+use std::cell::RefCell;
+
+use dynamo_session::address::repair::Repaired;
 use js_sys::Array;
 use web_sys::{Location, UrlSearchParams};
 
@@ -8,7 +11,9 @@ fn location() -> Option<Location> {
 }
 
 fn query() -> Option<UrlSearchParams> {
-    UrlSearchParams::new_with_str(&location()?.search().ok()?).ok()
+    // An editor may have escaped the address for HTML twice.
+    let search = location()?.search().ok()?.replace("&amp;", "&");
+    UrlSearchParams::new_with_str(&search).ok()
 }
 
 /// The query parameters. One without a value has an empty string.
@@ -56,9 +61,25 @@ impl Form {
     }
 }
 
-/// The part of the address from the `#` on.
+/// The part of the address from the `#` on, without the damage that a link takes on its way.
 pub fn hash() -> String {
-    location().and_then(|location| location.hash().ok()).unwrap_or_default()
+    repaired().hash
+}
+
+/// The same, with the parts that had to be left out.
+pub fn repaired() -> Repaired {
+    thread_local! {
+        /// The last hash and its repair, which may have to unpack a script.
+        static LAST: RefCell<(String, Repaired)> = RefCell::default();
+    }
+    let hash = location().and_then(|location| location.hash().ok()).unwrap_or_default();
+    LAST.with_borrow_mut(|(last, repaired)| {
+        if *last != hash {
+            *repaired = Repaired::of(&hash);
+            *last = hash;
+        }
+        repaired.clone()
+    })
 }
 
 /// The URL without query and fragment.

@@ -1,13 +1,20 @@
-//! The options of an address: chapter, comparison, mode and view. A reload stores the same text.
+//! What is on screen beside the run itself, and its text: the options of an address. Links, reloads
+//! and the entries of the browser's history all store that text.
+
+mod layers;
+
+use std::fmt::{self, Display};
+use std::rc::Rc;
 
 use dynamo_lab::health::variant::Variant;
 use dynamo_words as say;
 
-use crate::document::route::{part, unknown, variant_name};
+use crate::document::route::{Route, part, unknown, variant_name};
 use crate::selection::Mode;
 use crate::selection::tab::Tab;
 use crate::selection::topic::Topic;
-use crate::session::{Action, Branching, Playback, Select, Session, Touring};
+use crate::selection::why::Side;
+use crate::session::{Action, Branching, Layer, Layers, Playback, Select, Session, Touring};
 use crate::tour::chapter::Chapter;
 use crate::trace::stops::script;
 use crate::words::text;
@@ -48,37 +55,159 @@ fn comparison(session: &Session, name: &str) -> Action {
     }
 }
 
-/// Applies the options of a hash: `&chapter=repair&compare=strict&mode=keys&view=load`.
+/// What is on screen: `&chapter=repair&compare=strict&mode=keys&view=load&why=c1.2`.
+///
+/// The names of the comparison, the mode and the view are checked when it is shown, so that a notice
+/// can list the right ones.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Screen {
+    chapter: Option<Chapter>,
+    comparison: Option<String>,
+    is_at_end: bool,
+    mode: Option<String>,
+    view: Option<String>,
+    /// What is open over the run.
+    pub layers: Layers,
+}
+
+/// The layers that a link carries. The others hold drafts, or are the way to Share.
+const LINKED: [Layer; 2] = [Layer::Why, Layer::Replay];
+
+impl Screen {
+    /// All that a session shows.
+    pub fn of(session: &Session) -> Screen {
+        Screen {
+            chapter: session.chapter(),
+            comparison: session.document.variant().map(variant_name),
+            is_at_end: false,
+            mode: Some(session.mode().name().into()),
+            view: session.selection.view.map(Tab::name),
+            layers: Layers::of(session),
+        }
+    }
+
+    /// Nothing but layers.
+    pub(super) fn of_layers(layers: Layers) -> Screen {
+        Screen { layers, ..Screen::default() }
+    }
+
+    /// What a link to a session says, without a mode and a view that the link implies.
+    pub(super) fn of_link(session: &Session, mode: Mode, view: Option<Tab>) -> Screen {
+        let mut screen = Screen::of(session);
+        screen.mode.take_if(|_| session.mode() == mode);
+        screen.view.take_if(|_| session.selection.view == view);
+        screen.layers = screen.layers.only(&LINKED);
+        // The link has the explained variant as its run, so there is nothing to compare it with.
+        if session.pictured_variant().is_some() {
+            screen.comparison = None;
+            screen.layers.why.iter_mut().for_each(|why| why.side = Side::Own);
+        }
+        screen
+    }
+
+    /// Reads what [`Display`] has written. It skips other options, and a damaged one of a layer.
+    pub fn parse(text: &str) -> Screen {
+        let mut layers = Layers::default();
+        for (name, value) in text.split(['#', '&']).filter_map(|option| option.split_once('=')) {
+            layers.read(name, value);
+        }
+        Screen {
+            chapter: part(text, "chapter").and_then(Chapter::named),
+            comparison: part(text, "compare").map(String::from),
+            is_at_end: part(text, "t").is_some_and(|time| time.eq_ignore_ascii_case("end")),
+            mode: part(text, "mode").map(String::from),
+            view: part(text, "view").filter(|name| !is_no_view(name)).map(String::from),
+            layers,
+        }
+    }
+
+    /// What an address may ask for.
+    fn of_address(hash: &str) -> Screen {
+        let mut screen = Screen::parse(hash);
+        // Without a run, the chapter is what the address opens, and not an option.
+        screen.chapter.take_if(|_| part(hash, "run").is_none());
+        screen.layers = screen.layers.only(&LINKED);
+        screen
+    }
+
+    /// Shows all but the layers.
+    fn show_look(&self, session: Session) -> Session {
+        let actions = [
+            self.chapter.map(|chapter| Touring::Guide(chapter).into()),
+            self.comparison.as_ref().map(|name| comparison(&session, name)),
+            if self.is_at_end { end(&session) } else { None },
+            self.mode.as_deref().map(mode),
+            self.view.as_deref().map(view),
+        ];
+        actions.into_iter().flatten().fold(session, |session, action| session.reduce(action))
+    }
+
+    /// Shows all but the layers after a reload. It also removes what the run has opened with.
+    pub fn restore_look(&self, mut session: Session) -> Session {
+        if self.comparison.is_none() && session.document.variant().is_some() {
+            session = session.reduce(Branching::Part);
+        }
+        if self.view.is_none() {
+            Rc::make_mut(&mut session.selection).view = None;
+        }
+        // A bookmark opens the inspector of its selection, which may only have been highlighted.
+        if self.layers.inspector.is_none()
+            && let Some(pick) = session.selection.pick.clone()
+        {
+            session = session.reduce(Select::Pick(None)).reduce(Select::Mark(Some(pick)));
+        }
+        self.show_look(session)
+    }
+
+    /// Opens the layers, as soon as the run is loaded far enough.
+    pub fn show_layers(self, session: Session) -> Session {
+        if self.layers == Layers::default() {
+            return session;
+        }
+        session.reduce(Action::Reopen(Box::new(self.layers), None))
+    }
+}
+
+impl Display for Screen {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut text = Text::default();
+        text.add("chapter", self.chapter.map(Chapter::name));
+        text.add("compare", self.comparison.as_ref());
+        text.add("t", self.is_at_end.then_some("end"));
+        text.add("mode", self.mode.as_ref());
+        text.add("view", self.view.as_ref());
+        self.layers.print(&mut text);
+        f.write_str(&text.0)
+    }
+}
+
+/// Options as an address has them.
+#[derive(Default)]
+struct Text(String);
+
+impl Text {
+    fn add(&mut self, name: &str, value: Option<impl Display>) {
+        if let Some(value) = value {
+            self.0 += &format!("&{name}={value}");
+        }
+    }
+}
+
+/// Applies the options of a hash in an embed or a printout, where a link opens no layer.
 pub fn with_options(session: Session, hash: &str) -> Session {
-    let options = [
-        part(hash, "run")
-            .and(part(hash, "chapter"))
-            .and_then(Chapter::named)
-            .map(|chapter| Touring::Guide(chapter).into()),
-        part(hash, "compare").map(|name| comparison(&session, name)),
-        part(hash, "t").filter(|time| time.eq_ignore_ascii_case("end")).and_then(|_| end(&session)),
-        part(hash, "mode").map(mode),
-        part(hash, "view").filter(|name| !is_no_view(name)).map(view),
-    ];
-    options.into_iter().flatten().fold(session, |it, action| it.reduce(action))
+    Screen::of_address(hash).show_look(session)
 }
 
-/// The options that [`with_options`] reads, without a mode and a view that are implied.
-pub fn options(session: &Session, mode: Mode, view: Option<Tab>) -> String {
-    written(session, session.document.variant(), mode, view)
-}
-
-/// The same for a link. If that has the variant as its run, there is nothing to compare it with.
-pub(super) fn of_link(session: &Session, mode: Mode, view: Option<Tab>) -> String {
-    let compared = session.document.variant().filter(|_| session.pictured_variant().is_none());
-    written(session, compared, mode, view)
-}
-
-fn written(session: &Session, compared: Option<Variant>, mode: Mode, view: Option<Tab>) -> String {
-    let option = |name, it: Option<&str>| it.map(|it| format!("&{name}={it}")).unwrap_or_default();
-    let view = session.selection.view.filter(|it| Some(*it) != view);
-    option("chapter", session.chapter().map(Chapter::name))
-        + &option("compare", compared.map(variant_name).as_deref())
-        + &option("mode", Some(session.mode()).filter(|it| *it != mode).map(Mode::name))
-        + &option("view", view.map(Tab::name).as_deref())
+/// Applies them on the full page, to the session that the hash has opened.
+pub fn with_options_and_layers(session: Session, hash: &str) -> Session {
+    let screen = Screen::of_address(hash);
+    let session = screen.show_look(session);
+    if screen.layers == Layers::default() {
+        return session;
+    }
+    // In a lesson, they would answer its questions. If a link fails, another run is still open.
+    match Route::parse(hash) {
+        Some(Ok(Route::Run(_) | Route::Example(..))) => screen.show_layers(session),
+        _ => session,
+    }
 }

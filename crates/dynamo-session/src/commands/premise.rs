@@ -3,6 +3,7 @@
 
 pub mod choices;
 pub(crate) mod faults;
+mod text;
 
 use dynamo_core::{Change, RequestId, Strategy, Strictness};
 use dynamo_lab::health::variant::Variant;

@@ -95,10 +95,36 @@ impl Selection {
 
     /// Gives the stage to the open tool, or else to the view, or back to the ring.
     pub(crate) fn enlarge(&mut self, is_large: bool) {
-        match self.tool.is_some_and(Tool::can_take_stage) {
-            true => self.is_tool_shrunk = !is_large,
-            false => self.enlarged = Some(is_large),
+        if self.tool.is_some_and(Tool::can_take_stage) {
+            self.is_tool_shrunk = !is_large;
+        } else {
+            self.enlarged = Some(is_large);
+            self.is_enlarged_by_user = is_large;
         }
+    }
+
+    /// Whether the view has the stage because the user has enlarged it.
+    pub(crate) fn has_user_enlarged(&self) -> bool {
+        self.is_enlarged_by_user && self.enlarged == Some(true)
+    }
+
+    /// Gives the view the whole of a small window, or else the stage, whatever covers it.
+    pub(crate) fn enlarge_view(&mut self, fills_window: bool) {
+        if fills_window {
+            self.filling.push(Panel::View);
+        } else {
+            self.enlarged = Some(true);
+            self.is_enlarged_by_user = true;
+        }
+    }
+
+    /// Takes both back.
+    pub(crate) fn shrink_view(&mut self) {
+        self.filling.retain(|panel| *panel != Panel::View);
+        if self.has_user_enlarged() {
+            self.enlarged = Some(false);
+        }
+        self.is_enlarged_by_user = false;
     }
 
     pub(crate) fn show_view(&mut self, view: Tab) {

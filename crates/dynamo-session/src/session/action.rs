@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use dynamo_sim::Command;
+use dynamo_sim::{Command, Moment};
 
 use super::{
-    Branching, Clock, Explain, Input, Merge, Navigate, Playback, Presenting, Replaying, Select,
-    Session, Touring,
+    Branching, Clock, Explain, Input, Layers, Merge, Navigate, Playback, Presenting, Replaying,
+    Select, Session, Touring,
 };
 use crate::course::results::Results;
 use crate::course::study::Reader;
@@ -31,6 +31,8 @@ pub enum Action {
     Touring(Touring),
     Read(Reader),
     Presenting(Presenting),
+    /// Opens layers again, and goes to a moment if there is one.
+    Reopen(Box<Layers>, Option<Moment>),
     Undo,
     Redo,
     /// Moves the crash that has interrupted a request behind that request.
@@ -105,7 +107,7 @@ impl Action {
             // These interrupt playback themselves, once they have seen whether the picture moves.
             Now(_) | InTurn(_) | Playback(_) | Touring(_) => Interrupts::Search,
             Navigate(_) | Explain(_) | Branching(_) | Merge(_) | Read(_) | Presenting(_) | Undo
-            | Replaying(_) | Redo | AvoidRace => Interrupts::Playback,
+            | Replaying(_) | Reopen(..) | Redo | AvoidRace => Interrupts::Playback,
         }
     }
 }
@@ -129,6 +131,7 @@ impl Session {
                 self.read(reader);
             }
             Action::Presenting(action) => self.change_presentation(action),
+            Action::Reopen(layers, moment) => self.reopen(layers, moment),
             Action::Undo => self.undo(),
             Action::Redo => self.redo(),
             Action::AvoidRace => self.avoid_race()?,

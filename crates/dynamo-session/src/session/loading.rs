@@ -95,6 +95,11 @@ impl Session {
         self.pending.loading.0.is_some()
     }
 
+    /// Whether an action waits for the end of that work.
+    pub(crate) fn has_postponed_actions(&self) -> bool {
+        self.pending.loading.has_waiting_commands()
+    }
+
     pub(super) fn begin_loading(&mut self, bookmark: Option<Moment>, recorded: Option<Recorded>) {
         self.user.notices += 1;
         self.pending.loading = Loading(Some(Rc::new(Job {

@@ -42,6 +42,8 @@ pub enum Select {
     Traffic(Vec<String>),
     /// Gives the stage to the view or the diagram, or back to the ring.
     Enlarge(bool),
+    /// Returns an enlarged view to its usual size, also beneath a tool.
+    ShrinkView,
     /// Shows the true ring, or lets it be magnified.
     ToScale(bool),
     /// Highlights what a text refers to, or nothing.
@@ -77,6 +79,7 @@ impl Session {
             Select::Traffic(fields) => selection.traffic = Some(fields),
             Select::ToScale(is_to_scale) => selection.is_to_scale = is_to_scale,
             Select::Enlarge(is_large) => selection.enlarge(is_large),
+            Select::ShrinkView => selection.shrink_view(),
             Select::Light(lit) => selection.lit = lit,
             Select::Cutting(cutting) => selection.cutting = cutting,
             Select::Tool(None) => selection.tool = None,

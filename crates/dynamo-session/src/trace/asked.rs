@@ -1,7 +1,7 @@
 //! What a question of "Why?" is about.
 
 use dynamo_check::audit::Flag;
-use dynamo_core::{Key, RequestId};
+use dynamo_core::{ClientId, Key, RequestId};
 use dynamo_sim::TraceEvent;
 use dynamo_sim::explain::Question;
 use dynamo_sim::trace::Ended;
@@ -31,6 +31,12 @@ pub fn request(run: &SharedRun, question: &Question) -> Option<RequestId> {
         Some(flag) => Some(flag.request),
         None => Some(result(run, question)?.0),
     }
+}
+
+/// The request with a name such as `c1.2`.
+pub fn request_named(name: &str) -> Option<RequestId> {
+    let (client, operation) = name.strip_prefix('c')?.split_once('.')?;
+    Some(RequestId { client: ClientId(client.parse().ok()?), operation: operation.parse().ok()? })
 }
 
 /// The key of that request.

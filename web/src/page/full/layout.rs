@@ -1,6 +1,5 @@
 //! Decides what the page shows in a window of its own, and where. It needs no browser.
 
-use dynamo_session::selection::panel::Panel;
 use dynamo_session::selection::tab::Tab;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Session;
@@ -77,15 +76,6 @@ impl Layout {
         skips.push(skip::TIME);
         skips
     }
-}
-
-/// How many presses of the browser's Back button close something, apart from a merge.
-pub fn closable_panels(session: &Session) -> usize {
-    // A tool of full width is a section of the site, with an address of its own.
-    let is_section = |panel: &Panel| matches!(panel, Panel::Tool(tool) if tool.is_full_width());
-    let panels = session.selection.panels().filter(|panel| !is_section(panel)).count();
-    let whole_views = usize::from(session.selection.has_whole_view());
-    panels + whole_views + usize::from(session.replay().is_some())
 }
 
 fn wanted(session: &Session, shown: &Shown, room: Room) -> Wanted {

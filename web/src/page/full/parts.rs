@@ -44,11 +44,13 @@ impl Drawing<'_> {
         let has_menu = surface.modes && !layout.is_wide() && layout.regions.is_timed();
         let mode_menu = has_menu.then(|| session.selection.topic());
         let editing = dispatch.workspace().editing(session.handle()).map(String::from);
+        let is_explaining = session.selection.why.is_some() || session.replay().is_some();
+        let has_finding = is_explaining && session.offers().controls;
         let title = if self.is_presented_run() { session.document.title() } else { None };
         html! {
             <>
                 <Header skips={layout.skips()} can_undo={session.can_undo()} can_redo={session.can_redo()} has_controls={session.offers().controls}
-                    is_tour={session.chapter().is_some()} is_own={session.is_own()} {editing} tool={layout.visible_tool()} {mode_menu} {on_open} />
+                    is_tour={session.chapter().is_some()} is_own={session.is_own()} {editing} {has_finding} tool={layout.visible_tool()} {mode_menu} {on_open} />
                 { interruption::bar(session, dispatch) }
                 if let Some(title) = title { <h1 class="present-title">{ title }</h1> }
             </>

@@ -1,0 +1,234 @@
+//! The layers that the user opens over a run. Back closes them one by one, and Forward, a reload or
+//! a link opens them again.
+
+pub(crate) mod explanation;
+pub(crate) mod question;
+
+use dynamo_core::RequestId;
+use dynamo_scene::Pick;
+use dynamo_sim::trace::loads::has_workload;
+use dynamo_sim::{Moment, PickName};
+use explanation::Explanation;
+
+use super::{Action, Merge, Replaying, Select, Session};
+use crate::commands::premise::Premise;
+use crate::selection::panel::Panel;
+use crate::selection::tool::Tool;
+use crate::words::ignored_parts;
+
+/// A kind of layer. At most one of each is open.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Layer {
+    /// The merge table.
+    Merge,
+    /// A view that the user has enlarged.
+    Enlarged,
+    /// The list of tools.
+    Menu,
+    /// One of those tools. Lessons and the Laboratory are places of their own.
+    Tool,
+    /// The details of the selection.
+    Inspector,
+    /// The answer to "Why?".
+    Why,
+    /// The replay of "What if…".
+    Replay,
+    /// A dialog, which belongs to the page and not to the session.
+    Dialog,
+}
+
+/// The room that an enlarged view has taken.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Enlarged {
+    /// The place of the ring.
+    Stage,
+    /// The whole of a small window.
+    Window,
+}
+
+/// What each open layer shows.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Layers {
+    /// The get whose siblings are merged.
+    pub merge: Option<RequestId>,
+    pub(crate) enlarged: Option<Enlarged>,
+    /// The tool beside the ring, or Menu.
+    pub tool: Option<Tool>,
+    pub(crate) inspector: Option<PickName>,
+    pub(crate) why: Option<Explanation>,
+    pub(crate) replay: Option<Premise>,
+    /// The turn of that replay. Without one, it opens at the turn that its answer is about.
+    pub(crate) turn: Option<usize>,
+}
+
+impl Layers {
+    /// Those of a session.
+    pub fn of(session: &Session) -> Layers {
+        let selection = &session.selection;
+        let inspected = selection.pick.as_ref().filter(|_| session.is_inspecting());
+        let simulated = session.replay().filter(|replay| replay.result.is_some());
+        Layers {
+            merge: selection.merging.as_ref().map(|merging| merging.read),
+            enlarged: session.enlarged(),
+            tool: selection.tool.filter(|tool| !tool.is_full_width()),
+            inspector: inspected.and_then(|pick| pick.name(selection.focus.as_ref())),
+            why: Explanation::of(session),
+            replay: session.replay().map(|replay| replay.premise().clone()),
+            turn: simulated.map(|replay| replay.turn),
+        }
+    }
+
+    /// Only the layers of these kinds.
+    pub(crate) fn only(self, kinds: &[Layer]) -> Layers {
+        let has = |kind| kinds.contains(&kind);
+        Layers {
+            merge: self.merge.filter(|_| has(Layer::Merge)),
+            enlarged: self.enlarged.filter(|_| has(Layer::Enlarged)),
+            tool: self.tool.filter(|_| has(Layer::Menu) || has(Layer::Tool)),
+            inspector: self.inspector.filter(|_| has(Layer::Inspector)),
+            why: self.why.filter(|_| has(Layer::Why)),
+            replay: self.replay.filter(|_| has(Layer::Replay)),
+            turn: self.turn.filter(|_| has(Layer::Replay)),
+        }
+    }
+}
+
+impl Session {
+    /// The open layers, the lowest first.
+    pub fn layers(&self) -> Vec<Layer> {
+        let selection = &self.selection;
+        if selection.tool.is_some_and(Tool::is_full_width) {
+            return Vec::new();
+        }
+        let is_menu = selection.tool == Some(Tool::All);
+        let all = [
+            (Layer::Merge, self.has_merge()),
+            (Layer::Enlarged, self.enlarged().is_some()),
+            (Layer::Menu, is_menu),
+            (Layer::Tool, selection.tool.is_some() && !is_menu),
+            (Layer::Inspector, self.is_inspecting()),
+            (Layer::Why, selection.why.is_some()),
+            (Layer::Replay, self.replay().is_some()),
+        ];
+        all.into_iter().filter_map(|(layer, is_open)| is_open.then_some(layer)).collect()
+    }
+
+    /// Whether a merge is open. It is hidden at a moment before its siblings, unless it is only an
+    /// explanation that has led there.
+    fn has_merge(&self) -> bool {
+        let Some(merging) = &self.selection.merging else { return false };
+        let is_explaining = self.selection.why.is_some();
+        let moment = if is_explaining { self.selection.before_why.moment } else { self.playhead() };
+        merging.is_due(&self.document.run.get().view_at(moment))
+    }
+
+    fn is_inspecting(&self) -> bool {
+        self.selection.panels().any(|panel| panel == Panel::Inspector)
+    }
+
+    fn enlarged(&self) -> Option<Enlarged> {
+        if self.selection.has_whole_view() {
+            Some(Enlarged::Window)
+        } else if self.selection.has_user_enlarged() {
+            Some(Enlarged::Stage)
+        } else {
+            None
+        }
+    }
+
+    /// The state without a layer. What was typed into the merge stays.
+    pub(crate) fn without_layer(&self, layer: Layer) -> Session {
+        match layer {
+            Layer::Merge => self.reduce(Action::Merge(Merge::Close)),
+            Layer::Enlarged => self.reduce(Select::ShrinkView),
+            Layer::Menu | Layer::Tool => self.reduce(Select::Tool(None)),
+            Layer::Inspector if self.selection.panel() == Panel::Inspector => {
+                self.reduce(Select::Close)
+            }
+            Layer::Inspector => self.reduce(Select::Pick(None)),
+            Layer::Why => self.reduce(Select::CloseWhy),
+            Layer::Replay => self.reduce(Replaying::Close),
+            Layer::Dialog => self.clone(),
+        }
+    }
+
+    /// Opens layers again, and ends with the playhead at `now`. A notice names an explanation or a
+    /// replay that this run cannot have.
+    pub(super) fn reopen(&mut self, layers: Box<Layers>, now: Option<Moment>) {
+        let now = now.or(self.awaited()).unwrap_or(self.playhead());
+        let explained = layers.why.as_ref().map(|why| why.latest_moment(&self.document.run));
+        let latest = explained.unwrap_or(now).max(now);
+        if self.document.run.is_unloaded(latest) {
+            self.aim_at(latest);
+            return self.pending.loading.postpone(Action::Reopen(layers, Some(now)));
+        }
+        if explained.is_some() {
+            self.simulate_both_to(latest);
+        }
+
+        self.reopen_panels(&layers);
+        let mut ignored = Vec::new();
+        if let Some(explanation) = &layers.why {
+            let is_in_run = latest.time <= self.document.run.limit();
+            if !is_in_run || self.reopen_why(explanation, now).is_none() {
+                ignored.push("why".into());
+            }
+        }
+        // The replay comes last, because any other change closes it.
+        if let Some(premise) = layers.replay
+            && self.reopen_replay(premise, layers.turn).is_none()
+        {
+            ignored.push("replay".into());
+        }
+        if !ignored.is_empty() {
+            self.say(ignored_parts(&ignored), true);
+        }
+    }
+
+    /// Simulates the user's run and its variant, of which an explanation may be about either.
+    fn simulate_both_to(&mut self, moment: Moment) {
+        self.simulate_to(moment.time);
+        if let Some(document) = self.document.synced(moment.time) {
+            self.document = document.into();
+        }
+    }
+
+    /// Opens what lies beneath an explanation. Each of these would close those after it.
+    fn reopen_panels(&mut self, layers: &Layers) {
+        if let Some(read) = layers.merge {
+            self.reopen_merge(read, layers.why.as_ref());
+        }
+        if let Some(tool) = layers.tool {
+            self.select(Select::Tool(Some(tool)));
+        }
+        if let Some(room) = layers.enlarged {
+            self.selection_mut().enlarge_view(room == Enlarged::Window);
+        }
+        let focus = self.selection.focus.as_ref();
+        let pick = layers.inspector.as_ref().and_then(|name| Pick::named(name, focus));
+        if pick.is_some() && !self.is_inspecting() {
+            self.select(Select::Pick(pick));
+        }
+    }
+
+    fn reopen_merge(&mut self, read: RequestId, above: Option<&Explanation>) {
+        // The siblings exist at the moment that the explanation returns to.
+        if let Some(explanation) = above {
+            self.player.move_to(explanation.return_moment(&self.document.run));
+        }
+        self.attempt(|session| session.merge(Merge::Open(read)));
+    }
+
+    fn reopen_replay(&mut self, premise: Premise, turn: Option<usize>) -> Option<()> {
+        // Under traffic, a premise would edit the document.
+        if has_workload(self.document.run.get().script()) {
+            return None;
+        }
+        self.open_replay(premise).ok()?;
+        let mut replay = self.pending.replay.take()?.simulated(&self.document).ok()?;
+        let turns = replay.replayed()?.turns.len();
+        replay.turn = turn.filter(|turn| *turn < turns).unwrap_or(replay.turn);
+        self.pending.replay = Some(replay.into());
+        Some(())
+    }
+}

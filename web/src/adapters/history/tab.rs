@@ -1,0 +1,46 @@
+//! The history of this tab, through the browser's API.
+
+use dynamo_session::address::entries::{Browser, Entry};
+use gloo_utils::window;
+
+use crate::platform::location::Form;
+
+/// Writes entries with an address.
+///
+/// A sandbox refuses every write, and Safari those beyond its rate limit. `Entries` notices that by
+/// reading the entry again, so the errors are of no use here.
+#[derive(Default)]
+pub struct Tab {
+    /// The hash of the current place. Without one, an entry keeps the address that it has.
+    pub hash: Option<String>,
+}
+
+/// Whether the page has the history to itself. An iframe would add its entries to its host's.
+pub fn has_own_history() -> bool {
+    let is_top = window().top().is_ok_and(|top| top == Some(window()));
+    is_top && Form::of_the_address() != Form::Embed
+}
+
+impl Browser for Tab {
+    fn entry(&self) -> Option<Entry> {
+        Entry::parse(&window().history().ok()?.state().ok()?.as_string()?)
+    }
+
+    fn push(&mut self, entry: &Entry) {
+        let state = entry.to_string().into();
+        let _ = window()
+            .history()
+            .and_then(|history| history.push_state_with_url(&state, "", self.hash.as_deref()));
+    }
+
+    fn replace(&mut self, entry: &Entry) {
+        let state = entry.to_string().into();
+        let _ = window()
+            .history()
+            .and_then(|history| history.replace_state_with_url(&state, "", self.hash.as_deref()));
+    }
+
+    fn go_back(&mut self, entries: usize) {
+        let _ = window().history().and_then(|history| history.go_with_delta(-(entries as i32)));
+    }
+}

@@ -1,0 +1,79 @@
+//! The runs that have been open since the page was loaded, and the address of each.
+
+use dynamo_session::document::activity::Activity;
+use dynamo_session::document::route::Route;
+use dynamo_session::selection::tool::Tool;
+use dynamo_session::session::Session;
+
+use crate::platform::location::{hash, is_embedded};
+
+const FREE_PLAY: &str = "#free";
+/// Browsers keep about this many entries.
+const MOST_VISITS: usize = 50;
+
+/// The handle of the open run, or 0 for the user's own.
+pub fn run_of(session: &Session) -> u32 {
+    if session.is_own() { 0 } else { session.handle() }
+}
+
+/// The gallery or the Laboratory that covers it.
+pub fn section_of(session: &Session) -> Option<Tool> {
+    session.selection.tool.filter(|tool| tool.is_full_width())
+}
+
+/// A run other than the user's own.
+struct Visit {
+    run: u32,
+    /// The link that opened it.
+    hash: Option<String>,
+}
+
+/// The latest of them.
+#[derive(Default)]
+pub struct Visits(Vec<Visit>);
+
+impl Visits {
+    /// Whether this run is among them.
+    pub fn has(&self, run: u32) -> bool {
+        self.0.iter().any(|visit| visit.run == run)
+    }
+
+    /// Notes the open run, and returns the hash for it. `arrived_at` is the hash that has opened it,
+    /// if the browser has. `None` leaves the address as it is.
+    pub fn hash_for(&mut self, session: &Session, arrived_at: Option<String>) -> Option<String> {
+        let run = run_of(session);
+        let section = section_of(session);
+        if run != 0 && !self.has(run) {
+            self.0.drain(..usize::from(self.0.len() == MOST_VISITS));
+            let hash = arrived_at.clone().filter(|_| section.is_none());
+            self.0.push(Visit { run, hash });
+        }
+        let has_arrived = arrived_at.is_some();
+        let link = self.0.iter().find(|it| it.run == run).and_then(|it| it.hash.clone());
+        let activity = &session.document.activity;
+        let route = section.map(Route::Page).or_else(|| activity.route());
+        let printed = route.and_then(|route| Some(format!("#{}", route.fragment().ok()?)));
+        let next = match (section, activity) {
+            (Some(_), _) | (_, Activity::Own) => arrived_at.or(printed),
+            (_, Activity::Chapter(..)) => arrived_at.filter(|it| !it.is_empty()).or(printed),
+            (_, Activity::Lesson(_) | Activity::Sandbox(_)) => printed.or(link),
+            (_, Activity::Example(_) | Activity::Opened) => link.or(printed),
+        };
+        let next = next.unwrap_or(FREE_PLAY.into());
+        if is_embedded() && !may_embed_change_to(&next) {
+            return None;
+        }
+        match (next.is_empty(), has_arrived) {
+            (true, true) => None,
+            (true, false) => Some(FREE_PLAY.into()),
+            (false, _) => Some(next),
+        }
+    }
+}
+
+/// An embed's address names what the host has assigned, and the host stores a student's seed.
+fn may_embed_change_to(next: &str) -> bool {
+    let is_lesson = |hash: &str| hash.starts_with("#lesson=") || hash.starts_with("#md=");
+    let has_left = next == FREE_PLAY && (is_lesson(&hash()) || hash().starts_with("#practice="));
+    is_lesson(next) || has_left
+}
