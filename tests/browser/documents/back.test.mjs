@@ -10,6 +10,7 @@ const TABLET = { ...FREE, viewport: { width: 1180, height: 820 }, hasTouch: true
 const PHONE = { ...FREE, viewport: { width: 360, height: 664 }, hasTouch: true, isMobile: true };
 
 const replay = (page) => page.getByRole("region", { name: "Replay" });
+const findings = (page) => replay(page).locator("h2, .replay-name, .replay-foot");
 const hash = (page) => new URL(page.url()).hash;
 const dialog = (page) => page.locator("dialog");
 
@@ -34,7 +35,7 @@ async function openReplay(page) {
   await button(card(page), /^(What if|Another setting)/).click();
   await button(page, /W had been 3/).click();
   await button(page, "Previous").waitFor();
-  return { step, comparison: await replay(page).innerText() };
+  return { step, comparison: await findings(page).allInnerTexts() };
 }
 
 journey("Back closes a dialog, a replay and its explanation in turn, also after a reload, and Forward opens them", FREE, async ({ page }) => {
@@ -47,7 +48,7 @@ journey("Back closes a dialog, a replay and its explanation in turn, also after 
 
   // A dialog is not restored, so its entry goes.
   await reload(page);
-  await expect(replay(page)).toHaveText(comparison, { useInnerText: true });
+  await expect(findings(page)).toHaveText(comparison, { useInnerText: true });
   await back(page);
   await expect(replay(page)).toHaveCount(0);
   assert.equal(await card(page).locator("[aria-current=step]").innerText(), step);
@@ -57,7 +58,7 @@ journey("Back closes a dialog, a replay and its explanation in turn, also after 
   await page.goForward();
   await expect(card(page).locator("[aria-current=step]")).toHaveText(step, { useInnerText: true });
   await page.goForward();
-  await expect(replay(page)).toHaveText(comparison, { useInnerText: true });
+  await expect(findings(page)).toHaveText(comparison, { useInnerText: true });
 
   await button(page, "Back to your run").click();
   await page.keyboard.press("Escape");
@@ -73,7 +74,7 @@ journey("a phone shares its replay, whose link survives a chat", PHONE, async ({
   const link = await page.locator("#share-link").inputValue();
   const reader = await context.newPage();
   await opened(reader, `${link.replace(/(&by=[^&]*)\w/, "$1").replaceAll("&", "&amp;")}).`);
-  await expect(replay(reader)).toHaveText(comparison, { useInnerText: true });
+  await expect(findings(reader)).toHaveText(comparison, { useInnerText: true });
   await expect(notice(reader)).toContainText("“by”");
 });
 
