@@ -58,7 +58,7 @@ impl Citations {
         };
         let causes = match proposed.source {
             Source::Named => Causes::default(),
-            source => Causes::find(run, known, &[source], span, &mut observer),
+            source => Causes::find(run, run.script(), known, &[source], span, &mut observer),
         };
         // If the trace blamed a harmless fault, its explanation is wrong too.
         let is_refuted =

@@ -43,6 +43,7 @@ use crate::letters::Letters;
 use crate::phrases::Names;
 pub use crate::wait::Wait;
 pub use endings::{End, Ending};
+pub use faults::blocked_links;
 #[doc(hidden)]
 pub use forwarding::is_takeover;
 pub(crate) use handoff::is_handoff;

@@ -192,7 +192,7 @@ impl Status {
 /// The problems of one of a situation's two views, the most important first.
 fn problems_in(view: &View, situation: Situation<'_>, damage: &Damage) -> Vec<Problem> {
     let Situation { run, on_screen, is_playing, has_shortcuts, .. } = situation;
-    let mut problems = faults::all(run, view);
+    let mut problems = faults::visible(run, view);
     problems.extend(membership::change(run, view, on_screen));
     problems.extend(stale::open_repairs(view, is_playing));
     problems.extend(faults::settings(view));

@@ -9,6 +9,7 @@ pub mod index;
 pub mod order;
 pub mod partitions;
 pub mod problems;
+pub(crate) mod replies;
 pub mod rerouted;
 pub mod search;
 pub mod shared;

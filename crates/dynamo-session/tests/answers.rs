@@ -95,7 +95,7 @@ fn a_put_whose_fallbacks_are_down_ends_without_a_hint() {
 #[test]
 fn a_rejected_forward_is_not_called_a_timeout_but_keeps_its_stored_label() {
     let session = case("a-rejected-forwarded-put-has-failed");
-    assert_says(&explanation(&session, "c1.3"), "The put was not confirmed");
+    assert_says(&explanation(&session, "c1.3"), "So the put was not confirmed");
     let run = &session.document.run;
     let step = run.index().steps.all().last().expect("a step");
     assert_eq!((step.name(run.get().trace()), &*step.label), ("put not confirmed", "put timeout"));
@@ -112,7 +112,7 @@ fn a_primary_of_the_new_ring_is_not_counted_as_a_fallback() {
     );
     let session = session.reduce(Playback::GoTo(labels(&session).len() - 1));
     // n4 stands in for n2 on the old ring, but only n5 stores a hint.
-    assert_says(&explanation(&session, "c1.1"), "succeeded because a fallback counted toward W");
+    assert_says(&explanation(&session, "c1.1"), "counted fallback n5 toward W");
 }
 
 #[test]

@@ -106,7 +106,8 @@ fn the_replay_opens_at_the_request_and_says_whether_it_differs() {
     };
     assert_says(
         &strict("c1.1"),
-        "Same result: put A. The result is the same. The runs differ at step 4, put B.",
+        "Same result: put A. The result is the same. Enough replicas respond, so no fallback is \
+         needed. The runs differ at step 4, put B.",
     );
     assert_says(&strict("c1.2"), "Your result changes: put B. In the replay, the put timed out");
     assert_says(&strict("c1.3"), "Your result changes: c1 get. In the replay, the get failed");

@@ -1,5 +1,7 @@
 //! "Why?": what it says about known cases, and how a reader moves through it.
 
+mod causes;
+mod proof;
 mod random;
 pub mod stories;
 
@@ -45,7 +47,7 @@ fn a_put_reads_as_its_algorithm() {
     let session = clicked(&[put, "crash n2", "crash n3", put]);
     assert_eq!(
         explanation(&session, "c1.2"),
-        "The put succeeded because a fallback counted toward W.
+        "n2 and n3 were down. So the put waited for a timeout, counted fallback n4 toward W and took 42 ms.
 Hash the key and go clockwise: basket → next N = 3: n1 n2 n3
 One of them coordinates: n1 got it, with the context A
 Store the value with a new clock: B [n1:2] replaces A [n1:1]
@@ -158,7 +160,10 @@ fn a_finding_opens_as_its_explanation_does() {
     let (run, view) = (&session.document.run, view(&session));
     while findings.at(run, &view).is_none() || findings.confirm(false) {}
     let opening = findings.at(run, &view).expect("rows").remove(0).opening.expect("a sentence");
-    assert_eq!(opening, "c1’s get missed A because a fallback counted in place of a replica.");
+    assert_says(
+        &opening,
+        "The network was partitioned. So c1’s get missed A: the write had counted",
+    );
     assert_eq!(opening, story(&ask(&session, "c1.1")).opening);
 }
 
@@ -184,7 +189,7 @@ fn a_replica_that_dropped_the_key_is_named() {
     let lines =
         ["c1 put inv:3 ten", "set r=1", "set w=1", "replicas 1", "crash n5", "c1 get inv:3"];
     let text = explanation(&clicked(&lines), "c1.2");
-    assert_says(&text, "c1’s get missed A because the key’s replicas had changed.");
+    assert_says(&text, "c1’s get missed A: the key’s replicas had changed.");
     assert_says(&text, "n1 had dropped version A when it ceased to be a replica");
 }
 
@@ -213,7 +218,7 @@ fn a_forwarder_that_gives_up_last_has_not_rejected_the_put() {
     let put = "c1 put cat tabby";
     let session = clicked(&["set mode=strict", put, "crash n2", "crash n1", put]);
     let text = explanation(&session, "c1.2");
-    assert_says(&text, "n3 also tried to coordinate");
+    assert_says(&text, "The put also reached n3, which tried to complete it too");
     assert!(!text.contains("rejected"), "{text}");
 }
 
@@ -253,6 +258,23 @@ fn a_hint_that_a_wipe_has_destroyed_is_said_to_be_lost() {
 }
 
 #[test]
+fn a_coordinators_second_hint_is_not_lost_before_it_is_stored() {
+    let session = after_all(&cluster("coordinator=asked"), &["crash n3", "c1 put basket a via n4"]);
+    let put = steps(&ask(&session, "c1.1")).started.request;
+    let shared = &session.document.run;
+    let run = shared.get();
+    let mut handoff = String::new();
+    for (_, record) in run.trace().iter().filter(|(_, it)| it.moment <= session.playhead()) {
+        let Some(walkthrough) = Walkthrough::of(shared, &run.view_at(record.moment), put) else {
+            continue;
+        };
+        handoff = walkthrough.steps[6].lines.iter().map(ToString::to_string).collect();
+        assert!(!handoff.contains("Lost"), "{handoff} at {}", record.moment);
+    }
+    assert_eq!(handoff.matches("n4 → ").count(), 2, "{handoff}");
+}
+
+#[test]
 fn a_strict_request_on_a_sloppy_cluster_is_said_to_differ() {
     let session = clicked(&["c1 put basket a mode=strict"]);
     assert_says(&explanation(&session, "c1.1"), "this request was strict, unlike the current");
@@ -271,7 +293,8 @@ fn a_get_that_leaves_hints_says_that_it_has_repaired_fallbacks() {
 fn a_put_that_reaches_no_coordinator_ends_there_and_names_the_cause() {
     for (fault, cause) in [("crash n4", "n4 was down"), ("partition c1 from n4", "n4 was beyond")] {
         let walkthrough = steps(&ask(&clicked(&[fault, "c1 put basket a via n4"]), "c1.1"));
-        assert_says(&walkthrough.answer, &format!("it reached no coordinator: {cause}"));
+        assert!(walkthrough.answer.starts_with(cause), "{}", walkthrough.answer);
+        assert_says(&walkthrough.answer, "So the put reached no coordinator");
         let [_, coordinate, rest @ ..] = &walkthrough.steps[..] else { panic!("too few steps") };
         assert_eq!(coordinate.state, State::Failed);
         assert!(rest.iter().all(|step| step.state == State::Skipped && step.lines.is_empty()));

@@ -10,6 +10,7 @@
 //! record that proves it, and describes the time of that record, not the present.
 
 mod claims;
+mod deciding;
 mod fates;
 mod faults;
 mod fold;
@@ -26,10 +27,12 @@ use alloc::vec::Vec;
 
 use dynamo_core::{Endpoint, MessageName, NodeId, Operation, Refusal, Replica, RequestId, Subject};
 
+use crate::links::Links;
 use crate::time::Time;
 use crate::trace::{Access, Ended, EventId, Loss, Started, Trace, TraceEvent};
 use crate::view::View;
 pub use claims::{Claim, Discount, Fault, Forwarding, Halt, Obstacle, RingCount, Skip, Statement};
+pub use deciding::{Cause, Origin};
 pub use hints::Unhinted;
 pub use reasons::{Detour, Failure};
 use tally::Tally;
@@ -55,6 +58,8 @@ pub struct Account {
     jobs: Vec<Job>,
     /// The records in which a node forwarded it, or its client retried it.
     turns: Vec<EventId>,
+    /// The links that were blocked at any time while it was in flight.
+    blocked: Links,
 }
 
 /// What one coordinator did.

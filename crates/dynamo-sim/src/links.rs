@@ -129,6 +129,12 @@ impl Cuts {
         self.0.iter().copied()
     }
 
+    /// Whether there are some, and each of them still works in the other direction.
+    #[doc(hidden)]
+    pub fn are_one_way(&self) -> bool {
+        !self.is_empty() && self.iter().all(|(from, to)| !self.holds_back(to, from))
+    }
+
     /// Whether there are none.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()

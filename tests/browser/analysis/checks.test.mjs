@@ -16,7 +16,7 @@ journey("results are sentences, and those that are not ok come first", async ({ 
   await seek(page, 3_000_000);
   await tool(page, "Checks");
   const rows = page.locator(".finding");
-  await rows.first().getByText("c2’s get missed A because a fallback counted in place of a replica.").waitFor();
+  await rows.first().getByText(/So c2’s get missed A: .* a fallback/).waitFor();
   const statuses = await rows.evaluateAll((all) => all.map((row) => row.getAttribute("data-status")));
   assert.deepEqual(statuses, ["counted", "not-yet-due", "not-yet-due", ...Array(18).fill("ok")]);
   await page.getByText("1 check found anomalies.").waitFor();

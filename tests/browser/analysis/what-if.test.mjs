@@ -81,6 +81,26 @@ journey("any result is replayed with another setting, and Back returns to its st
   await expect(card(page).locator(".reason").last()).toHaveAttribute("aria-current", "step");
 });
 
+journey("Why? opens with the crashes, and offers the run without each before the setting", FREE, async ({ page }) => {
+  await openAt(page, "setup textbook mode=strict\ncrash n2 n3\nput basket milk via n1", 20_000_000);
+  const own = await text(page);
+  await answer(page).getByRole("button", { name: "Why?" }).click();
+  await expect(card(page).locator(".opening")).toHaveText(/^n2 and n3 were down, and a strict quorum/);
+  const offers = card(page).locator(".replays > button");
+  await expect(offers).toHaveText(["n2 had not crashed", "n3 had not crashed", "the quorum had been sloppy"]);
+  await button(page, "n3 had not crashed").click();
+  await expect(replay(page).getByRole("heading", { level: 3 })).toHaveText([/^Your run Timed out/, /^Replay: if n3 had not crashed Succeeded/]);
+  assert.equal(await text(page), own);
+});
+
+journey("a count of failed requests explains the latest one, and a narrow window keeps its comparison", { ...FREE, viewport: { width: 900, height: 700 } }, async ({ page }) => {
+  await openAt(page, "setup textbook mode=strict\nat 0s crash n2 n3\nat 10ms workload rate=20 reads=0 length=2s", 3_000_000);
+  await page.getByLabel("Same run with…").selectOption("sloppy quorum");
+  await page.locator(".totals-table .is-failed").first().getByRole("button").click();
+  await expect(card(page).locator(".opening")).toHaveText(/^n2 and n3 were down/);
+  await expect(card(page).locator(".replays")).toHaveCount(0);
+});
+
 journey("an embed with all controls has the menu of settings", { hash: "?embed&controls=all#open=the-read-that-missed" }, async ({ page }) => {
   await page.evaluate(() => dynamo.seek(1_030_000));
   await onRing(page, "c2").click();

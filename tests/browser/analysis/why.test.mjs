@@ -162,7 +162,7 @@ journey("a selected request follows the playhead, in a column that has one width
   await button(card(page), "Put basket").click();
   await card(page).getByText("The put is still in flight.").waitFor();
   await seek(page, 500_000);
-  await card(page).getByText(/^The put succeeded because a fallback/).waitFor();
+  await card(page).getByText(/ down\. So the put .*counted fallback/).waitFor();
   await page.keyboard.press("ArrowDown");
   await expect(card(page).locator(".reason").first()).toBeFocused();
   assert.equal((await moment(page)).micros, 10_000);

@@ -41,7 +41,7 @@ journey("a stale read names the write that it missed, and Why starts with the pa
   await page.getByText("Result of c1's request at 3 s").waitFor();
 
   await answer(page).getByRole("button", { name: "Why?" }).click();
-  await card(page).getByText("c1’s get missed C because a fallback counted in place of a replica.").waitFor();
+  await card(page).getByText(/^The network was partitioned\. So c1’s get missed C: .* a fallback/).waitFor();
   const causes = await card(page).locator(".reason").allTextContents();
   assert.match(causes[0], /partition separates/);
   assert.match(causes[1], /c2 puts C C \[.*\] on n3 ✓ n4 for n1 ✓.*A fallback counts toward W = 2/);

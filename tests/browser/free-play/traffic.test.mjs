@@ -93,7 +93,7 @@ for (const [screen, options] of [["a wide screen", {}], ["a phone", PHONE]]) {
     await seek(page, 30e6);
     await fits(page);
     await select(page, 13.5e6);
-    await card(page).getByText(/^c\d+’s get missed .* because/).waitFor();
+    await card(page).getByText(/c\d+’s get missed .*(:| because) /).waitFor();
     assert.equal(Math.floor((await moment(page)).micros / 1e6), 13);
   });
 }

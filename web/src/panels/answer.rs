@@ -5,6 +5,7 @@ use std::cell::RefCell;
 use dynamo_check::audit::{Anomaly, Concurrent, Flag, Unseen};
 use dynamo_core::collections::sorted;
 use dynamo_core::{ClientId, NodeId, Refusal, RequestId};
+use dynamo_scene::steps::explanation::delay;
 use dynamo_scene::words::{Tone, ended_after_named, instant, tone};
 use dynamo_session::shown::Shown;
 use dynamo_session::sort::InOrder;
@@ -271,14 +272,14 @@ fn answer(
             { details }
             if read.is_some() { { control(Control::StaleRead) } }
             if let Some(reason) = reason { <p class="stored-on">{ reason }</p> }
-            if matches!(ended, Ended::Failed(_) | Ended::Unknown(_)) {
+            if account.has_lacked_only_time(shown.run.get().trace(), &shown.view) {
                 <TimeoutHint shown={shown.clone()} started={asked.event} />
             }
         </>
     }
 }
 
-/// Why a request failed, or did without a node for a reason that the picture does not show.
+/// Why a request failed, or waited or did without a node for a reason that the picture does not show.
 fn reason(shown: &Shown, account: &Account, failure: Option<&Failure>) -> Option<String> {
     let (run, view) = (shown.run.get(), &shown.view);
     let words = account.words(view);
@@ -293,8 +294,7 @@ fn reason(shown: &Shown, account: &Account, failure: Option<&Failure>) -> Option
     {
         return words.unhinted(&unhinted);
     }
-    let detours = account.detours(run.trace(), view, account.success()?);
-    words.detour(detours.iter().find(|detour| !detour.reason.claim.is_obvious())?)
+    delay::remark(run.trace(), view, account)
 }
 
 /// The rest of the sentence about a read: the write that it missed.
@@ -409,7 +409,7 @@ fn concurrent(shown: &Shown, put: &RequestView) -> Option<Html> {
     // One reason is worded for a single version.
     let is_shared =
         |other: &Concurrent| other.reason == first.reason && other.reason != Unseen::MissedByRead;
-    let reason = rest.iter().all(is_shared).then(|| first.reason.describe(request));
+    let reason = rest.iter().all(is_shared).then(|| first.reason.describe_in(&shown.view, request));
     let named = |other: &Concurrent| {
         let stale = other.replaced_by.map(|_| "stale ");
         html! { <>{ for stale }{ version(shown, &put.started.key, other.with) }</> }

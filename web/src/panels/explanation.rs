@@ -1,4 +1,4 @@
-//! The answer to "Why?", and the inspector of a request: one sentence, then steps that each have
+//! The answer to "Why?", and the inspector of a request: its cause, then steps that each have
 //! a picture, and then "What if…".
 
 mod details;
@@ -60,7 +60,7 @@ pub fn Explanation(PanelProps { shown }: &PanelProps) -> Html {
             <h2 id={HEADING} tabindex="-1">{ format!("{} {}", say::why::WHY, subject(&answer)).trim_end() }</h2>
             <p class="opening">{ opening(shown, &answer) }{ " " }{ story }</p>
             { steps::list(dispatch, answer.steps(), current) }
-            if let Some(question) = question { <WhatIf shown={shown.clone()} {question} is_draft={is_draft(asked)} /> }
+            if let Some(question) = question { <WhatIf shown={shown.clone()} {question} faults={answer.faults().to_vec()} is_draft={is_draft(asked)} /> }
             { fold(shown, dispatch, &answer, asked) }
         </div>
     }

@@ -3,13 +3,14 @@
 use std::rc::Rc;
 
 use dynamo_check::audit::Unseen;
+use dynamo_check::audit::health::Outcome;
 use dynamo_core::Versioning;
 use dynamo_lab::csv;
 use dynamo_lab::health::{Interval, Timeline, chart, describe};
 use dynamo_lab::picture::time;
 use dynamo_scene::words::instant;
 use dynamo_session::session::{Action, Branching};
-use dynamo_session::shown::health::{ADDED, Report};
+use dynamo_session::shown::health::{ADDED, Report, WHY_LATEST};
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::{EventId, Time, TraceEvent};
 use dynamo_words::health as say;
@@ -72,7 +73,7 @@ pub fn Totals(TotalsProps { report, has_latency }: &TotalsProps) -> Html {
     };
     html! {
         <section class="totals" aria-label={say::TOTALS}>
-            { totals(report, *has_latency || report.runs.len() > 1) }
+            { totals(report, *has_latency || report.runs.len() > 1, &dispatch) }
             if report.is_added {
                 { tag::hint(ADDED) }
             } else if Surface::of(&session).other_runs {
@@ -151,7 +152,7 @@ fn as_csv(report: &Report) -> String {
     csv::document(&all)
 }
 
-fn totals(report: &Report, has_latency: bool) -> Html {
+fn totals(report: &Report, has_latency: bool, dispatch: &Dispatch) -> Html {
     let row = |name: &str, cell: &dyn Fn(&Timeline) -> (Html, Option<&'static str>)| {
         let cells = report.runs.iter().map(|(_, run)| cell(run));
         html! {
@@ -168,13 +169,6 @@ fn totals(report: &Report, has_latency: bool) -> Html {
     let has_samples =
         |it: &(u64, &str)| report.runs.iter().all(|(_, run)| run.total.percentile(it.0).is_some());
     let (tail, tail_name) = TAILS.into_iter().find(has_samples).unwrap_or(TAILS[2]);
-    let share = |share: String, count: u64, of: u64, class| match count {
-        0 => (say::NONE.into(), None),
-        _ => (
-            html! { <>{ share }{ " " }<small>{ format!("({count} of {of})") }</small></> },
-            Some(class),
-        ),
-    };
     html! {
         <table class={classes!("totals-table", if report.runs.len() > 1 { "table" } else { "is-single" })}>
             <caption>{ say::totals(if report.until() == Time::ZERO { "0 s".into() } else { length(report.until().since(Time::ZERO)) }) }</caption>
@@ -182,8 +176,8 @@ fn totals(report: &Report, has_latency: bool) -> Html {
                 <thead><tr><td />{ for report.runs.iter().map(|(name, _)| html! { <th scope="col">{ name }</th> }) }</tr></thead>
             }
             <tbody>
-                { row(say::FAILED_REQUESTS, &|run| share(run.total.failed_share(), run.total.counts[2], run.total.requests(), "is-failed")) }
-                { row(say::STALE_READS, &|run| share(run.total.stale_share(), run.total.counts[1], run.total.reads, "is-stale")) }
+                { setbacks(report, Outcome::Failed, dispatch) }
+                { setbacks(report, Outcome::Stale, dispatch) }
                 { row(say::LOST_WRITES, &|run| match run.lost_writes {
                     0 => (say::NONE.into(), None),
                     count => (count.to_string().into(), Some("is-failed")),
@@ -196,6 +190,31 @@ fn totals(report: &Report, has_latency: bool) -> Html {
             </tbody>
         </table>
     }
+}
+
+/// The row of the failed requests or of the stale reads. A count opens "Why?" for the latest one.
+fn setbacks(report: &Report, outcome: Outcome, dispatch: &Dispatch) -> Html {
+    let (name, class) = match outcome {
+        Outcome::Failed => (say::FAILED_REQUESTS, "is-failed"),
+        _ => (say::STALE_READS, "is-stale"),
+    };
+    let cell = |(index, (_, run)): (usize, &(String, Timeline))| {
+        let count = run.total.counts[outcome as usize];
+        if count == 0 {
+            return html! { <td>{ say::NONE }</td> };
+        }
+        let (share, of) = match outcome {
+            Outcome::Failed => (run.total.failed_share(), run.total.requests()),
+            _ => (run.total.stale_share(), run.total.reads),
+        };
+        let text = html! { <><span>{ share }</span>{ " " }<small>{ format!("({count} of {of})") }</small></> };
+        let Some(why) = report.why_latest(index, outcome, report.until()) else {
+            return html! { <td {class}>{ text }</td> };
+        };
+        let onclick = dispatch.callback::<MouseEvent>(why);
+        html! { <td {class}><button type="button" class="totals-why" title={WHY_LATEST} {onclick}>{ text }</button></td> }
+    };
+    html! { <tr><th scope="row">{ name }</th>{ for report.runs.iter().enumerate().map(cell) }</tr> }
 }
 
 /// The text equivalent of one run's chart. Its numbers open a request, as the bars do.

@@ -4,11 +4,12 @@
 
 use std::rc::Rc;
 
+use dynamo_check::audit::health::Outcome;
 use dynamo_scene::Pick;
 use dynamo_scene::words::overview::counted;
 use dynamo_session::session::Branching;
 use dynamo_session::shown::Shown;
-use dynamo_session::shown::health::counts;
+use dynamo_session::shown::health::{WHY_LATEST, counts};
 use dynamo_session::shown::pair::Beside;
 use dynamo_session::shown::{Side, sides};
 use dynamo_sim::Command;
@@ -77,6 +78,7 @@ pub fn Rings(props: &RingsProps) -> Html {
         };
         let onclick = Callback::from(move |_: MouseEvent| here());
         let reason = shown.reason().filter(|_| is_shown);
+        let explained = reason.as_ref().and_then(|reason| reason.request).map(Pick::Request);
         let quorums = reason.map(|it| it.quorums).filter(|it| *it != Default::default());
         let differences = beside.differences.clone();
         let (run, events) = if is_shown { (&shown.run, shown.events) } else { beside.run() };
@@ -85,12 +87,17 @@ pub fn Rings(props: &RingsProps) -> Html {
             is_animated,
             is_fast,
             quorums,
+            pick: explained.or_else(|| session.selection.pick.clone()),
             ..Sight::new(run, view, events, &session.selection)
+        };
+        let why = |outcome| {
+            let action = shown.report.as_ref()?.why_latest(index, outcome, counted_until)?;
+            Some(dispatch.callback::<MouseEvent>(action))
         };
         html! {
             <div key={index} class={classes!("twin-side", is_shown.then_some("is-shown"))}>
                 if is_variant {
-                    { score(&name, counts(run, counted_until)) }
+                    { score(&name, counts(run, counted_until), &why) }
                 } else {
                     <button type="button" class="twin-name" aria-pressed={is_shown.to_string()} title={name.clone()} {onclick}>
                         { name.clone() }
@@ -111,16 +118,30 @@ pub fn Rings(props: &RingsProps) -> Html {
     }
 }
 
-/// The name of a run, and what has gone wrong for its clients so far.
-fn score(name: &str, [ok, stale, failed]: [usize; 3]) -> Html {
-    let count = |count: usize, what: &str, class: &'static str| {
-        html! { <p class={classes!("twin-count", class, (count > 0).then_some("is-bad"))}><b>{ count }</b>{ " " }{ what }</p> }
+/// The name of a run, and what has gone wrong for its clients so far. `why` explains the latest
+/// request with an outcome.
+fn score(
+    name: &str,
+    counts: [usize; 3],
+    why: &dyn Fn(Outcome) -> Option<Callback<MouseEvent>>,
+) -> Html {
+    let [ok, stale, failed] = counts;
+    let count = |outcome: Outcome, what: &str, class: &'static str| {
+        let count = counts[outcome as usize];
+        let class = classes!("twin-count", class, (count > 0).then_some("is-bad"));
+        let text = html! { <><b>{ count }</b>{ " " }<span>{ what }</span></> };
+        match why(outcome) {
+            Some(onclick) => {
+                html! { <button type="button" {class} title={WHY_LATEST} {onclick}>{ text }</button> }
+            }
+            None => html! { <p {class}>{ text }</p> },
+        }
     };
     html! {
         <div class="twin-score">
             <h2>{ name }{ " " }<small>{ counted((ok + stale + failed) as u32, "request") }</small></h2>
-            { count(failed, "failed", "is-failed") }
-            { count(stale, "stale", "is-stale") }
+            { count(Outcome::Failed, "failed", "is-failed") }
+            { count(Outcome::Stale, "stale", "is-stale") }
         </div>
     }
 }

@@ -17,7 +17,7 @@ pub fn summary(shown: &Shown) -> String {
     let mut said = format!("A ring of {}", view.ring.members().len());
     said += &if down.is_empty() { ", all up.".into() } else { format!(", with {down} down.") };
     if !view.links.cuts.is_empty() {
-        said += " The network is partitioned.";
+        said += &format!(" {}", dynamo_scene::steps::blocked_links(view));
     }
     let Some(key) = shown.focus.as_ref().filter(|_| shown.mode == Mode::Key) else {
         let state = shown.run.caption_in(

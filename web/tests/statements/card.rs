@@ -1,6 +1,7 @@
 //! The result card, and the events behind "Why?".
 
 use dynamo_core::{ClientId, RequestId};
+use dynamo_scene::steps::explanation::delay;
 use dynamo_session::selection::why;
 use dynamo_session::shown::Shown;
 use dynamo_sim::TraceEvent;
@@ -64,6 +65,7 @@ pub fn judge(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) {
             .filter_map(|it| words.detour(it))
             .chain(cause)
             .chain(unhinted)
+            .chain(delay::remark(facts.trace, facts.view, &account))
             .collect();
         for line in text.lines().filter(|line| reasons.iter().all(|reason| reason != line)) {
             judge_line(line, result, id, facts, verdicts);
@@ -197,10 +199,12 @@ fn judge_reason(
         let mut reads = history.iter().rev().filter_map(|get| facts.returned(*get));
         let is_missed = reads.next().is_some_and(|last| !last.contains(&other));
         ("card: read missed", is_missed && reads.any(|earlier| earlier.contains(&other)))
-    } else if reason.contains("without a context") {
+    } else if reason.contains("without a context") || reason.contains("wrote blindly") {
         ("card: blind", facts.bases(put).is_empty())
     } else if reason.contains("outdated context") {
         ("card: outdated context", !history.is_empty() || !facts.bases(put).is_empty())
+    } else if reason.contains("had not read that version") {
+        ("card: had not read", !facts.bases(put).contains(&other))
     } else if reason.contains("across the partition") {
         // A client reads before it writes, so a partition that begins later is no reason.
         let mut links = Links::default();
@@ -210,7 +214,7 @@ fn judge_reason(
             }
         }
         ("card: partition", !links.cuts.is_empty())
-    } else if reason.contains("neither context had") {
+    } else if reason.contains("neither context had") || reason.contains("at the same time") {
         let was_open = facts.request(other).ended.as_ref().is_none_or(|it| it.2 > own.event);
         ("card: same time", was_open || facts.births(other).any(|it| it.0 > own.event))
     } else {

@@ -75,6 +75,10 @@ pub fn holds(raw: &Raw<'_>, flag: &Flag, ground: &Ground) -> bool {
                     || has_fallback(put.request)
                     || changes().next().is_some())
         }
+        Ground::Bypassed { put, primary } => {
+            !raw.fallbacks(get.request, at).is_empty()
+                && raw.stores(*put, *primary, at).next().is_some()
+        }
         Ground::HandedOff { put, node, at } => {
             matches!(noted(raw.record(*at)), Some((by, Fact::HintForgotten { .. })) if by == (*node).into())
                 && raw.stores(*put, *node, *at).next().is_some()

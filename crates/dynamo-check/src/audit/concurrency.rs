@@ -3,10 +3,10 @@
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
-use dynamo_sim::EventId;
+use dynamo_sim::{EventId, View};
 
 use dynamo_core::collections::{Map, Set, sorted};
-use dynamo_core::{Endpoint, NodeId, RequestId};
+use dynamo_core::{Endpoint, NodeId, RequestId, Versioning};
 use dynamo_sim::links::Cuts;
 use dynamo_sim::script::ContextChoice;
 use dynamo_sim::trace::{Access, Started};
@@ -50,6 +50,21 @@ impl Unseen {
             Unseen::OlderContext => say::older_context(put.client),
             Unseen::MissedByRead => say::missed_by_read(put.client),
             Unseen::ContextReplaced => format!("a stale get had replaced {}’s context", put.client),
+        }
+    }
+
+    /// The same for the versioning scheme of a view. Last write wins uses no contexts.
+    #[doc(hidden)]
+    pub fn describe_in(self, view: &View, put: RequestId) -> String {
+        if view.settings.config.versions != Versioning::Newest {
+            return self.describe(put);
+        }
+        match self {
+            Unseen::BlindWrite => format!("{} wrote blindly", put.client),
+            Unseen::OlderContext => format!("{} had not read that version", put.client),
+            Unseen::Overlapping => "both puts were in flight at the same time".into(),
+            Unseen::ContextReplaced => say::missed_by_read(put.client),
+            Unseen::Partitioned | Unseen::NeverRead | Unseen::MissedByRead => self.describe(put),
         }
     }
 }

@@ -62,15 +62,17 @@ impl Causes {
         self.confirmed.contains(&fault) || self.possible.contains(&fault)
     }
 
-    /// Tests all faults up to the moment `at` of a result, in replays that end by `until`.
+    /// Tests all faults up to the moment `at` of a result, in replays that end by `until`. `script`
+    /// has the same lines as the run's own.
     pub(crate) fn find(
         run: &Run,
+        script: &Script,
         known: &Known,
         proposed: &[Source],
         (at, until): (Moment, Moment),
         observer: &mut dyn Observer,
     ) -> Self {
-        let (script, faults, length) = (run.script(), &known.faults, run.trace().count_until(at));
+        let (faults, length) = (&known.faults, run.trace().count_until(at));
         let is_suspect = |index: &usize| {
             let it = &faults.all[*index];
             it.origin == *index && (it.event.0 as usize) < length && is_active(it, &script.setup)
@@ -241,6 +243,33 @@ impl Recorder for Replay<'_> {
         if self.occurs.is_none() && record.moment <= self.until {
             self.known.see(id, &record);
             self.occurs = self.observer.see(id, &record, &self.known);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use dynamo_sim::script::COMMANDS;
+
+    use super::*;
+
+    #[test]
+    fn the_checks_cite_the_same_faults_as_the_commands_describe() {
+        let ends =
+            ["slow n1 1", "clock n1 +0s", "link n1 to n2", "heal n1 from n2", "restart zone east"];
+        for line in COMMANDS.iter().map(|spec| spec.example()).chain(ends) {
+            let command: Command = line.parse().expect(line);
+            // These break nothing, but can be the cause of a result.
+            let is_change = matches!(
+                command,
+                Command::Set(_)
+                    | Command::Membership { .. }
+                    | Command::Message(_, MessageFault::Deliver)
+            );
+            if !is_change {
+                let starts_fault = command.started_fault().is_some();
+                assert_eq!(is_fault(&command, &Setup::default()), starts_fault, "{line}");
+            }
         }
     }
 }

@@ -7,7 +7,7 @@ use dynamo_core::Fact;
 use dynamo_core::collections::sorted;
 use dynamo_sim::explain::{Role, Step};
 use dynamo_sim::script::Setting;
-use dynamo_sim::{Command, EventId, Moment, TraceEvent};
+use dynamo_sim::{Command, EventId, Moment, TraceEvent, reach};
 use dynamo_words::root_cause as say;
 
 use super::{Diagnosis, Inquiry, Symptom};
@@ -24,7 +24,9 @@ impl Inquiry<'_> {
             }
             Some(symptom) => {
                 let until = symptom.patience().map_or(at, |it| Moment::end_of(at.time + it));
-                Causes::find(self.run, self.known, &self.proposed, (at, until), symptom)
+                let mut script = self.run.script().clone();
+                reach::pin_entries(&mut script, self.view);
+                Causes::find(self.run, &script, self.known, &self.proposed, (at, until), symptom)
             }
         }
     }

@@ -28,6 +28,8 @@ pub enum Ground {
     Zones,
     /// One of the two requests depended on a fallback.
     Sloppy,
+    /// The get counted a fallback in place of this primary, which had the put.
+    Bypassed { put: RequestId, primary: NodeId },
     /// This fallback deleted its hint in this record.
     HandedOff { put: RequestId, node: NodeId, at: EventId },
     /// This node was removed without transferring its data.
@@ -172,6 +174,10 @@ impl Inquiry<'_> {
             _ if !is_confirmed => Ground::Unconfirmed(put),
             (Gap::Sloppy, _) => Ground::Sloppy,
             (Gap::Zones, _) => Ground::Zones,
+            // Larger quorums would not have helped if the get passed over a node that had the put.
+            (Gap::Small(_), _) if let Some(primary) = self.bypassed_primary(put, get) => {
+                Ground::Bypassed { put, primary }
+            }
             (Gap::Small(n), _) if read.needed + write.needed <= n => {
                 let is_local = read.strictness == Strictness::Local;
                 Ground::Small { r: read.needed, w: write.needed, n, is_local }
@@ -187,6 +193,14 @@ impl Inquiry<'_> {
             (Gap::Removal, _) => outsider(put)?,
             (Gap::Small(_) | Gap::DiskFault, _) => return None,
         })
+    }
+
+    /// A primary with a put, in whose place a get has counted a fallback.
+    fn bypassed_primary(&self, put: RequestId, get: RequestId) -> Option<NodeId> {
+        let account = self.account(get)?;
+        let holders = self.known.oracle.nodes_with(put, &account.started.key);
+        let quorum = account.quorum(account.success()?);
+        quorum.iter().filter_map(|replica| replica.hint()).find(|primary| holders.contains(primary))
     }
 
     fn sentence(&self, ground: &Ground) -> String {
@@ -205,6 +219,11 @@ impl Inquiry<'_> {
             }
             Ground::Zones => say::LOCAL_QUORUM.into(),
             Ground::Sloppy => say::SLOPPY_QUORUM.into(),
+            Ground::Bypassed { put, primary } => format!(
+                "The get counted a fallback in place of {}, which had {}.",
+                name(primary),
+                version(*put)
+            ),
             Ground::HandedOff { put, node, .. } => say::handed_off(name(node), version(*put)),
             Ground::Removed(node) => {
                 format!("{} was removed without transferring its data, {APART}", name(node))

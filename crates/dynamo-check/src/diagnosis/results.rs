@@ -3,15 +3,15 @@
 use alloc::format;
 use alloc::vec::Vec;
 
-use dynamo_core::{Key, NodeId, RequestId, Sibling, Store, Subject};
+use dynamo_core::{Key, NodeId, RequestId, Sibling, Store, Subject, Versioning};
 use dynamo_sim::account::Claim;
 use dynamo_sim::trace::{Ended, timeouts};
-use dynamo_sim::{EventId, TraceEvent};
+use dynamo_sim::{EventId, Time, TraceEvent};
 use dynamo_words::root_cause as say;
 
 use super::{Inquiry, Symptom};
 use crate::audit::{Discard, Unseen};
-use crate::causes::NOW;
+use crate::causes::{NOW, Source};
 use crate::oracle::puts_in;
 
 /// The most puts whose concurrency or loss is explained.
@@ -24,6 +24,9 @@ impl<'a> Inquiry<'a> {
         }
         let Some(record) = self.run.trace().get(id) else { return };
         self.symptom = Symptom::of(id, record, self.audit, self.known);
+        if let (None, TraceEvent::OperationEnded { request, .. }) = (&self.symptom, &record.event) {
+            self.symptom = self.slowness(*request, record.moment.time);
+        }
         match &record.event {
             TraceEvent::OperationEnded { request, ended } => match ended {
                 Ended::Stored => {
@@ -38,6 +41,21 @@ impl<'a> Inquiry<'a> {
             TraceEvent::DiskChanged { node, .. } => self.lost_hints(*node),
             _ => {}
         }
+    }
+
+    /// The latency of a request that has ended now, if a slow node took part.
+    fn slowness(&mut self, request: RequestId, now: Time) -> Option<Symptom<'a>> {
+        let state = self.view.requests.get(&request)?;
+        let mut nodes = Vec::from_iter(self.responders(request).iter().map(|it| it.node));
+        nodes.extend(state.started.via.into_iter().chain(state.coordinator));
+        let is_slow = |node| self.view.nodes.get(node).is_some_and(|node| node.machine.slow > 1);
+        if !nodes.iter().any(is_slow) {
+            return None;
+        }
+        let latency = now.since(state.at);
+        // The replays then try the commands that slow something down first.
+        self.blame(Some(Source::Delay(latency)));
+        Some(Symptom::Takes(request, latency))
     }
 
     fn siblings(&mut self, siblings: &[Sibling]) {
@@ -68,9 +86,10 @@ impl<'a> Inquiry<'a> {
             if is_mutual && puts.began(other.with) > puts.began(put) {
                 continue;
             }
-            let mut reason = other.reason.describe(put);
+            let mut reason = other.reason.describe_in(self.view, put);
             if matches!(other.reason, Unseen::MissedByRead | Unseen::ContextReplaced)
                 && other.with.client == put.client
+                && self.view.settings.config.versions != Versioning::Newest
             {
                 reason = format!(
                     "{} wrote both, but in between a stale get replaced its context",
@@ -158,9 +177,11 @@ impl<'a> Inquiry<'a> {
         for (by, node) in known.requests.forwards(request).iter().copied() {
             self.blame(known.trails.silence(by, node, &Subject::Request(request), known));
         }
-        let settings = &self.view.settings;
-        for warning in timeouts::request_warnings(settings, self.run.trace(), since) {
-            self.note(warning);
+        let trace = self.run.trace();
+        if self.account(request).is_some_and(|it| it.has_lacked_only_time(trace, self.view)) {
+            for warning in timeouts::request_warnings(&self.view.settings, trace, since) {
+                self.note(warning);
+            }
         }
     }
 

@@ -25,6 +25,8 @@ pub(super) enum Symptom<'a> {
     Concurrent(RequestId, Vec<RequestId>),
     /// A request uses fallbacks for these primaries.
     Fallbacks(RequestId, Vec<NodeId>),
+    /// A request that has used a slow node takes about this long.
+    Takes(RequestId, Duration),
     /// A primary lacks a put that another node stores.
     Lacks(NodeId, &'a Key, RequestId),
     /// A node stores what it does in this state.
@@ -119,6 +121,11 @@ impl Observer for Symptom<'_> {
             Symptom::Fallbacks(request, primaries) => {
                 let again = response(*request).map(|_| replaced(*request, known))?;
                 Some(primaries.iter().all(|it| again.contains(it)))
+            }
+            Symptom::Takes(request, latency) => {
+                response(*request)?;
+                let again = record.moment.time.since(known.requests.get(*request)?.began.1);
+                Some(again.as_micros() * 4 > latency.as_micros() * 3)
             }
             Symptom::Event(original, before) => {
                 let is_near = record.moment.time + NEARBY >= original.moment.time;

@@ -79,6 +79,15 @@ impl Changes {
         self.complete(view)
     }
 
+    /// A row for each change that has completed while another is still pending.
+    pub fn complete_before_others(&mut self, view: &View) -> Vec<Row> {
+        let mut entries = view.newest().history.iter();
+        match entries.any(|(_, entry)| entry.stage != Stage::InEffect) {
+            true => self.complete(view),
+            false => Vec::new(),
+        }
+    }
+
     fn complete(&mut self, view: &View) -> Vec<Row> {
         let (known, mut rows) = (view.newest(), Vec::new());
         for (stamp, entry) in known.history.iter() {

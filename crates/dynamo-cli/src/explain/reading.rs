@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use dynamo_core::{Change, Duration, Fact, RequestId};
+use dynamo_core::{Change, Duration, Fact, Outcome, RequestId};
 use dynamo_scene::steps::{Kind, Step, Steps};
 use dynamo_scene::words::Names;
 use dynamo_sim::trace::loads::Loads;
-use dynamo_sim::{Command, EventId, Record, Run, Trace, TraceEvent};
+use dynamo_sim::{Command, EventId, Moment, Record, Run, Trace, TraceEvent};
 
 use super::effects::{Action, Effect, Effects};
 
@@ -24,6 +24,8 @@ pub struct Reading {
     pub loads: Loads,
     /// The membership changes that were ordered, and not rejected at once.
     pub changes: Vec<Change>,
+    /// The moments at which a node has stored news of a membership change.
+    pub ring_updates: Vec<Moment>,
     /// The records with a caption, by the ID of their step.
     pub cues: BTreeMap<EventId, Vec<EventId>>,
     /// The effects of each step, by its index.
@@ -72,10 +74,26 @@ impl Reading {
         reading
     }
 
+    /// Takes the transfers up to a moment out of the steps from an index on.
+    pub fn take_transfers(&mut self, first_step: usize, until: Moment) -> Vec<Effect> {
+        let is_due = |effect: &mut Effect| {
+            matches!(effect.action, Action::Transfer(_) | Action::CopyKept)
+                && effect.moment <= until
+        };
+        let mut taken = Vec::new();
+        for (_, effects) in self.in_steps.range_mut(first_step..) {
+            taken.extend(effects.extract_if(.., is_due));
+        }
+        taken
+    }
+
     fn see_change(&mut self, trace: &Trace, record: &Record) {
         match &record.event {
             TraceEvent::CommandApplied { command: Command::Membership { change, .. }, .. } => {
                 self.changes.push(change.clone())
+            }
+            TraceEvent::DiskCompleted { outcome: Outcome::Kept, .. } => {
+                self.ring_updates.push(record.moment);
             }
             TraceEvent::Noted { fact: Fact::ChangeRefused { change, .. }, .. } => {
                 // A change that fails later is rejected by every node, as each stores its history.

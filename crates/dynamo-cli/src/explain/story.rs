@@ -103,14 +103,27 @@ pub fn tell(run: &mut Run, keys: &[&Key]) -> Story {
         .filter_map(|(target, _)| target)
         .map(|(kind, _)| kind)
         .collect();
-    let (reading, mut audit) = (Reading::of(run, &own), Audit::new(&script.setup));
+    let (mut reading, mut audit) = (Reading::of(run, &own), Audit::new(&script.setup));
     audit.follow(run.trace());
     let causes = flags::causes(run, &audit, &own);
 
-    let (steps, mut rows, mut cursor) = (reading.steps.all(), Vec::new(), run.cursor());
+    let steps = &reading.steps.all().to_vec()[..];
+    let mut rows = Vec::new();
+    let mut cursor = run.cursor();
+    let mut updates = std::mem::take(&mut reading.ring_updates).into_iter().peekable();
     let mut ring = ToldRing::new(cursor.view(), keys);
     let mut changes = Changes::new(reading.changes.clone());
     for (index, step) in steps.iter().enumerate() {
+        // One step can span several changes, each of which ends at its own time.
+        while let Some(moment) = updates.next_if(|moment| *moment < step.end) {
+            cursor.seek(run, moment);
+            let completed = changes.complete_before_others(cursor.view());
+            if !completed.is_empty() {
+                let transfers = reading.take_transfers(index, moment);
+                rows.extend(ring.moves(cursor.view(), &transfers));
+                rows.extend(completed);
+            }
+        }
         cursor.seek(run, step.end);
         let view = cursor.view();
         let teller = Teller {
@@ -127,7 +140,9 @@ pub fn tell(run: &mut Run, keys: &[&Key]) -> Story {
             let needs_search = step.commands.is_empty() && noted_kinds.contains(&step.kind);
             row.note =
                 Note::of(run, if needs_search { steps } else { slice::from_ref(step) }, step).text;
-            ring.follow(view, step, row);
+            if step.kind == Kind::Rebalance {
+                ring.follow(view, row);
+            }
             let completed = changes.follow(view, step, steps.get(index + 1), row);
             if row.sentences.is_empty() && !row.note.is_empty() {
                 row.add(teller.caption(step, step.record));
@@ -183,17 +198,31 @@ impl<'a> ToldRing<'a> {
         ToldRing { primaries: keys.iter().map(|key| (*key, view.primaries(key))).collect() }
     }
 
-    /// Adds what has changed to the row of a step.
-    fn follow(&mut self, view: &View, step: &Step, row: &mut Row) {
-        if step.kind == Kind::Rebalance {
-            for (key, told) in &mut self.primaries {
-                let now = view.primaries(key);
-                if now != *told {
-                    row.add([format!("Key {key} now belongs on {}.", list(view, &now))]);
-                    *told = now;
-                }
+    /// Adds what has changed to a row.
+    fn follow(&mut self, view: &View, row: &mut Row) {
+        for (key, told) in &mut self.primaries {
+            let now = view.primaries(key);
+            if now != *told {
+                row.add([format!("Key {key} now belongs on {}.", list(view, &now))]);
+                *told = now;
             }
         }
+    }
+
+    /// The rows for the transfers of a change that has completed in a view, and for its ring.
+    fn moves(&mut self, view: &View, transfers: &[Effect]) -> Vec<Row> {
+        let mut rows = Vec::new();
+        if let Some(last) = transfers.last() {
+            let mut row = Row::new(last.moment, row_name(last.action));
+            row.add_effects(view, None, transfers);
+            rows.push(row);
+        }
+        let mut row = Row::new(view.moment, "new ring");
+        self.follow(view, &mut row);
+        if !row.sentences.is_empty() {
+            rows.push(row);
+        }
+        rows
     }
 }
 

@@ -134,6 +134,29 @@ fn a_wrong_result_has_its_cause() {
 }
 
 #[test]
+fn overlapping_changes_end_at_their_own_times() {
+    let story = story(
+        r#"setup textbook nodes=5 key-positions="k: 10" / put k tea / at 3s decommission n1 / at 3s decommission n2"#,
+    );
+    let line = |part| story.lines().position(|line| line.contains(part)).expect(&story);
+    let order =
+        ["n1 transfers k", "now belongs on n2", "n1 has left", "n2 transfers k", "n2 has left"];
+    assert!(order.map(line).is_sorted_by(|one, next| one < next), "{story}");
+}
+
+#[test]
+fn a_put_names_its_rings_and_the_slow_node_that_it_waited_for() {
+    assert_textbook(
+        r#"nodes=4 mode=strict key-positions="k: 10" / put k tea / at 3s decommission n2 / at 3.3s put k milk via n4"#,
+        &["(W = 2 on each of 2 rings)"],
+    );
+    assert_textbook(
+        "mode=strict w=3 / slow n3 10 / put basket milk via n1",
+        &["n3 was slow, and a strict W = 3 needs every replica, so the put waited for n3"],
+    );
+}
+
+#[test]
 fn the_end_says_what_clients_lost() {
     let wiped = "/ put cart milk / wipe n2 / wipe n3";
     let lost = "Clients lost 1 acknowledged write. Dynamo allows that";

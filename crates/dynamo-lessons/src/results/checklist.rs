@@ -161,18 +161,8 @@ impl Clicks<'_> {
 
     /// The outcome of a restart or a join is in the steps after it.
     fn end(&self) -> Moment {
-        match self.solution.last().map(|it| &it.command) {
-            Some(
-                Command::Restart(_)
-                | Command::RestartZone(_)
-                | Command::Heal
-                | Command::HealLinks(_)
-                | Command::Repair(_)
-                | Command::Membership { .. }
-                | Command::Machine(_, MachineFault::Resume)
-                | Command::Message(_, MessageFault::Deliver),
-            ) => self.aftermath,
-            Some(Command::Set(it)) if it.describe().0.name == "exchange-every" => self.aftermath,
+        match self.solution.last() {
+            Some(line) if has_aftermath(&line.command) => self.aftermath,
             _ => self.step.1,
         }
     }
@@ -361,4 +351,41 @@ fn is_of(request: &OperationCommand, kind: &str) -> bool {
 /// Whether a key can be the value of a field.
 fn is_word(key: &str) -> bool {
     !key.contains(|it: char| it.is_whitespace() || it.is_control() || it == '`')
+}
+
+/// Whether the outcome of a command appears only in later steps.
+fn has_aftermath(command: &Command) -> bool {
+    match command {
+        Command::Restart(_)
+        | Command::RestartZone(_)
+        | Command::Heal
+        | Command::HealLinks(_)
+        | Command::Repair(_)
+        | Command::Membership { .. }
+        | Command::Machine(_, MachineFault::Resume)
+        | Command::Message(_, MessageFault::Deliver) => true,
+        Command::Set(setting) => setting.describe().0.name == "exchange-every",
+        _ => false,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use dynamo_sim::script::{COMMANDS, FaultChange, FaultKind};
+
+    use super::*;
+
+    #[test]
+    fn the_grading_waits_after_the_same_ends_of_faults_as_the_commands_describe() {
+        use FaultKind::{Crash, Message, Partition, Pause};
+        let ends =
+            ["slow n1 1", "clock n1 +0s", "link n1 to n2", "heal n1 from n2", "restart zone east"];
+        for line in COMMANDS.iter().map(|spec| spec.example()).chain(ends) {
+            let command: Command = line.parse().expect(line);
+            let Some(change) = command.fault_change() else { continue };
+            let is_recovery =
+                matches!(change, FaultChange::Ends(Crash | Partition | Pause | Message));
+            assert_eq!(has_aftermath(&command), is_recovery, "{line}");
+        }
+    }
 }

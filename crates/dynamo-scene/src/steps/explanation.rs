@@ -1,5 +1,7 @@
 //! The parts of an explanation that need the run's steps or captions: its moment and some sentences.
 
+pub mod delay;
+mod faults;
 pub mod opening;
 pub mod spread;
 

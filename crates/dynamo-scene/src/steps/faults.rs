@@ -4,10 +4,13 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use dynamo_core::{Change, Detector, Fact, NodeId, RequestId, Strictness, TaskKind};
+use dynamo_core::collections::sorted;
+use dynamo_core::{
+    Change, Detector, Fact, NodeId, RequestId, Slot, Store, Strictness, TaskKind, Versions,
+};
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::Setting;
-use dynamo_sim::trace::{Access, Loss, Refused};
+use dynamo_sim::trace::{Access, DiskFault, Loss, Refused};
 use dynamo_sim::{Command, EventId, Time, TraceEvent, View};
 use dynamo_words::{self as say, number};
 
@@ -19,7 +22,7 @@ use crate::condition::NodeFault;
 use crate::overview::shares::{has_hashed_tokens, spread};
 use crate::overview::{Belief, Damage, Placement, Reason};
 use crate::phrases::overview::counted;
-use crate::phrases::{key_words, listed, loss, refused_named};
+use crate::phrases::{Names, disk_fault_named, key_words, listed, loss, refused_named};
 
 /// The subject of a command's step, and the node that it applies to.
 fn classify(command: &Command) -> (Subject, Option<NodeId>) {
@@ -262,13 +265,58 @@ pub(super) fn unanswered(because: &dynamo_core::Subject) -> String {
     }
 }
 
+/// What is said of a network with blocked links.
+pub fn blocked_links(view: &View) -> &'static str {
+    let cuts = &view.links.cuts;
+    match cuts.iter().count() {
+        1 => "A link works only one way.",
+        _ if cuts.are_one_way() => "Some links work only one way.",
+        _ => "The network is partitioned.",
+    }
+}
+
+/// What a fault has done to a disk. A lost hint is named, because no replica shows that loss.
+pub(super) fn disk_change(
+    names: Names<'_>,
+    node: NodeId,
+    fault: DiskFault,
+    slots: &[(Slot, Option<Versions>)],
+) -> String {
+    let lost = slots.iter().filter(|(_, left)| left.is_none());
+    let owners = lost.filter_map(|(slot, _)| match slot.store {
+        Store::Hints(owner) => Some(owner),
+        Store::Main => None,
+    });
+    let mut owners = sorted(owners.collect());
+    let count = owners.len();
+    owners.dedup();
+    let hints = match count {
+        0 => return disk_fault_named(node, fault, slots.len(), names),
+        1 => format!("its hint for {}", nodes(names, &owners)),
+        _ => format!("{count} hints for {}", nodes(names, &owners)),
+    };
+    match (fault, slots.len() - count) {
+        (DiskFault::Wiped, 0) => {
+            format!("{}’s disk is wiped, and it loses {hints}.", names.node(node))
+        }
+        (DiskFault::Wiped, keys) => {
+            format!(
+                "{}’s disk is wiped, and it loses {} and {hints}.",
+                names.node(node),
+                number::keys(keys)
+            )
+        }
+        _ => format!("{} It loses {hints}.", disk_fault_named(node, fault, slots.len(), names)),
+    }
+}
+
 /// In All keys: the faults, and what they have done to the replicas.
 pub(super) fn damage(view: &View, placement: &Placement) -> Option<String> {
     let inventory = &placement.inventory;
     let down = || NodeFault::Down.nodes(view).into_iter();
     let fault = match down().count() {
         0 if view.links.cuts.is_empty() => String::new(),
-        0 => "The network is partitioned. ".into(),
+        0 => format!("{} ", blocked_links(view)),
         1 => format!("{} is down. ", named(view, down())),
         _ => format!("{} are down. ", named(view, down())),
     };

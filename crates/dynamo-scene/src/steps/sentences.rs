@@ -16,7 +16,7 @@ use super::{faults, forwarding, handoff, membership, messages, quorum, repair};
 use crate::mark::hint_owner;
 use crate::overview::{Overview, Rumour};
 use crate::phrases::members::{bad_change_named, change_named};
-use crate::phrases::{command_words, disk_fault_named, key_words, length, recovery_found, refusal};
+use crate::phrases::{command_words, key_words, length, recovery_found, refusal};
 
 /// The caption of All keys or Gossip, which describes the state. Without one, that of the latest
 /// record applies. `routing` says that traffic uses only one side of a partition.
@@ -26,7 +26,7 @@ pub fn state(view: &View, overview: Overview<'_>, routing: Option<&str>) -> Opti
             (Some(rebalance), _) => membership::moves(view, rebalance),
             (None, Some(key)) => super::placement::stored(view, placement, key)?,
             (None, None) if let Some(routing) = routing => {
-                format!("The network is partitioned. {routing}")
+                format!("{} {routing}", faults::blocked_links(view))
             }
             (None, None) => placement
                 .outage
@@ -83,7 +83,7 @@ impl Narrator<'_> {
                 requests::write(self, *node, *asked, outcome)?
             }
             TraceEvent::DiskChanged { node, fault, slots } => {
-                faults::with_time(self, disk_fault_named(*node, *fault, slots.len(), names))
+                faults::with_time(self, faults::disk_change(names, *node, *fault, slots))
             }
             TraceEvent::DiskRecovered { node, found } => {
                 recovery::found(names.node(*node), recovery_found(found)?)

@@ -4,6 +4,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use dynamo_core::{Key, NodeId, RequestId};
+use dynamo_sim::script::Cut;
 use dynamo_sim::trace::Record;
 use dynamo_sim::{Command, EventId, Moment, Trace, TraceEvent};
 
@@ -89,6 +90,11 @@ impl Step {
                 if self.subject == Subject::PutTimedOut && is_unconfirmed(ended) =>
             {
                 "put not confirmed"
+            }
+            Some(TraceEvent::CommandApplied { command: Command::Cut(Cut::OneWay(..)), .. })
+                if self.subject == Subject::Partition =>
+            {
+                "one-way link"
             }
             // Dynamo cannot know whether a put merges the siblings that it replaces.
             _ if self.subject == Subject::Merge => "put",

@@ -6,7 +6,7 @@ use dynamo_core::{Sibling, wire};
 use dynamo_scene::steps::naming::{Naming, Style};
 use dynamo_scene::steps::outcome::Report;
 use dynamo_scene::steps::{Kind, Step};
-use dynamo_sim::script::MessageFault;
+use dynamo_sim::script::{Cut, FaultKind, MessageFault};
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::{Command, View, hold};
 
@@ -127,19 +127,25 @@ fn has_delayed_arrival(run: &SharedRun) -> bool {
     })
 }
 
+/// Whether the script slows a node down, or blocks one direction of a link.
+fn has_reworded_fault(run: &SharedRun) -> bool {
+    run.get().script().lines.iter().any(|line| {
+        line.command.started_fault() == Some(FaultKind::Slow)
+            || matches!(line.command, Command::Cut(Cut::OneWay(..)))
+    })
+}
+
 /// Whether version 0.2.2 certainly had the same caption. It worded conflicts, tombstones, failed
-/// repairs, slow coordinators, messages that arrived after a delay and membership changes differently.
+/// requests and repairs, slow nodes, one-way links, messages that arrived after a delay and
+/// membership changes differently.
 fn keeps_wording(run: &SharedRun, step: &Step, view: &View) -> bool {
     let has_delete = view
         .requests
         .values()
         .any(|request| matches!(request.started.access, Access::Put { value: None, .. }));
-    let has_slow_coordinator = step.requests.iter().any(|id| {
-        let coordinator = view.requests.get(id).and_then(|request| request.coordinator);
-        coordinator.and_then(|node| view.nodes.get(&node)).is_some_and(|node| node.machine.slow > 1)
-    });
     match step.kind {
-        _ if has_slow_coordinator || has_delayed_arrival(run) => false,
+        _ if step.failures > 0 || has_reworded_fault(run) => false,
+        _ if has_delayed_arrival(run) => false,
         Kind::Request | Kind::Hint => {
             !has_delete && step.requests.iter().all(|id| run.audit().concurrent(*id).is_empty())
         }

@@ -7,7 +7,9 @@
 mod difference;
 mod open;
 mod outcomes;
+mod sameness;
 mod suggestion;
+mod without;
 
 use dynamo_core::{Key, RequestId};
 use dynamo_scene::steps::{Step, lines};

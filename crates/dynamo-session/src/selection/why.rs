@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_scene::why::numbered;
+use dynamo_sim::account::Origin;
 use dynamo_sim::explain::Question;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{EventId, Moment, TraceEvent, View};
@@ -105,6 +106,14 @@ impl Answer {
         match self {
             Answer::Steps(walkthrough) => walkthrough.result.map(Question::Event),
             Answer::Story(story) => Some(story.question.clone()),
+        }
+    }
+
+    /// The faults that its opening names.
+    pub fn faults(&self) -> &[Origin] {
+        match self {
+            Answer::Steps(walkthrough) => &walkthrough.faults,
+            Answer::Story(story) => &story.faults,
         }
     }
 

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use dynamo_core::RequestId;
 use dynamo_lab::health::variant::Variant;
+use dynamo_sim::account::Origin;
 use dynamo_sim::explain::Question;
 use dynamo_sim::trace::loads::has_workload;
 use dynamo_sim::{Moment, Saved, Tree, View};
@@ -55,6 +56,11 @@ impl Session {
     /// A setting under which the result that a question is about ends differently.
     pub fn find_replay(&self, question: &Question) -> Option<Choice> {
         self.document.suggestion(question)
+    }
+
+    /// The runs without the faults that the opening for a question names.
+    pub fn find_fault_replays(&self, question: &Question, named: &[Origin]) -> Vec<Choice> {
+        self.document.fault_offers(question, named)
     }
 
     pub(super) fn control_replay(&mut self, action: Replaying) -> Result<(), String> {
@@ -181,7 +187,7 @@ impl Session {
             self.skip_to_result();
             let replayed = self.document.replayed(&premise)?;
             // No past result changes unseen.
-            if let Verdict::Differs(_) = replayed.verdict() {
+            if !matches!(replayed.verdict(), Verdict::Same(_)) {
                 self.player.set_playing(false);
                 self.pending.replay = Some(Rc::new(OpenReplay::of(replayed)));
                 return Ok(());

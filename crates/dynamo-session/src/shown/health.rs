@@ -26,6 +26,9 @@ const STEP: u64 = 1_000_000;
 pub const ADDED: &str =
     "The chart shows the lesson’s script with traffic added. The ring shows it without.";
 
+/// What a count of failed or stale requests does when it is pressed.
+pub const WHY_LATEST: &str = "Why? Explains the latest one";
+
 /// The health of the run, and of the one that it is compared with.
 #[derive(Debug)]
 pub struct Report {
@@ -181,6 +184,17 @@ impl Report {
             true => Action::Explain(Explain::Why(Question::Event(response))),
             false => Action::Explain(Explain::WhyInOther(response)),
         }
+    }
+
+    /// The action that explains the latest response with an outcome, in one of the runs.
+    pub fn why_latest(&self, run: usize, outcome: Outcome, until: Time) -> Option<Action> {
+        // The ring does not show traffic that a lesson has added.
+        if self.is_added {
+            return None;
+        }
+        let health = self.of.get(run)?.health();
+        let latest = health.responses(until).iter().rfind(|it| it.outcome == outcome)?;
+        Some(self.why(run, latest.event))
     }
 
     /// The totals of all runs in words.

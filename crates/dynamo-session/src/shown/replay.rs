@@ -6,14 +6,15 @@ use dynamo_core::RequestId;
 use dynamo_scene::Pick;
 use dynamo_scene::words::{Tone, setback, tone};
 use dynamo_sim::View;
+use dynamo_sim::account::Account;
 use dynamo_sim::trace::Ended;
 
 use super::sight::{Magnifier, Sight};
 use crate::document::replay::{Difference, Replayed, Verdict, latency, returned};
 use crate::selection::{Mode, Selection};
 use crate::session::{Session, VALUES_STAY};
-use crate::trace::flags;
 use crate::trace::shared::SharedRun;
+use crate::trace::{flags, replies};
 use crate::words::capital;
 
 /// One command in both runs.
@@ -66,7 +67,10 @@ impl Comparison {
         let views = replayed.views(turn, selection.focus.as_ref()).map(Rc::new);
         let sides = [0, 1].map(|side| {
             let (run, view) = (&replayed.runs[side], &views[side]);
-            let mut sight = Sight::new(run, view.clone(), run.events_at(view.moment), &selection);
+            let unrepaired = request.and_then(|id| before_repair(run, view, id));
+            let drawn = unrepaired.map_or_else(|| view.clone(), Rc::new);
+            let events = run.events_at(drawn.moment);
+            let mut sight = Sight::new(run, drawn, events, &selection);
             // A repair or a handoff may have followed the request, and would replace its arrows.
             sight.pick = request.filter(|id| view.requests.get(id).is_some()).map(Pick::Request);
             sight.magnifier = Magnifier::of(session, None);
@@ -103,8 +107,12 @@ fn answer(
         Some(difference) => Some(difference.clause.clone()),
         None => replayed.change_of_latency(&replayed.turns[index]),
     };
-    let change = change.map(|change| format!(", but in the replay {change}")).unwrap_or_default();
-    let mut sentence = format!("The result is the same{change}.");
+    let mut sentence = match change {
+        Some(change) => format!("The result is the same, but in the replay {change}."),
+        None => {
+            with_reason("The result is the same.", replayed, replayed.premise.request.as_slice())
+        }
+    };
     if let Verdict::Differs(first) = *verdict
         && first != index
     {
@@ -128,15 +136,41 @@ fn opening(
         }
         Some(difference) => format!("In the replay, {}.", difference.clause),
         None => match change() {
+            Some(change) if matches!(verdict, Verdict::Latency(_)) => {
+                format!("No result differs, but in the replay {change}.")
+            }
             Some(change) => format!("Only latencies change. At most, {change}."),
-            None => "Both runs have the same results and latencies.".into(),
+            None => {
+                let all = Vec::from_iter(replayed.turns.iter().flat_map(|it| it.requests.clone()));
+                with_reason("Both runs have the same results and latencies.", replayed, &all)
+            }
         },
     };
     let heading = match verdict {
         Verdict::Differs(_) => "First difference",
-        Verdict::Same(_) => "Same results",
+        Verdict::Latency(_) | Verdict::Same(_) => "Same results",
     };
     (heading.into(), sentence)
+}
+
+/// Adds why nothing differs for some requests.
+fn with_reason(sentence: &str, replayed: &Replayed, requests: &[RequestId]) -> String {
+    match replayed.reason_for_sameness(requests) {
+        Some(reason) => format!("{sentence} {reason}"),
+        None => sentence.into(),
+    }
+}
+
+/// The view in which the nodes of a wrong get still have what they replied, if they have been
+/// repaired since.
+fn before_repair(run: &SharedRun, end: &View, get: RequestId) -> Option<View> {
+    run.audit().flag(get, run.events_at(end.moment))?;
+    let played = run.get();
+    let account = Account::of(played.trace(), end, get).filter(Account::is_get)?;
+    let mut view = played.view_at(replies::moment(&played, end, &account, run.start())?);
+    // Both rings name the versions alike.
+    view.minted = end.minted.clone();
+    Some(view)
 }
 
 /// The sentence for any other turn.

@@ -2,6 +2,7 @@
 
 use dynamo_core::{Detector, NodeId};
 use dynamo_scene::condition::{NodeFault, link_resets};
+use dynamo_scene::steps::blocked_links;
 use dynamo_scene::words::Names;
 use dynamo_sim::script::Rate;
 use dynamo_sim::{Command, View, hold, reach};
@@ -24,12 +25,29 @@ fn words(fault: NodeFault) -> [&'static str; 3] {
 
 /// All faults, the most serious first.
 pub(super) fn all(run: &SharedRun, view: &View) -> Vec<Problem> {
+    listed(run, view, &|kind| kind.nodes(view))
+}
+
+/// Those that the status names. A node that is down is only that, until it restarts.
+pub(super) fn visible(run: &SharedRun, view: &View) -> Vec<Problem> {
+    listed(run, view, &|kind| {
+        let mut nodes = kind.nodes(view);
+        nodes.retain(|node| kind == NodeFault::Down || !NodeFault::Down.affects(view, *node));
+        nodes
+    })
+}
+
+fn listed(
+    run: &SharedRun,
+    view: &View,
+    nodes_with: &dyn Fn(NodeFault) -> Vec<NodeId>,
+) -> Vec<Problem> {
     let mut all = Vec::new();
     let [down, of_machines @ ..] = NodeFault::ALL;
-    all.extend(of_nodes(run, view, down));
+    all.extend(of_nodes(run, view, down, nodes_with(down)));
     all.extend(partition(view));
     for fault in of_machines {
-        all.extend(of_nodes(run, view, fault));
+        all.extend(of_nodes(run, view, fault, nodes_with(fault)));
     }
     all.extend(degraded_links(run, view));
     all.extend(held_messages(view));
@@ -41,13 +59,13 @@ fn fault(headline: String, remedies: Vec<Remedy>) -> Option<Problem> {
         .then(|| Problem { remedies, ..Problem::new(Concern::Fault, headline, "") })
 }
 
-fn of_nodes(run: &SharedRun, view: &View, kind: NodeFault) -> Option<Problem> {
+fn of_nodes(run: &SharedRun, view: &View, kind: NodeFault, nodes: Vec<NodeId>) -> Option<Problem> {
     let [one, several, verb] = words(kind);
     // In the order of their crashes, so that a further crash moves no button.
     let crash = |node: &NodeId| {
         run.get().script().lines.iter().rposition(|line| line.command == Command::Crash(*node))
     };
-    let nodes: Vec<NodeId> = kind.nodes(view).into_iter().in_order(crash).collect();
+    let nodes: Vec<NodeId> = nodes.into_iter().in_order(crash).collect();
     let first = *nodes.first()?;
     let remedy = |&node: &NodeId| {
         let name = view.name(node);
@@ -62,11 +80,8 @@ fn partition(view: &View) -> Option<Problem> {
     if reach::are_all_open(&view.links) {
         return None;
     }
-    let headline = if view.links.cuts.is_empty() {
-        "Links hold messages back."
-    } else {
-        "The network is partitioned."
-    };
+    let headline =
+        if view.links.cuts.is_empty() { "Links hold messages back." } else { blocked_links(view) };
     let heal = Remedy::new("Heal the network".into(), Command::Heal).labelled("Heal");
     fault(headline.into(), vec![heal])
 }

@@ -23,7 +23,7 @@ pub struct FindingRow {
     pub status: &'static str,
     /// The status in words.
     pub word: &'static str,
-    /// The sentence with which "Why?" opens, if the check has found a wrong or failed result.
+    /// What "Why?" opens with, if the check has found a wrong or failed result.
     pub opening: Option<String>,
     /// What the check found, in the terms of the script.
     pub sentence: String,
@@ -156,9 +156,10 @@ impl Findings {
         let Some(moment) = moment else { return false };
         let Some(flag) = self.unexplained.take() else { return cursor.confirm(&run.get(), moment) };
         let question = Question::Event(flag.event);
-        let grounds = diagnose(&run.get(), &run.audit(), &question, &|_| String::new()).grounds;
+        let diagnosis = diagnose(&run.get(), &run.audit(), &question, &|_| String::new());
         let view = run.get().view_at(moment);
-        self.openings.push((flag.event, opening::of_flag(&view, &flag, &grounds)));
+        let (text, _) = opening::of_diagnosis(run.get().trace(), &view, &flag, &diagnosis);
+        self.openings.push((flag.event, text));
         true
     }
 }

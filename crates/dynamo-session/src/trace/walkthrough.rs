@@ -5,11 +5,12 @@
 //! get   hash, coordinate and ask, fallbacks, R replies, compare clocks, read repair
 //! ```
 //!
-//! It is written from the request's account, and needs no replay. So it reports the faults that the
-//! request ran into, and its answer names only a rule of the algorithm as the cause. A [`Story`] has
-//! the same kind of steps, but follows confirmed causes in the order of time.
+//! It is written from the request's account, and needs no replay. So its answer names the faults that
+//! the request met before its coordinator decided. A [`Story`] has the same kind of steps, but
+//! follows confirmed causes in the order of time.
 
 mod answer;
+mod cause;
 mod common;
 mod get;
 mod line;
@@ -21,7 +22,8 @@ use std::cell::RefCell;
 use dynamo_check::audit::Audit;
 use dynamo_core::{Endpoint, NodeId, RequestId, Timer};
 use dynamo_scene::stage::{Counted, Quorums};
-use dynamo_sim::account::{Account, Attempt, Claim, End, Statement};
+use dynamo_scene::steps::explanation::delay::Delay;
+use dynamo_sim::account::{Account, Attempt, Claim, End, Origin, Statement};
 use dynamo_sim::trace::Started;
 use dynamo_sim::{EventId, Moment, Trace, View};
 
@@ -37,8 +39,12 @@ pub struct Walkthrough {
     pub started: Started,
     /// The record in which its client got the result.
     pub result: Option<EventId>,
-    /// Why it ended as it did, in one sentence.
+    /// Why it ended as it did: the cause, and then the mechanism.
     pub answer: String,
+    /// How it ended, in one sentence that names no fault.
+    pub outcome: String,
+    /// The faults that the answer names.
+    pub faults: Vec<Origin>,
     /// Its steps, in the order of the algorithm. They can happen in another one.
     pub steps: Vec<Step>,
     /// Its quorum, and for a get that of the put which it returned.
@@ -109,13 +115,10 @@ impl Walkthrough {
             step.picture.moment = step.record.and_then(|id| Some(trace.get(id)?.moment));
         }
         let started = account.started.clone();
-        Some(Walkthrough {
-            started,
-            result: writer.result(),
-            answer: writer.answer(),
-            steps,
-            quorums,
-        })
+        let outcome = writer.outcome(&run);
+        let (answer, faults) = writer.opening(&outcome);
+        let result = writer.result();
+        Some(Walkthrough { started, result, answer, outcome: outcome.text, faults, steps, quorums })
     }
 }
 
@@ -144,6 +147,8 @@ struct Writer<'a> {
     failure: Vec<Claim>,
     /// The part of that which led to the client's result.
     causes: Vec<Statement>,
+    /// What made it wait or count a fallback, if it succeeded.
+    delay: Option<Delay<'a>>,
     chips: Chips<'a>,
     /// The deviations so far. Each belongs to the first step that runs into it.
     said: RefCell<Vec<String>>,
@@ -165,6 +170,7 @@ impl<'a> Writer<'a> {
             primaries: account.primaries(trace, view),
             failure: statements.map(|statement| statement.claim.clone()).collect(),
             causes: failure.causes,
+            delay: Delay::of(trace, view, account),
             chips,
             said: RefCell::default(),
         }

@@ -59,7 +59,7 @@ fn crashes_keep_their_places_around_the_put() {
         outline(&story),
         "A and B crash: They keep 1 [A:1]
 c1 puts version 2: 2 [A:1, C:1] on C ✓ D for A E for B ✓ / A fallback counts toward W = 2
-D and E crash: They keep 2 [A:1, C:1] / Every copy of 2 is out of reach
+D and E crash: They keep 2 [A:1, C:1]
 A and B restart: They have 1 [A:1]
 c1’s get uses A and B: 1 [A:1] from A B / The quorums do not overlap, although R + W > N"
     );
@@ -134,21 +134,18 @@ impl Comparison<'_> {
     fn picture(&self, step: &Step, key: &Key) {
         let run = self.run.get();
         let view = &run.view_at(step.picture.moment.unwrap());
-        let named = |node: &&NodeId| step.title.split([' ', ',']).any(|it| it == view.name(**node));
-        let nodes = || view.nodes.keys().filter(named);
         let request = step.request.map(|id| &self.end.requests.get(&id).unwrap().started);
         match request.map(|started| &started.access) {
             Some(Access::Put { .. }) => self.put(step, view, key),
             Some(Access::Get { .. }) => {}
             None if step.title.contains(" crash") => {
-                assert!(nodes().all(|node| !view.nodes[node].is_up()));
-                let held: BTreeSet<_> = nodes().flat_map(|node| stored(view, *node, key)).collect();
+                let nodes = nodes_of_title(step, view, false);
+                let held: BTreeSet<_> =
+                    nodes.iter().flat_map(|node| stored(view, *node, key)).collect();
                 let line = step.lines.iter().find(|line| line.to_string().contains(" keep"));
-                assert!(nodes().count() == 0 || versions(line).is_subset(&held));
+                assert!(versions(line).is_subset(&held));
             }
-            None if step.title.contains(" restart") => {
-                assert!(nodes().all(|node| view.nodes[node].is_up()));
-            }
+            None if step.title.contains(" restart") => _ = nodes_of_title(step, view, true),
             None => {}
         }
     }
@@ -198,6 +195,38 @@ impl Comparison<'_> {
     }
 }
 
+/// The nodes that a title may mean, which must be up or down as it says. If it only counts them,
+/// they are all nodes in that state.
+fn nodes_of_title(step: &Step, view: &View, are_up: bool) -> Vec<NodeId> {
+    let words = Vec::from_iter(step.title.split([' ', ',']));
+    let is_in_state = |node: &NodeId| view.nodes[node].is_up() == are_up;
+    let all = view.nodes.keys().copied();
+    if let [count, "nodes", ..] = words[..] {
+        let nodes = Vec::from_iter(all.filter(is_in_state));
+        assert!(nodes.len() >= count.parse().expect("a number"));
+        return nodes;
+    }
+    let nodes = Vec::from_iter(all.filter(|node| words.contains(&view.name(*node).as_str())));
+    assert!(!nodes.is_empty() && nodes.iter().all(is_in_state));
+    nodes
+}
+
+#[test]
+fn a_title_counts_more_than_four_nodes_and_its_picture_has_them_down() {
+    let (run, story) = last_story(
+        r#"setup textbook nodes=10 n=5 r=1 w=5 key-positions="k: 10"
+        put k tea
+        crash n1 n2 n3 n4 n5
+        get k via n6"#,
+    );
+    let step = story.steps.iter().find(|step| step.title == "5 nodes crash");
+    let step = step.unwrap_or_else(|| panic!("{}", outline(&story)));
+    assert_says(&step.lines[1].to_string(), "Every copy of A is out of reach");
+    let end = run.get().view_at(Moment::end_of(run.known_until()));
+    let key = &story.flag.as_ref().expect("a flag").key;
+    Comparison { run: &run, story: &story, end }.picture(step, key);
+}
+
 fn versions(line: Option<&Line>) -> BTreeSet<RequestId> {
     let parts = line.iter().flat_map(|line| &line.0);
     parts
@@ -225,7 +254,7 @@ fn the_order_versions_and_pictures_of_a_story_agree_with_the_trace() {
             let key = &dynamo_session::trace::asked::key(run, &question).expect("a key");
             let moment = dynamo_session::trace::stops::explanation(run, &question).unwrap();
             let comparison = Comparison { run, story, end: run.get().view_at(moment) };
-            assert!(!story.opening.contains(". "));
+            assert!(story.opening.matches(". ").count() <= 1);
             comparison.order();
             story.steps.iter().for_each(|step| comparison.picture(step, key));
             if let Some(flag) = &story.flag {
@@ -234,7 +263,8 @@ fn the_order_versions_and_pictures_of_a_story_agree_with_the_trace() {
                     !matches!(flag.anomaly, Anomaly::Resurrected(it) if !comparison.has_put(it))
                 );
                 flags += 1;
-                with_cause += usize::from(story.opening.contains(" because "));
+                with_cause +=
+                    usize::from([" because ", ": "].iter().any(|it| story.opening.contains(it)));
             } else {
                 let puts = found(&id).unwrap();
                 assert!(

@@ -19,12 +19,17 @@ impl Past<'_> {
     pub(super) fn fault(self, by: Endpoint, node: NodeId, at: EventId) -> Option<Statement> {
         let with = |why| move |proof| Statement { claim: Claim::Faulty { node, why }, proof, at };
         let crash = self.crash(node, at).filter(|_| self.started(node, at).is_none());
-        let mut links = [(by, node.into()), (node.into(), by)].into_iter();
         crash
             .map(with(Fault::Down))
-            .or_else(|| links.find_map(|link| self.block(link, true, at)).map(with(Fault::Cut(by))))
+            .or_else(|| self.separation(by, node, at).map(with(Fault::Cut(by))))
             .or_else(|| self.pause(node, self.time(at), at).map(with(Fault::Paused)))
             .or_else(|| self.slowdown(node, at).map(with(Fault::Slow)))
+    }
+
+    /// The command that blocks a link between an endpoint and a node, in either direction.
+    pub(super) fn separation(self, by: Endpoint, node: NodeId, at: EventId) -> Option<EventId> {
+        let mut links = [(by, node.into()), (node.into(), by)].into_iter();
+        links.find_map(|link| self.block(link, true, at))
     }
 
     /// The fault of which a statement is only a symptom.

@@ -10,6 +10,7 @@ use dynamo_core::{
 use super::past::Past;
 use super::tally::Tally;
 use super::{Account, Attempt, Contact, End, Job, Transit};
+use crate::script::Command;
 use crate::trace::{Access, EventId, Record, Trace, TraceEvent};
 use crate::view::View;
 
@@ -29,8 +30,11 @@ pub(super) fn read(
     let TraceEvent::OperationStarted(started) = &trace.get(began)?.event else { return None };
     let (attempts, ended, messages, jobs, turns) = Default::default();
     let (started, horizon) = (started.clone(), EventId(end as u32));
-    let account = Account { started, attempts, ended, began, horizon, messages, jobs, turns };
-    let mut fold = Fold { account, trace, past: view.map(|view| Past { trace, view }) };
+    let past = view.map(|view| Past { trace, view });
+    let blocked = past.map(|past| past.links(began)).unwrap_or_default();
+    let account =
+        Account { started, attempts, ended, began, horizon, messages, jobs, turns, blocked };
+    let mut fold = Fold { account, trace, past };
     trace.show(began.0 as usize, end, |id, record| _ = fold.see(id, record));
     Some(fold.account)
 }
@@ -123,6 +127,11 @@ impl Fold<'_> {
             TraceEvent::DiskChanged { node, slots, .. } if ended.is_none() => {
                 slots.iter().find(|(slot, _)| slot.key == started.key)?;
                 jobs.iter_mut().filter(|job| job.node == *node).for_each(|job| job.stored = None);
+            }
+            TraceEvent::CommandApplied { command: cut @ Command::Cut(_), .. }
+                if ended.is_none() =>
+            {
+                self.account.blocked.apply(cut);
             }
             TraceEvent::NodeCrashed { node } => {
                 attempt_of(attempts, (*node).into())?.end.get_or_insert((id, End::Crashed));

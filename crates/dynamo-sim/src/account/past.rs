@@ -94,6 +94,31 @@ impl<'a> Past<'a> {
         self.state(Topic::Process(node), at, &sets)
     }
 
+    /// The command that has filled a node's disk.
+    pub fn full_disk(self, node: NodeId, at: EventId) -> Option<EventId> {
+        let sets = |event: &TraceEvent| match fault(event)? {
+            MachineFault::Fill => Some(true),
+            MachineFault::Free => Some(false),
+            _ => None,
+        };
+        self.state(Topic::Process(node), at, &sets)
+    }
+
+    /// The links that are blocked.
+    pub fn links(self, at: EventId) -> Links {
+        let mut commands = Vec::new();
+        let mut before = at;
+        while let Some((id, record)) = self.trace.last_about(Topic::Links, before, &|_| true)
+            && let Some(change) = command(&record.event).filter(|it| **it != Command::Heal)
+        {
+            commands.push(change);
+            before = id;
+        }
+        let mut links = Links::default();
+        commands.into_iter().rev().for_each(|change| links.apply(change));
+        links
+    }
+
     /// When a wiped node began to fetch the ring, if it does not have it yet.
     pub fn fetch(self, node: NodeId, at: EventId) -> Option<EventId> {
         self.process(node, at, &|event| event.fact().map(|(_, fact)| *fact == Fact::FetchesRing))

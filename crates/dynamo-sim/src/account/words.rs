@@ -1,6 +1,7 @@
 //! The wording of claims: a sentence for "Why?", and a clause for captions and the result card.
 //! Both are in the past tense, because they stay on the page while the run goes on.
 
+mod opening;
 mod route;
 mod sentences;
 
@@ -34,15 +35,6 @@ enum Clause {
     /// A node and its state, which other nodes may share: `n2 was down`, `n2 and n3 were down`.
     State(NodeId, &'static str),
     Text(String),
-}
-
-fn state(fault: Fault) -> &'static str {
-    match fault {
-        Fault::Down => "down",
-        Fault::Cut(_) => "beyond the partition",
-        Fault::Paused => "paused",
-        Fault::Slow => "slow",
-    }
 }
 
 /// A caption describes a fault that lasts, and a result one that its request ran into.
@@ -160,6 +152,11 @@ impl Words<'_> {
         Some(self.clauses(&faults, usize::MAX)? + ".")
     }
 
+    /// Some claims as part of a sentence.
+    pub fn claims(self, claims: &[&Claim]) -> String {
+        self.grouped(claims.iter().filter_map(|claim| self.short(claim))).join("; ")
+    }
+
     /// Why a put has left no hint.
     pub fn unhinted(self, unhinted: &Unhinted) -> Option<String> {
         let faults = self.clauses(&unhinted.faults, 2)?;
@@ -172,8 +169,14 @@ impl Words<'_> {
 
     /// At most so many clauses. Nodes in the same state share one.
     fn clauses(self, statements: &[Statement], most: usize) -> Option<String> {
+        let mut parts = self.grouped(statements.iter().filter_map(|it| self.short(&it.claim)));
+        parts.truncate(most);
+        Some(parts.join("; ")).filter(|text| !text.is_empty())
+    }
+
+    fn grouped(self, clauses: impl Iterator<Item = Clause>) -> Vec<String> {
         let mut parts: Vec<(Vec<NodeId>, Clause)> = Vec::new();
-        for clause in statements.iter().filter_map(|it| self.short(&it.claim)) {
+        for clause in clauses {
             let same = parts.iter_mut().find(|(_, other)| match (other, &clause) {
                 (Clause::State(_, one), Clause::State(_, other)) => one == other,
                 (Clause::Text(one), Clause::Text(other)) => one == other,
@@ -188,8 +191,23 @@ impl Words<'_> {
                 (None, Clause::Text(_)) => parts.push((Vec::new(), clause)),
             }
         }
-        let parts = parts.into_iter().take(most).map(|(nodes, clause)| self.join(&nodes, clause));
-        Some(parts.collect::<Vec<_>>().join("; ")).filter(|text| !text.is_empty())
+        parts.into_iter().map(|(nodes, clause)| self.join(&nodes, clause)).collect()
+    }
+
+    /// Whether only one direction between two endpoints was blocked.
+    fn is_one_way(self, one: Endpoint, other: Endpoint) -> bool {
+        let cuts = &self.account.blocked.cuts;
+        cuts.holds_back(one, other) != cuts.holds_back(other, one)
+    }
+
+    fn state(self, node: NodeId, fault: Fault) -> &'static str {
+        match fault {
+            Fault::Down => "down",
+            Fault::Cut(from) if self.is_one_way(from, node.into()) => "behind a one-way link",
+            Fault::Cut(_) => "beyond the partition",
+            Fault::Paused => "paused",
+            Fault::Slow => "slow",
+        }
     }
 
     fn join(self, nodes: &[NodeId], clause: Clause) -> String {
@@ -230,14 +248,17 @@ impl Words<'_> {
 
     /// A clause as the beginning of a sentence. The name of a node keeps its case.
     pub fn capitalized(text: String) -> String {
-        let word = ["the ", "every ", "only "].into_iter().find(|word| text.starts_with(word));
+        let word =
+            ["the ", "a ", "every ", "only "].into_iter().find(|word| text.starts_with(word));
         word.map_or_else(|| text.clone(), |_| text[..1].to_ascii_uppercase() + &text[1..])
     }
 
     fn short(self, claim: &Claim) -> Option<Clause> {
         let (needed, letter) = (self.account.started.needed, self.letter());
         Some(Clause::Text(match claim {
-            Claim::Faulty { node, why } => return Some(Clause::State(*node, state(*why))),
+            Claim::Faulty { node, why } => {
+                return Some(Clause::State(*node, self.state(*node, *why)));
+            }
             Claim::AllReplicas => "every node is already a replica".into(),
             Claim::HintWindow { unused, .. } => {
                 format!("max-hint-window ruled out {}", self.nodes(unused))
@@ -265,7 +286,12 @@ impl Words<'_> {
                     (Obstacle::Lost(Loss::Cut) | Obstacle::Cut, Endpoint::Node(node))
                         if is_to_replica =>
                     {
-                        return Some(Clause::State(node, "beyond the partition"));
+                        return Some(Clause::State(node, self.state(node, Fault::Cut(*from))));
+                    }
+                    (Obstacle::Lost(Loss::Cut) | Obstacle::Cut, _)
+                        if self.is_one_way(*from, *to) =>
+                    {
+                        format!("a one-way link blocked {message}")
                     }
                     (Obstacle::Lost(Loss::Cut) | Obstacle::Cut, _) => {
                         format!("the partition blocked {message}")
@@ -283,7 +309,7 @@ impl Words<'_> {
                         match (is_outbound, *from == (*node).into()) {
                             (true, true) => format!("{sender} was slow to reach {receiver}"),
                             (false, false) => format!("{receiver} was slow to hear from {sender}"),
-                            _ => return Some(Clause::State(*node, state(Fault::Slow))),
+                            _ => return Some(Clause::State(*node, self.state(*node, Fault::Slow))),
                         }
                     }
                     (Obstacle::Late { slow: None }, _) => format!("{message} was late"),

@@ -12,7 +12,7 @@ texts! {
     message_lost(kind, about, from, to, why) =
         "The {kind}{about} from {from} to {to} is lost. {why}";
     cut_into_groups(groups) = "A network partition separates {groups}.";
-    cut_one_way(from, listed) = "One-way partition: messages from {from} to {listed} are dropped.";
+    cut_one_way(from, listed) = "One-way link: messages from {from} to {listed} are dropped.";
     cut_between_zones(zones) = "A network partition separates zones {zones}.";
     zone_lost(zone) = "All nodes in zone {zone} crash.";
     zone_back(zone) = "The nodes in zone {zone} restart.";

@@ -1,9 +1,11 @@
-//! "What if…" below the steps: the setting that changes the result, and a menu of the others.
+//! "What if…" below the steps: the run without the faults of the opening, the setting that changes
+//! the result, and a menu of the others.
 
 use dynamo_session::commands::premise::choices::Choice;
 use dynamo_session::session::Replaying;
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::asked;
+use dynamo_sim::account::Origin;
 use dynamo_sim::explain::Question;
 use gloo_timers::callback::Timeout;
 
@@ -21,29 +23,36 @@ pub struct WhatIfProps {
     pub shown: Shown,
     /// The result of a finished request, or else nothing is offered.
     pub question: Question,
+    /// The faults that the opening names.
+    pub faults: Vec<Origin>,
     /// Whether the story still waits for its own replays.
     pub is_draft: bool,
 }
 
 #[component]
-pub fn WhatIf(WhatIfProps { shown, question, is_draft }: &WhatIfProps) -> Html {
+pub fn WhatIf(WhatIfProps { shown, question, faults, is_draft }: &WhatIfProps) -> Html {
     let dispatch = use_dispatch();
     let session = dispatch.session();
     // A comparison would be replaced, and a lesson has its own course.
     let surface = Surface::of(&session);
-    let may_replay = shown.comparison.is_none() && session.offers().shortcuts && surface.other_runs;
+    let may_replay =
+        session.document.comparison.is_none() && session.offers().shortcuts && surface.other_runs;
     let request = if may_replay { asked::request(&shown.run, question) } else { None };
 
-    let suggestion = use_state_eq(|| None::<Choice>);
-    let wanted = (request.is_some() && !is_draft).then(|| (question.clone(), shown.tree.clone()));
+    let offers = use_state_eq(Vec::<Choice>::new);
+    let wanted = (request.is_some() && !is_draft)
+        .then(|| (question.clone(), faults.clone(), shown.tree.clone()));
     use_effect_with(wanted, {
-        let setter = suggestion.setter();
+        let setter = offers.setter();
         let dispatch = dispatch.clone();
         move |wanted| {
-            setter.set(None);
-            let later = wanted.clone().map(|(question, _)| {
+            setter.set(Vec::new());
+            let later = wanted.clone().map(|(question, faults, _)| {
                 Timeout::new(REPLAY_DELAY, move || {
-                    setter.set(dispatch.session().find_replay(&question))
+                    let session = dispatch.session();
+                    let mut found = session.find_fault_replays(&question, &faults);
+                    found.extend(session.find_replay(&question));
+                    setter.set(found);
                 })
             });
             move || drop(later)
@@ -52,18 +61,18 @@ pub fn WhatIf(WhatIfProps { shown, question, is_draft }: &WhatIfProps) -> Html {
 
     let has_menu = surface.commands;
     let Some(request) = request else { return Html::default() };
-    if !has_menu && suggestion.is_none() {
+    if !has_menu && offers.is_empty() {
         return Html::default();
     }
-    let button = suggestion.as_ref().map(|choice| {
+    let buttons = offers.iter().map(|choice| {
         let onclick = dispatch.callback::<MouseEvent>(Replaying::Open(choice.premise.clone()));
         tag::button("button is-small is-main", &choice.clause, onclick)
     });
     html! {
         <section class="replays" aria-label="What if…">
             { tag::heading("What if…") }
-            // Each keeps its slot, so that the menu stays open when the suggestion arrives.
-            { button.unwrap_or_default() }
+            // The offers share one slot, so that the menu stays open when they arrive.
+            <>{ for buttons }</>
             if has_menu { <Choices {request} tree={shown.tree.clone()} /> }
         </section>
     }

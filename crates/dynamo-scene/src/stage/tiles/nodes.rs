@@ -256,6 +256,10 @@ fn conditions(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Vec<Note> {
         if kind == SignKind::Buffer && medium(scene, state).is_some() {
             continue;
         }
+        // A node that is down is only that. Its inspector has the rest.
+        if kind == SignKind::Machine && !state.is_up() {
+            continue;
+        }
         let title = format!("{}: {}", scene.view.name(node), sign.said);
         let mut note =
             Note::new(format!("sign{index}"), Style::Sign(kind), sign.word).titled(title);

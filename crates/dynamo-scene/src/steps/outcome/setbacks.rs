@@ -2,14 +2,16 @@
 
 use alloc::format;
 use alloc::string::String;
+use alloc::vec::Vec;
 use core::mem::discriminant;
 
 use dynamo_core::{Refusal, Strictness};
-use dynamo_sim::account::{Account, Claim};
+use dynamo_sim::account::{Account, Claim, Fault};
 use dynamo_sim::trace::{Doubt, Ended};
 use dynamo_sim::{Trace, View};
 
 use crate::phrases::{Names, is_unconfirmed};
+use crate::steps::explanation::delay::Delay;
 
 /// A caption has room for a second cause within this many bytes.
 const LONGEST_CAUSES: usize = 48;
@@ -56,7 +58,9 @@ pub(super) fn failure(
         (Ended::Unknown(Doubt::TooFewAcks { answers, needed }), Claim::Shortfall { .. })
             if cause.len() <= LONGEST_CAUSES =>
         {
-            format!("{client}’s {verb} times out: {cause}; {answers} of {needed} counted.")
+            format!(
+                "{client}’s {verb} times out: {cause}; it got {answers} of {needed} acknowledgements."
+            )
         }
         (Ended::Failed(Refusal::NoAnswer) | Ended::Unknown(_), _) => {
             format!("{client}’s {verb} times out: {cause}.")
@@ -67,19 +71,22 @@ pub(super) fn failure(
 
 /// The rest of a sentence about a get that a slow node has delayed.
 pub(super) fn delay(trace: &Trace, view: &View, account: &Account) -> Option<String> {
-    let attempt = account.success()?;
-    let (words, detours) = (account.words(view), account.detours(trace, view, attempt));
-    let detour = detours.iter().find(|detour| !detour.reason.claim.is_obvious());
-    let last = account.quorum(attempt).pop().map(|replica| replica.node);
-    let slow = last.filter(|last| view.nodes.get(last).is_some_and(|node| node.machine.slow > 1));
-    let faults = account.faults(trace, view);
-    Some(match (detour, slow) {
-        (None, None) => return None,
-        _ if faults.len() > 1 => format!(" late: {}", words.lead(&faults)?),
-        (Some(detour), _) => format!(". {}", words.detour(detour)?),
-        (None, Some(slow)) if attempt.coordinator == slow.into() => {
-            format!(" late: its coordinator {} is slow.", view.name(slow))
+    let delay = Delay::of(trace, view, account)?;
+    let words = account.words(view);
+    let detour = delay.hidden_detour();
+    let slow = delay.awaited.iter().find(|(_, fault)| *fault == Fault::Slow);
+    // The picture shows a crash or a partition by itself.
+    if detour.is_none() && slow.is_none() {
+        return None;
+    }
+    let faults = delay.causes.iter().filter(|cause| matches!(cause.claim, Claim::Faulty { .. }));
+    let faults = Vec::from_iter(faults.map(|fault| &fault.claim));
+    Some(match (delay.slow_coordinator(), slow, detour) {
+        _ if faults.len() > 1 => format!(" late: {}.", words.claims(&faults)),
+        (Some(coordinator), ..) => {
+            format!(" late: its coordinator {} is slow.", view.name(coordinator))
         }
-        (None, Some(slow)) => format!(", after waiting for slow {}.", view.name(slow)),
+        (None, _, Some(detour)) => format!(". {}", words.detour(&detour)?),
+        (None, slow, None) => format!(", after waiting for slow {}.", view.name(slow?.0)),
     })
 }

@@ -12,6 +12,7 @@ use dynamo_words::capitalized;
 
 use super::{Clause, Report, setbacks};
 use crate::phrases::{Names, ended_after_named, listed};
+use crate::steps::explanation::delay::Delay;
 use crate::steps::naming::{Naming, Style};
 use crate::steps::narrator::{nodes, quoted};
 
@@ -44,9 +45,10 @@ impl Report<'_> {
         let (client, responders) = (request.client, self.responders());
         match self.ended {
             Ended::Stored => format!(
-                "{client} writes {}. {}",
+                "{client} writes {}. {}{}",
                 self.others(&[request]),
-                self.stored(&self.clauses())
+                self.stored(&self.clauses()),
+                self.wait().unwrap_or_default()
             ),
             _ if !self.account.is_get() => {
                 format!("{client} tries to write {}. {}", self.others(&[request]), result())
@@ -54,6 +56,15 @@ impl Report<'_> {
             _ if responders.is_empty() => result(),
             _ => format!("{} {} responded (R = {needed}).", result(), self.all_nodes(&responders)),
         }
+    }
+
+    /// A further sentence for a put that has waited for a slow or paused node.
+    fn wait(&self) -> Option<String> {
+        let delay = Delay::of(self.trace, self.naming.view, &self.account)?;
+        if delay.awaited.is_empty() {
+            return None;
+        }
+        Some(format!(" {}, so {}.", delay.cause()?, delay.effect()))
     }
 
     /// The clause about the versions that a successful put had not seen.
@@ -116,7 +127,11 @@ impl Report<'_> {
                 self.account.words(view).unhinted(unhinted).unwrap_or_default()
             }
             Clause::Quorum(nodes) if has_room && !nodes.is_empty() => {
-                format!("{} acknowledged {own} (W = {needed})", self.all_nodes(nodes))
+                let rings = match self.account.success().map_or(1, |attempt| attempt.rings()) {
+                    ..=1 => String::new(),
+                    count => format!(" on each of {count} rings"),
+                };
+                format!("{} acknowledged {own} (W = {needed}{rings})", self.all_nodes(nodes))
             }
             Clause::Quorum(_) => "write quorum reached".into(),
             Clause::Replaces(puts) => format!("{own} replaces {}", self.others(puts)),

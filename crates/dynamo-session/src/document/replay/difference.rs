@@ -7,14 +7,19 @@ use dynamo_sim::View;
 use dynamo_sim::trace::Access;
 use dynamo_words as say;
 
-use super::outcomes::{Outcomes, found};
+use super::outcomes::{Outcomes, found, took};
 use super::{Replayed, Turn};
+
+/// A smaller change of latency is less important than a difference on a disk.
+const CLEAR_CHANGE: Duration = Duration::millis(10);
 
 /// The answer to "What if?".
 #[derive(Clone, Debug, PartialEq)]
 pub enum Verdict {
     /// The first difference is in the turn with this index.
     Differs(usize),
+    /// No result differs, but the turn with this index takes a clearly different time.
+    Latency(usize),
     /// No result and no disk differs. The turn is the one whose latency changes most.
     Same(usize),
 }
@@ -34,7 +39,7 @@ pub struct Difference {
 impl Verdict {
     /// The index of its turn.
     pub fn turn(&self) -> usize {
-        let (Verdict::Differs(turn) | Verdict::Same(turn)) = self;
+        let (Verdict::Differs(turn) | Verdict::Latency(turn) | Verdict::Same(turn)) = self;
         *turn
     }
 }
@@ -52,7 +57,8 @@ impl Replayed {
         Outcomes { runs: self.runs.clone(), views: self.last_views() }
     }
 
-    /// A client's result or a refused command outranks any earlier difference on a disk.
+    /// A client's result or a refused command outranks a clearly different latency, and that outranks
+    /// any difference on a disk.
     pub fn verdict(&self) -> Verdict {
         let [own, replay] = &self.last_views();
         let aspects = differences(own, replay);
@@ -60,9 +66,21 @@ impl Replayed {
             turn.refusals[0].is_some() != turn.refusals[1].is_some()
                 || turn.requests.iter().any(|id| aspects.contains(&Aspect::Operation(*id)))
         };
-        let first = self.turns.iter().position(has_other_result);
-        let first = first.or_else(|| self.turns.iter().position(|it| self.stored(it).is_some()));
-        first.map_or_else(|| Verdict::Same(self.most_changed()), Verdict::Differs)
+        if let Some(first) = self.turns.iter().position(has_other_result) {
+            return Verdict::Differs(first);
+        }
+        let most_changed = self.most_changed();
+        if self.turns.get(most_changed).is_some_and(|turn| self.has_other_latency(turn)) {
+            return Verdict::Latency(most_changed);
+        }
+        let first = self.turns.iter().position(|turn| self.stored(turn).is_some());
+        first.map_or(Verdict::Same(most_changed), Verdict::Differs)
+    }
+
+    /// Whether a request of a turn takes a clearly different time.
+    fn has_other_latency(&self, turn: &Turn) -> bool {
+        let [own, replay] = &self.views(turn, None);
+        largest_change(turn, own, replay).is_some_and(|it| is_clearly_different(it.latencies))
     }
 
     /// The index of the turn whose latency changes most.
@@ -72,11 +90,13 @@ impl Replayed {
         (0..self.turns.len()).max_by_key(|index| change(&self.turns[*index])).unwrap_or(0)
     }
 
-    /// How a turn differs, if it does. If it has the premise's request, no other result counts.
+    /// How the result or a disk of a turn differs, unless its latency is the larger difference. If
+    /// it has the premise's request, no other result counts.
     pub fn difference(&self, turn: &Turn) -> Option<Difference> {
         let clause = match &turn.refusals {
             [None, Some(why)] => format!("“{}” is refused: {why}", turn.label),
             [Some(_), None] => format!("“{}” is not refused", turn.label),
+            _ if self.has_other_latency(turn) => return self.result(turn),
             _ => return self.result(turn).or_else(|| self.stored(turn)),
         };
         Some(Difference { clause, key: turn.key.clone(), request: None, is_stored: false })
@@ -159,12 +179,15 @@ impl Change {
 }
 
 fn largest_change(turn: &Turn, own: &View, replay: &View) -> Option<Change> {
-    let took = |view: &View, id: &RequestId| {
-        let request = view.requests.get(id)?;
-        request.ended.as_ref().map(|(end, ..)| end.since(request.at))
-    };
-    let change = |id| Some(Change { latencies: [took(own, id)?, took(replay, id)?] });
+    let change = |id: &RequestId| Some(Change { latencies: [took(own, *id)?, took(replay, *id)?] });
     turn.requests.iter().filter_map(change).max_by_key(Change::micros)
+}
+
+/// Whether two latencies differ by more than a request does that waits for one more healthy node.
+pub(super) fn is_clearly_different([one, other]: [Duration; 2]) -> bool {
+    let shorter = one.min(other).as_micros();
+    let change = one.as_micros().abs_diff(other.as_micros());
+    change >= CLEAR_CHANGE.as_micros() && 2 * change >= shorter
 }
 
 /// A latency in whole milliseconds.

@@ -33,6 +33,12 @@ impl Outcomes {
         Some((*time, ended))
     }
 
+    /// How long a request has taken in both runs.
+    pub fn latencies(&self, id: RequestId) -> Option<[Duration; 2]> {
+        let [own, replay] = &self.views;
+        Some([took(own, id)?, took(replay, id)?])
+    }
+
     /// What is wrong with its result there, or whether its write is lost by now.
     pub fn flag(&self, side: usize, id: RequestId) -> Option<Flag> {
         let run = &self.runs[side];
@@ -54,7 +60,7 @@ impl Outcomes {
             return Some(format!("{}’s get returns {other} instead of {own}", id.client));
         }
         Some(match Walkthrough::of(&self.runs[1], replay, id) {
-            Some(steps) => steps.answer.replacen("The ", "the ", 1).trim_end_matches('.').into(),
+            Some(steps) => steps.outcome.replacen("The ", "the ", 1).trim_end_matches('.').into(),
             None => "this request is never sent".into(),
         })
     }
@@ -95,6 +101,11 @@ impl Outcomes {
         share_letters(&self.runs[0], &mut view, self.runs[0].index().key_of(id)?);
         Some(view)
     }
+}
+
+pub(super) fn took(view: &View, id: RequestId) -> Option<Duration> {
+    let request = view.requests.get(&id)?;
+    request.ended.as_ref().map(|(end, ..)| end.since(request.at))
 }
 
 /// Gives the versions of a key in a view of the replay the letters that they have in the user's run.

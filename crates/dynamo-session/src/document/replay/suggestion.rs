@@ -16,7 +16,7 @@ use crate::trace::asked;
 use crate::trace::shared::SharedRun;
 
 /// Longer runs take too long to be played several times while the user waits.
-const MOST_RECORDS: u32 = 20_000;
+pub(super) const MOST_RECORDS: u32 = 20_000;
 
 impl Document {
     /// The first of the likely settings that changes the result which a question is about.

@@ -1,4 +1,4 @@
-//! The one sentence above the steps: what was special about this request.
+//! How a request ended, and what was special about that, in one sentence.
 
 use dynamo_check::audit::{Discard, Flag};
 use dynamo_core::{Refusal, RequestId, Versioning};
@@ -6,24 +6,49 @@ use dynamo_scene::steps::counted_fallbacks;
 use dynamo_scene::steps::explanation::opening;
 use dynamo_scene::steps::naming::{Naming, Style};
 use dynamo_scene::words::{refusal, setback_predicate};
+use dynamo_sim::Run;
 use dynamo_sim::account::End;
-use dynamo_sim::trace::{Doubt, Ended};
+use dynamo_sim::trace::{Access, Doubt, Ended};
 
 use super::Writer;
 use super::common::plural;
 
+/// That sentence.
+pub(super) struct Outcome {
+    pub text: String,
+    /// Whether it only says that the request had its quorum.
+    pub is_ordinary: bool,
+}
+
 impl Writer<'_> {
-    pub(super) fn answer(&self) -> String {
-        let rest = match &self.account.ended {
-            None => "is still in flight".into(),
-            Some((_, Ended::Stored)) => self.stored(),
-            Some((_, Ended::Found { .. })) => return self.returned(),
+    pub(super) fn outcome(&self, run: &Run) -> Outcome {
+        let of_request = |rest: String| format!("The {} {rest}.", self.verb());
+        let special = match &self.account.ended {
+            None => Some(of_request("is still in flight".into())),
+            Some((_, Ended::Stored)) => self.special_put().map(of_request),
+            Some((_, Ended::Found { .. })) => self.special_get(run),
             Some((_, ended)) => {
                 let setback = setback_predicate(ended).unwrap_or_default();
-                format!("{setback} because {}", self.lack(ended))
+                Some(of_request(format!("{setback} because {}", self.lack(ended))))
             }
         };
-        format!("The {} {rest}.", self.verb())
+        match special {
+            Some(text) => Outcome { text, is_ordinary: false },
+            None => Outcome { text: of_request(self.ordinary()), is_ordinary: true },
+        }
+    }
+
+    fn ordinary(&self) -> String {
+        if let Some(found) = self.found() {
+            return format!("returned {}, the newest version among its replies", self.name(&found));
+        }
+        let reason = match counted_fallbacks(self.account).len() {
+            0 if self.account.started.needed == 1 => "one replica is enough for W",
+            0 => "enough replicas stored it",
+            1 => "a fallback counted toward W",
+            _ => "fallbacks counted toward W",
+        };
+        format!("succeeded because {reason}")
     }
 
     pub(super) fn has_failed(&self) -> bool {
@@ -45,35 +70,34 @@ impl Writer<'_> {
         all.iter().rfind(|discard| [discard.winner, discard.write].contains(&put))
     }
 
-    fn stored(&self) -> String {
-        let (put, needed) = (self.account.started.request, self.account.started.needed);
+    /// What a successful put has done to other versions, if that is remarkable.
+    fn special_put(&self) -> Option<String> {
+        let put = self.account.started.request;
         if let Some(discard) = self.discard(put) {
             let [kept, lost] = [discard.winner, discard.write].map(|put| self.name(&[put]));
-            return format!("succeeded, but last write wins kept {kept} and discarded {lost}");
+            return Some(format!(
+                "succeeded, but last write wins kept {kept} and discarded {lost}"
+            ));
         }
         let rivals = self.audit.concurrent(put).iter().filter(|rival| rival.replaced_by.is_none());
         let rivals: Vec<RequestId> = rivals.map(|rival| rival.with).collect();
-        match counted_fallbacks(self.account).len() {
-            _ if let Some(lost) = rivals.iter().find(|rival| self.overwrites(**rival)) => {
-                format!(
-                    "overwrote {} unread because its plain clock is higher",
-                    self.name(&[*lost])
-                )
-            }
-            _ if !rivals.is_empty() => {
-                format!(
-                    "succeeded, but conflicts with {}, which its context lacked",
-                    self.name(&rivals)
-                )
-            }
-            _ if self.context().len() > 1 && !self.has_timestamps() => {
-                "resolved the conflict because its context had the siblings".into()
-            }
-            0 if needed == 1 => "succeeded because one replica is enough for W".into(),
-            0 => "succeeded because enough replicas stored it".into(),
-            1 => "succeeded because a fallback counted toward W".into(),
-            _ => "succeeded because fallbacks counted toward W".into(),
+        if let Some(lost) = rivals.iter().find(|rival| self.overwrites(**rival)) {
+            let lost = self.name(&[*lost]);
+            return Some(format!("overwrote {lost} unread because its plain clock is higher"));
         }
+        if !rivals.is_empty() {
+            let rivals = self.name(&rivals);
+            return Some(match self.has_timestamps() {
+                true => format!(
+                    "succeeded, but the higher timestamp will decide between it and {rivals}"
+                ),
+                false => {
+                    format!("succeeded, but conflicts with {rivals}, which its context lacked")
+                }
+            });
+        }
+        let is_merge = self.context().len() > 1 && !self.has_timestamps();
+        is_merge.then(|| "resolved the conflict because its context had the siblings".into())
     }
 
     /// Plain vector clocks order two puts of one coordinator, even if they are concurrent.
@@ -85,22 +109,58 @@ impl Writer<'_> {
                 .is_some_and(|(own, other)| own.includes(&other))
     }
 
-    fn returned(&self) -> String {
+    /// The sentence for a get that has returned anything but one ordinary version.
+    fn special_get(&self, run: &Run) -> Option<String> {
         let found = self.found().unwrap_or_default();
         let reason = match found[..] {
-            _ if let Some(flag) = self.flag() => return opening::of_flag(self.view, flag, &[]),
-            [] => " because the nodes that replied first had no version".into(),
+            _ if let Some(flag) = self.flag() => {
+                return Some(opening::of_flag(self.view, flag, &[]));
+            }
+            [] => format!(" because {}", self.emptiness(run)?),
             [put] if let Some(discard) = self.discard(put).filter(|it| it.winner == put) => {
                 let lost = self.name(&[discard.write]);
                 format!(" because last write wins discarded the acknowledged {lost}")
             }
+            [put] if self.is_delete(put) => {
+                return Some(format!(
+                    "The get found no value because {} had deleted the key ({}).",
+                    put.client,
+                    self.name(&found)
+                ));
+            }
             [put] if !self.was_confirmed(put) => {
                 ", whose put was not confirmed, because a replica returns what it has".into()
             }
-            [_] => ", the newest version among its replies".into(),
-            _ => return opening::of_siblings(self.view, self.audit, &found),
+            [_] => return None,
+            _ => return Some(opening::of_siblings(self.view, self.audit, &found)),
         };
-        format!("The get returned {}{reason}.", self.name(&found))
+        Some(format!("The get returned {}{reason}.", self.name(&found)))
+    }
+
+    fn is_delete(&self, put: RequestId) -> bool {
+        let access = self.view.requests.get(&put).map(|put| &put.started.access);
+        matches!(access, Some(Access::Put { value: None, .. }))
+    }
+
+    /// Why a get has found no version.
+    fn emptiness(&self, run: &Run) -> Option<String> {
+        let key = &self.account.started.key;
+        // The key may have been written since.
+        let then = run.view_at(self.trace.get(self.result()?)?.moment);
+        let Some(last) = then.minted.get(key).and_then(|puts| puts.iter().last()) else {
+            return Some("no put had stored the key".into());
+        };
+        let mut slots = then.nodes.values().flat_map(|node| node.disk.iter());
+        Some(if slots.any(|(slot, _)| slot.key == *key) {
+            "the nodes that replied first had no version".into()
+        } else if self.is_delete(*last) {
+            format!(
+                "{} had deleted the key, and every node had collected its tombstone",
+                last.client
+            )
+        } else {
+            "no node had a version of the key any more".into()
+        })
     }
 
     /// What kept the request from every coordinator, after a colon.

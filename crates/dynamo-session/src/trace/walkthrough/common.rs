@@ -1,10 +1,12 @@
 //! The steps that a put and a get have in common.
 
 use dynamo_core::MessageKind::{GetReply, PutReply};
-use dynamo_core::{NodeId, Strictness};
+use dynamo_core::{Endpoint, NodeId, Strictness};
 use dynamo_scene::stage::Quorums;
 use dynamo_scene::words::shortened;
-use dynamo_sim::account::{Attempt, Claim, Contact, End, Forwarding, Halt, Obstacle, Skip};
+use dynamo_sim::account::{
+    Attempt, Claim, Contact, End, Forwarding, Halt, Obstacle, RingCount, Skip,
+};
 use dynamo_sim::trace::{Loss, timeouts};
 
 use super::{Line, State, Step, Writer};
@@ -22,7 +24,19 @@ impl Writer<'_> {
         let key = shortened(self.account.started.key.as_str(), KEY_SHOWN);
         let template = format!("{{}} → next N = {count}: {{}}");
         step.say(&template, &[Line::text(&key), self.nodes(&self.primaries, "")]);
+        let rings = self.rings();
+        for (index, ring) in rings.iter().enumerate() {
+            if ring.primaries != self.primaries {
+                let name = Line::text(&ring_name(&rings, index));
+                step.say("{}: {}", &[name, self.nodes(&ring.primaries, "")]);
+            }
+        }
         Step { state: State::Done, record: Some(self.account.began), ..step }
+    }
+
+    /// The rings on which a put needs its quorum, if a membership change makes them several.
+    fn rings(&self) -> Vec<RingCount> {
+        self.attempt.and_then(|attempt| self.account.rings(attempt)).unwrap_or_default()
     }
 
     /// How the request reached its coordinator. `rest` continues the line that names that.
@@ -71,9 +85,19 @@ impl Writer<'_> {
             }
         } else {
             step.say("{} got it{}", &[coordinator, rest]);
+            if let Endpoint::Node(node) = attempt.coordinator
+                && !self.primaries.contains(&node)
+                && self.rings().iter().any(|ring| ring.is_new && ring.primaries.contains(&node))
+            {
+                step.say("It is a future primary, on the new ring", &[]);
+            }
         }
         if !others.is_empty() {
-            step.say("{} also tried to coordinate", &[others]);
+            let verb = self.verb();
+            step.say(
+                &format!("The {verb} also reached {{}}, which tried to complete it too"),
+                &[others],
+            );
         }
         step
     }
@@ -258,6 +282,9 @@ impl Writer<'_> {
             self.count(&mut step, attempt, response);
         }
         self.tell_failure(&mut step);
+        for &(node, why) in self.delay.iter().flat_map(|delay| &delay.awaited) {
+            self.note(&mut step, &Claim::Faulty { node, why });
+        }
         if self.was_rejected() && self.has_failed() && step.lines.is_empty() {
             (step.state, step.record) = (State::Skipped, None);
         }
@@ -285,7 +312,7 @@ impl Writer<'_> {
                 self.name_fault(step, "Missing: {}", claim);
             }
         }
-        if self.has_failed() {
+        if self.account.has_lacked_only_time(self.trace, self.view) {
             let (settings, began) = (&self.view.settings, self.account.began);
             for warning in timeouts::request_warnings(settings, self.trace, began) {
                 step.lines.push(Line::text(&warning));
@@ -311,8 +338,8 @@ impl Writer<'_> {
         let (quorum, mut line) = (self.account.quorum(attempt), Line::default());
         if let Some(rings) = self.account.rings(attempt) {
             step.title += " on each ring";
-            for ring in rings {
-                let mut line = Line::text(if ring.is_new { "New ring:" } else { "Old ring:" });
+            for (index, ring) in rings.iter().enumerate() {
+                let mut line = Line::text(&format!("{}:", ring_name(&rings, index)));
                 line.push(self.nodes(&ring.counted, " ✓"));
                 if !ring.missing.is_empty() {
                     line.add(" without {}", &[self.nodes(&ring.missing, "")]);
@@ -336,6 +363,15 @@ impl Writer<'_> {
         if !line.is_empty() {
             step.lines.push(line);
         }
+    }
+}
+
+/// The rings are in the order of their age, and several changes can be pending.
+fn ring_name(rings: &[RingCount], index: usize) -> String {
+    match index {
+        0 => "Old ring".into(),
+        _ if rings.len() == 2 => "New ring".into(),
+        _ => format!("New ring {index}"),
     }
 }
 

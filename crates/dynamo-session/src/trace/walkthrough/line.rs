@@ -125,7 +125,9 @@ impl Writer<'_> {
             _ => "",
         };
         let comma = if remark.is_empty() || fault.is_empty() { "" } else { "," };
-        self.chip(id, &[remark, comma, fault].concat(), trouble.is_some())
+        // A slow coordinator times out on nodes that are healthy.
+        let is_healthy = matches!(trouble, Some(Claim::Faulty { node, .. }) if *node != id);
+        self.chip(id, &[remark, comma, fault].concat(), trouble.is_some() && !is_healthy)
     }
 
     /// Gives a deviation a line, unless it has been mentioned.

@@ -104,7 +104,7 @@ impl Writer<'_> {
         let rivals = self.result().map_or(&[][..], |_| self.audit.concurrent(put));
         for same in rivals.chunk_by(|one, other| one.reason == other.reason) {
             let puts: Vec<RequestId> = same.iter().map(|rival| rival.with).collect();
-            let reason = Line::text(&same[0].reason.describe(put));
+            let reason = Line::text(&same[0].reason.describe_in(self.view, put));
             step.say("Concurrent with {}: {}", &[self.clocks(&puts), reason]);
         }
         for rival in rivals {

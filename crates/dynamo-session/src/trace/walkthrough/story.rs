@@ -16,14 +16,15 @@ use dynamo_scene::steps::explanation::{self, opening};
 use dynamo_scene::steps::naming::{Naming, Style};
 use dynamo_scene::why::{Told, told_named};
 use dynamo_scene::words::Names;
+use dynamo_sim::account::Origin;
 use dynamo_sim::explain::Question;
 use dynamo_sim::{EventId, Moment, Run, View};
 use dynamo_words as say;
 
 use super::line::Chips;
 use super::{Line, Part, Picture, State, Step};
-use crate::trace::asked;
 use crate::trace::shared::SharedRun;
+use crate::trace::{asked, replies};
 use plot::{Event, Kind};
 
 /// A title counts the nodes if there are more than this.
@@ -36,8 +37,10 @@ pub struct Story {
     pub question: Question,
     /// What is wrong with its result.
     pub flag: Option<Flag>,
-    /// The result with its cause, or the event in question.
+    /// The cause and then the result, or the event in question.
     pub opening: String,
+    /// The faults that the opening names.
+    pub faults: Vec<Origin>,
     /// Its steps. The last one is the result.
     pub steps: Vec<Step>,
     /// All events that led to it, in words.
@@ -71,10 +74,10 @@ impl Story {
         };
         let told = tell(shared, &diagnosis, focus);
         let found = asked::result(shared, question).map(|(_, found)| found).unwrap_or_default();
-        let opening = match &flag {
-            Some(flag) => opening::of_flag(view, flag, &diagnosis.grounds),
-            None if found.len() > 1 => opening::of_siblings(view, audit, &found),
-            None => told.last().map(|outcome| outcome.text.clone()).unwrap_or_default(),
+        let (opening, faults) = match (&flag, told.last()) {
+            (Some(flag), _) => opening::of_diagnosis(run.trace(), view, flag, &diagnosis),
+            _ if found.len() > 1 => (opening::of_siblings(view, audit, &found), Vec::new()),
+            (None, outcome) => (outcome.map(|it| it.text.clone()).unwrap_or_default(), Vec::new()),
         };
 
         let key = match question {
@@ -94,7 +97,7 @@ impl Story {
             chips: key.map(|key| Chips::of(run.trace(), view, key)),
         };
         let steps = if moment.is_some() { author.steps() } else { Vec::new() };
-        Story { question: question.clone(), flag, opening, steps, told }
+        Story { question: question.clone(), flag, opening, faults, steps, told }
     }
 }
 
@@ -201,17 +204,9 @@ impl Author<'_> {
         Line(vec![Part::Node { id, label, is_fallback: owner.is_some(), is_absent: false }])
     }
 
-    /// The puts whose versions a node would return in a view: its replica merged with its hints.
+    /// The puts whose versions a node would return in a view.
     fn held(&self, view: &View, node: NodeId) -> Vec<RequestId> {
-        let (Some(chips), Some(state)) = (&self.chips, view.nodes.get(&node)) else {
-            return Vec::new();
-        };
-        let mut slots = state.disk.iter().filter(|(slot, _)| slot.key == *chips.key);
-        let Some(mut all) = slots.next().map(|(_, versions)| versions.clone()) else {
-            return Vec::new();
-        };
-        slots.for_each(|(_, versions)| all.merge(versions));
-        puts_in(&all)
+        self.chips.as_ref().map(|chips| replies::held(view, node, chips.key)).unwrap_or_default()
     }
 }
 

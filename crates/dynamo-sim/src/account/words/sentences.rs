@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 use dynamo_core::Strictness;
 use dynamo_words::root_cause;
 
-use super::{Words, state};
+use super::Words;
 use crate::account::{Claim, Discount, Forwarding, Halt, Obstacle, RingCount, Skip};
 use crate::trace::{Access, Loss};
 
@@ -18,7 +18,9 @@ impl Words<'_> {
         let (verb, letter, needed, client) =
             (self.verb(), self.letter(), started.needed, started.request.client);
         match claim {
-            Claim::Faulty { node, why } => format!("{} was {}.", self.name(*node), state(*why)),
+            Claim::Faulty { node, why } => {
+                format!("{} was {}.", self.name(*node), self.state(*node, *why))
+            }
             Claim::Balanced(node) => {
                 format!("The load balancer sent the {verb} to {}.", self.name(*node))
             }
@@ -51,10 +53,14 @@ impl Words<'_> {
                 format!("No fallback stored a hint for {}.", self.nodes(nodes))
             }
             Claim::Undelivered { kind, from, to, why } => {
+                let is_one_way = self.is_one_way(*from, *to);
                 let (what, from, to) = (self.message(*kind), self.name(*from), self.name(*to));
                 let fate = match why {
                     Obstacle::Lost(Loss::ReceiverDown) | Obstacle::Down => {
                         format!("did not arrive: {to} was down")
+                    }
+                    Obstacle::Lost(Loss::Cut) | Obstacle::Cut if is_one_way => {
+                        "was blocked by a one-way link".into()
                     }
                     Obstacle::Lost(Loss::Cut) | Obstacle::Cut => {
                         "was blocked by a partition".into()

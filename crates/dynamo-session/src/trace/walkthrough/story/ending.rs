@@ -8,11 +8,12 @@ use dynamo_scene::stage::Counted;
 use dynamo_scene::steps::naming::{Naming, Style};
 use dynamo_sim::account::{Account, Attempt, Contact};
 use dynamo_sim::explain::Question;
-use dynamo_sim::{EventId, Moment, View};
+use dynamo_sim::{EventId, Moment};
+use dynamo_words::capitalized;
 
 use super::{Author, sentence};
-use crate::trace::asked;
 use crate::trace::walkthrough::{Line, Step};
+use crate::trace::{asked, replies};
 
 /// The list of events has the rest.
 const MOST_NOTES: usize = 2;
@@ -24,7 +25,8 @@ impl Author<'_> {
         let mut step = match (self.question, lost) {
             (Question::Replica { node, .. }, _) => self.replica(*node),
             (Question::Event(id), Some(flag)) => {
-                self.at_result(format!("{} is lost", self.name(flag.write)), Some(*id))
+                let title = format!("{} is lost", self.name(flag.write));
+                self.at_result(capitalized(title), Some(*id))
             }
             (Question::Event(id), None) => self
                 .read(*id, earliest)
@@ -80,7 +82,9 @@ impl Author<'_> {
         step.lines = self.replies(attempt);
         step.request = Some(get);
         step.picture.request = Some(get);
-        step.picture.moment = Some(self.moment_of_replies(attempt, earliest));
+        let replied =
+            replies::moment(self.run, self.view, &account, earliest.max(self.shared.start()));
+        step.picture.moment = replied.or(Some(self.view.moment));
         step.picture.quorums.read = Counted::of(self.run.trace(), self.view, get);
         match self.flag {
             Some(flag) => self.judge(&mut step, flag, attempt),
@@ -112,27 +116,6 @@ impl Author<'_> {
             });
         }
         lines
-    }
-
-    /// The latest picture of a get in which its nodes still have what they replied. A coordinator
-    /// repairs itself before its client has the response.
-    fn moment_of_replies(&self, attempt: &Attempt, earliest: Moment) -> Moment {
-        let responders = attempt.responders();
-        let shows_replies = |view: &View| {
-            responders.iter().all(|contact| {
-                let held = self.held(view, contact.replica.node);
-                held.len() == contact.returned.len()
-                    && held.iter().all(|put| contact.returned.contains(put))
-            })
-        };
-        if shows_replies(self.view) {
-            return self.view.moment;
-        }
-        let verdict = attempt.end.map(|(end, _)| end);
-        let replies = responders.iter().rev().filter_map(|contact| contact.response);
-        let records = verdict.into_iter().chain(replies).chain([attempt.began]);
-        let mut moments = records.map(|id| self.moment(id)).filter(|moment| *moment >= earliest);
-        moments.find(|moment| shows_replies(&self.run.view_at(*moment))).unwrap_or(self.view.moment)
     }
 
     /// Says why the replies gave a wrong result, and outlines the put's quorum if that matters.

@@ -2,9 +2,10 @@
 
 use dynamo_core::collections::sorted;
 use dynamo_core::{Endpoint, NodeId, RequestId, Subject, TaskKind};
-use dynamo_scene::steps::writes::Write;
+use dynamo_scene::steps::writes::{Fate, Write};
+use dynamo_sim::script::{Cut, FaultKind};
 use dynamo_sim::trace::Access;
-use dynamo_sim::{TraceEvent, View};
+use dynamo_sim::{Command, EventId, TraceEvent, View};
 
 use super::plot::{Event, Kind};
 use super::{Author, holders};
@@ -30,7 +31,11 @@ impl Author<'_> {
             Kind::Handoff(put) => vec![Line::of("It deletes its {}", &[self.clocks(&[put])])],
             Kind::Collection { value, .. } => self.collection(value, view),
             Kind::Revival(value) => vec![self.transfers(event, value)],
-            _ => shortened(self.sentences(&event.records)),
+            _ => {
+                let mut lines = shortened(self.sentences(&event.records));
+                lines.extend(event.records.iter().filter_map(|id| self.refused_write(*id)));
+                lines
+            }
         };
         // The run's own caption may be about more nodes, or about what happened before.
         if !nodes.is_empty() {
@@ -68,7 +73,10 @@ impl Author<'_> {
                 format!("{} {}", they("collects", "collect"), self.name(delete))
             }
             Kind::Revival(value) => {
-                format!("{} brings {} back", self.mechanism(event), self.name(value))
+                format!("{} brings {} back", self.mechanism(event.records[0]), self.name(value))
+            }
+            Kind::Partition if event.records.iter().all(|id| self.is_one_way(*id)) => {
+                "A link works only one way".into()
             }
             Kind::Partition => "The network splits".into(),
             Kind::Heal => "The network heals".into(),
@@ -93,7 +101,9 @@ impl Author<'_> {
         }
         if let (Some(flag), Some(chips)) = (self.flag, &self.chips) {
             let copies = holders(view, &flag.key, flag.write);
-            if !copies.is_empty() && copies.iter().all(|(node, _)| !is_up(view, *node)) {
+            // The reader must have been told of each of those crashes.
+            let is_out_of_reach = |node: NodeId| !is_up(view, node) && self.names_crash_of(node);
+            if !copies.is_empty() && copies.iter().all(|(node, _)| is_out_of_reach(*node)) {
                 let version = chips.versions(&[flag.write]);
                 lines.push(Line::of("Every copy of {} is out of reach", &[version]));
             }
@@ -102,6 +112,18 @@ impl Author<'_> {
             lines.push(Line::text("Possible cause: the run is too long to confirm it"));
         }
         lines
+    }
+
+    fn names_crash_of(&self, node: NodeId) -> bool {
+        let crash = TraceEvent::NodeCrashed { node };
+        self.diagnosis.faults.iter().any(|id| self.event(*id) == Some(&crash))
+    }
+
+    fn is_one_way(&self, id: EventId) -> bool {
+        matches!(
+            self.event(id),
+            Some(TraceEvent::CommandApplied { command: Command::Cut(Cut::OneWay(..)), .. })
+        )
     }
 
     /// What some nodes store of the key. `verbs` are for one node and for several.
@@ -131,13 +153,33 @@ impl Author<'_> {
         vec![Line::of(template, &[self.clocks(&[value]), nodes])]
     }
 
-    /// What has carried a deleted value to the first of the nodes.
-    fn mechanism(&self, event: &Event) -> &'static str {
+    /// If a record fills a disk: the first write that then failed to bring it the missed version.
+    fn refused_write(&self, id: EventId) -> Option<Line> {
+        let TraceEvent::CommandApplied { command, .. } = self.event(id)? else { return None };
+        if command.started_fault() != Some(FaultKind::FullDisk) {
+            return None;
+        }
+        let node = command.faulty_node()?;
+        let flag = self.flag?;
+        let is_refused = |later: &EventId| {
+            Write::ended_by(self.run.trace(), *later).is_some_and(|write| {
+                let has_version = write.versions.dot_of(flag.write).is_some();
+                write.to == node && write.fate == Fate::DiskFull && has_version
+            })
+        };
+        let refused = (id.0..flag.event.0).map(EventId).find(is_refused)?;
+        let mechanism = Line::text(self.mechanism(refused));
+        let parts = [mechanism, self.clocks(&[flag.write]), self.node(node, None, "")];
+        Some(Line::of("{} then cannot store {} on {}", &parts))
+    }
+
+    /// What has sent the write that a record ends.
+    fn mechanism(&self, record: EventId) -> &'static str {
         let is_get = |request: &RequestId| {
             let started = self.view.requests.get(request).map(|request| &request.started);
             started.is_some_and(|started| matches!(started.access, Access::Get { .. }))
         };
-        match Write::ended_by(self.run.trace(), event.records[0]).map(|write| write.subject) {
+        match Write::ended_by(self.run.trace(), record).map(|write| write.subject) {
             Some(Subject::Request(request)) if is_get(&request) => "Read repair",
             Some(Subject::Task(task)) => match task.kind {
                 TaskKind::Repair { .. } => "Anti-entropy",

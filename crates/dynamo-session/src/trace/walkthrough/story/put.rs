@@ -85,7 +85,8 @@ impl Author<'_> {
         let text = match &writer.account.ended {
             None => "It is still in flight".into(),
             Some((_, Ended::Stored)) if !is_over && !quorum.is_empty() => {
-                let mut line = Line::text(&format!("Later W = {needed} from"));
+                let mut line =
+                    Line::text(&format!("It is later acknowledged with W = {needed}, by"));
                 quorum.iter().for_each(|it| line.push(self.node(it.node, it.hint(), "")));
                 return line;
             }

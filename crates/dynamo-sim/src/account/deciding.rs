@@ -1,0 +1,293 @@
+//! What decided the result of a request, down to the command that started each fault.
+//!
+//! Only faults that the request met count, and none after its coordinator's decision.
+
+use alloc::vec::Vec;
+
+use dynamo_core::collections::sorted;
+use dynamo_core::{Endpoint, NodeId};
+
+use super::past::Past;
+use super::progress::is_pending;
+use super::{
+    Account, Attempt, Claim, End, Failure, Fault, Halt, Obstacle, RingCount, Skip, Statement,
+};
+use crate::script::{Command, FaultKind, MessageRef};
+use crate::time::{Moment, Time};
+use crate::trace::{EventId, Loss, Trace, TraceEvent};
+use crate::view::View;
+
+/// Something that decided a result.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Cause {
+    /// What the request met.
+    pub claim: Claim,
+    /// The fault behind that, unless it is a setting or chance.
+    pub origin: Option<Origin>,
+}
+
+/// The command that started a fault.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Origin {
+    /// Its index among the script's lines.
+    pub line: usize,
+    /// What it did.
+    pub kind: FaultKind,
+}
+
+impl Origin {
+    /// That of a command's record, or of a crash or a loss of data that a command has caused.
+    pub fn of(trace: &Trace, id: EventId) -> Option<Origin> {
+        let mut record = trace.get(id)?;
+        if matches!(record.event, TraceEvent::NodeCrashed { .. } | TraceEvent::DiskChanged { .. }) {
+            record = trace.get(record.cause?)?;
+        }
+        let TraceEvent::CommandApplied { line, command } = &record.event else { return None };
+        Some(Origin { line: *line as usize, kind: command.started_fault()? })
+    }
+}
+
+/// Whether a longer wait would have ended what a claim describes.
+fn is_only_late(claim: &Claim) -> bool {
+    is_pending(claim)
+        || matches!(
+            claim,
+            Claim::Faulty { why: Fault::Slow, .. }
+                | Claim::Undelivered { why: Obstacle::Late { .. }, .. }
+        )
+}
+
+impl Account {
+    /// What made a request fail.
+    pub fn causes_of_failure(&self, trace: &Trace, view: &View, failure: &Failure) -> Vec<Cause> {
+        let past = Past { trace, view };
+        let mut symptoms = failure.causes.clone();
+        symptoms.retain(|symptom| symptom.claim.is_cause());
+        let causes = self.traced(trace, view, &symptoms);
+        if causes.iter().any(|cause| cause.origin.is_some()) {
+            return causes;
+        }
+        // The last try may have met no fault, but run out of the time that earlier ones had used.
+        symptoms.extend(failure.all.iter().filter_map(|earlier| past.root(earlier)));
+        self.traced(trace, view, &symptoms)
+    }
+
+    /// The ring on which a failed put lacked the quorum that it had on another.
+    pub fn ring_without_quorum<'a>(&self, failure: &'a Failure) -> Option<&'a RingCount> {
+        failure.causes.iter().find_map(|cause| match &cause.claim {
+            Claim::Rings { rings, .. } if rings.iter().any(|ring| ring.is_met) => {
+                rings.iter().find(|ring| !ring.is_met)
+            }
+            _ => None,
+        })
+    }
+
+    /// Why a successful request lacked some nodes when its coordinator decided.
+    pub fn absences(&self, trace: &Trace, view: &View) -> Vec<Statement> {
+        let past = Past { trace, view };
+        let Some(attempt @ Attempt { end: Some((decision, _)), .. }) = self.success() else {
+            return Vec::new();
+        };
+        let mut all = Vec::new();
+
+        // A fallback that counted has replaced its primary, and perhaps other fallbacks.
+        let quorum = self.quorum(attempt);
+        let mut explained = Vec::new();
+        for detour in self.detours(trace, view, attempt) {
+            if quorum.iter().any(|replica| replica.hint() == Some(detour.node)) {
+                explained.push(detour.node);
+                all.push(detour.reason);
+                all.extend(detour.setbacks.into_iter().filter(|setback| setback.at < *decision));
+            }
+        }
+
+        // Any other primary could have counted in its place.
+        let responders = attempt.responders();
+        for node in self.primaries(trace, view) {
+            let has_responded = responders.iter().any(|contact| contact.replica.node == node);
+            if has_responded || explained.contains(&node) {
+                continue;
+            }
+            let symptom = match attempt.contact(node) {
+                Some(_) => self.silence(past, attempt, node, *decision),
+                None => self.avoided(past, attempt.coordinator, node, attempt.began),
+            };
+            all.extend(symptom.filter(|it| !is_pending(&it.claim) || past.root(it).is_some()));
+        }
+        all
+    }
+
+    /// The faults behind those absences.
+    pub fn faults_of_absent_nodes(&self, trace: &Trace, view: &View) -> Vec<Statement> {
+        let past = Past { trace, view };
+        self.absences(trace, view).iter().filter_map(|symptom| past.root(symptom)).collect()
+    }
+
+    /// The pause or the slowness of a node for which a request has waited between two times.
+    pub fn hindrance(
+        trace: &Trace,
+        view: &View,
+        node: NodeId,
+        (from, until): (Time, Time),
+    ) -> Option<Statement> {
+        let past = Past { trace, view };
+        let record_after = |time| EventId(trace.count_until(Moment::end_of(time)) as u32);
+        let at = record_after(from);
+        // A pause that begins with the end of the wait has not prolonged it.
+        let pause = past.pause(node, from, record_after(until)).filter(|id| past.time(*id) < until);
+        let (why, proof) = match pause {
+            Some(pause) => (Fault::Paused, pause),
+            None => (Fault::Slow, past.slowdown(node, at)?),
+        };
+        Some(Statement { claim: Claim::Faulty { node, why }, proof, at })
+    }
+
+    /// Follows symptoms back to their faults. Each cause appears once, those of nodes first.
+    pub fn traced(&self, trace: &Trace, view: &View, symptoms: &[Statement]) -> Vec<Cause> {
+        let past = Past { trace, view };
+        let mut found = Vec::new();
+        for symptom in symptoms {
+            // A slow coordinator suspects healthy nodes.
+            found.extend(past.slow_suspecter(symptom));
+            let root = past.root(symptom).unwrap_or_else(|| symptom.clone());
+            let masked = self.masked_faults(past, &root);
+            found.push(root);
+            found.extend(masked);
+        }
+        let mut causes: Vec<Cause> = Vec::new();
+        for (_, index) in sorted(found.iter().map(rank).zip(0..).collect()) {
+            let statement: &Statement = &found[index];
+            let origin = self.start_of_fault(past, statement).and_then(|id| Origin::of(trace, id));
+            let cause = Cause { claim: statement.claim.clone(), origin };
+            if !causes.contains(&cause) {
+                causes.push(cause);
+            }
+        }
+        causes
+    }
+
+    /// The further faults of a node that would have had the same effect without its gravest one.
+    fn masked_faults(&self, past: Past<'_>, gravest: &Statement) -> Vec<Statement> {
+        let (Claim::Faulty { node, why }, Some(attempt)) = (&gravest.claim, self.decisive()) else {
+            return Vec::new();
+        };
+        let at = gravest.at;
+        let fault = |why, proof| Statement { claim: Claim::Faulty { node: *node, why }, proof, at };
+        let mut all = Vec::new();
+        let by = attempt.coordinator;
+        if *why == Fault::Down
+            && let Some(partition) = past.separation(by, *node, at)
+        {
+            all.push(fault(Fault::Cut(by), partition));
+        }
+        // A slow node is replaced or awaited like a dead one, but it seldom fails a request.
+        if *why != Fault::Slow
+            && self.success().is_some()
+            && let Some(slowdown) = past.slowdown(*node, at)
+        {
+            all.push(fault(Fault::Slow, slowdown));
+        }
+        all
+    }
+
+    /// The record in which the fault behind a statement began.
+    fn start_of_fault(&self, past: Past<'_>, statement: &Statement) -> Option<EventId> {
+        let proof = statement.proof;
+        match statement.claim {
+            Claim::Faulty { .. } | Claim::Halted { why: Halt::Crashed | Halt::Paused, .. } => {
+                Some(proof)
+            }
+            Claim::Halted { node, why: Halt::DiskFull } => past.full_disk(node, proof),
+            // The fault is over, and the suspicion has outlasted it.
+            Claim::Skipped { by, node, why: Skip::Suspected | Skip::StillSuspected } => {
+                Some(past.fault(by, node, proof)?.proof)
+            }
+            Claim::Undelivered { kind, from, to, ref why } => match (why, to) {
+                (Obstacle::Down | Obstacle::Cut | Obstacle::Paused | Obstacle::Stalled, _) => {
+                    Some(proof)
+                }
+                (Obstacle::Lost(Loss::Cut), _) => past.block((from, to), true, proof),
+                (
+                    Obstacle::Lost(Loss::ReceiverDown) | Obstacle::Fetching { .. },
+                    Endpoint::Node(to),
+                ) => past.crash(to, proof),
+                (Obstacle::Lost(Loss::Taken) | Obstacle::Held | Obstacle::Late { .. }, _) => {
+                    let message = MessageRef { kind, request: self.started.request, from, to };
+                    self.tampering(past, message, statement.at)
+                }
+                _ => None,
+            },
+            _ => None,
+        }
+    }
+
+    /// The command that has dropped or delayed a message while its request was in flight.
+    fn tampering(&self, past: Past<'_>, message: MessageRef, before: EventId) -> Option<EventId> {
+        let mut found = None;
+        past.trace.show(self.began.0 as usize, before.0 as usize, |id, record| {
+            if let TraceEvent::CommandApplied { command, .. } = &record.event
+                && matches!(command, Command::Message(target, _) if *target == message)
+                && command.started_fault().is_some()
+            {
+                found = Some(id);
+            }
+        });
+        found
+    }
+
+    /// Whether a request that has failed could have succeeded with longer timeouts.
+    pub fn has_lacked_only_time(&self, trace: &Trace, view: &View) -> bool {
+        let past = Past { trace, view };
+        let Some(failure) = self.failure(trace, view) else { return false };
+        // Short timeouts also raise suspicions of healthy nodes.
+        let is_lasting = |claim: &Claim| {
+            claim.is_cause() && !is_only_late(claim) && !matches!(claim, Claim::Skipped { .. })
+        };
+        let Some(attempt) = self.decisive() else {
+            return !failure.causes.iter().any(|cause| is_lasting(&cause.claim));
+        };
+        let end = match attempt.end {
+            Some((_, End::Crashed)) => return false,
+            _ if !failure.causes.iter().any(|cause| is_lasting(&cause.claim)) => return true,
+            Some((end, End::Missed)) => end,
+            None => self.horizon,
+            Some(_) => return false,
+        };
+
+        // Some nodes would never have responded, but the others may be enough.
+        let mut slots = Vec::new();
+        for contact in &attempt.contacts {
+            let silence = self.silence(past, attempt, contact.replica.node, end);
+            let would_respond =
+                contact.response.is_some() || silence.is_none_or(|it| is_only_late(&it.claim));
+            if would_respond && !slots.contains(&contact.replica.place()) {
+                slots.push(contact.replica.place());
+            }
+        }
+        slots.len() >= self.started.needed.into()
+    }
+}
+
+/// Sorts the faults of nodes by their node, before all other statements.
+fn rank(statement: &Statement) -> NodeId {
+    match statement.claim {
+        Claim::Faulty { node, .. } => node,
+        _ => NodeId(u16::MAX),
+    }
+}
+
+impl Past<'_> {
+    /// The slowness of a node that suspects another, unless that one had a fault of its own.
+    fn slow_suspecter(self, symptom: &Statement) -> Option<Statement> {
+        let Claim::Skipped { by: Endpoint::Node(by), node, why: Skip::Suspected } = symptom.claim
+        else {
+            return None;
+        };
+        if self.fault(by.into(), node, symptom.proof).is_some() || self.root(symptom).is_some() {
+            return None;
+        }
+        let proof = self.slowdown(by, symptom.proof)?;
+        let claim = Claim::Faulty { node: by, why: Fault::Slow };
+        Some(Statement { claim, proof, at: symptom.proof })
+    }
+}
