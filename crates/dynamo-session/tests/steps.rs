@@ -273,7 +273,7 @@ fn a_cluster_that_is_down_is_explained_once_and_blames_no_single_node() {
     let text = super::answers::explanation(&session, "c1.1");
     let (answer, steps) = text.split_once('\n').expect("steps");
     assert!(
-        answer.ends_with("every node was down.") && steps.matches("down").count() == 1,
+        answer.starts_with("Every node was down.") && steps.matches("down").count() == 1,
         "{text}"
     );
     assert_eq!(caption(&session), "c1’s put times out: every node was down.");
