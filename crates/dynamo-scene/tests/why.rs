@@ -180,7 +180,7 @@ fn a_replica_lacks_what_its_hint_has_taken_along() {
             129.614 n1 suspects that n3 is down: no response to c1's request.
             129.614 n3 does not respond, so n4 is its fallback.
             135.771 Sloppy quorum: n4 stores basket as a hint for n3.
-            1000.000 n4's disk is wiped (1 entry lost). The node keeps its ID.
+            1000.000 n4’s disk is wiped, and it loses its hint for n3.
         "#]],
     );
 }
@@ -304,7 +304,7 @@ fn a_hint_that_dies_is_explained_by_why_it_was_kept() {
             129.614 n1 suspects that n3 is down: no response to c1's request.
             129.614 n3 does not respond, so n4 is its fallback.
             135.771 Sloppy quorum: n4 stores version A of basket as a hint for n3.
-            1000.000 n4's disk is wiped (1 entry lost). The node keeps its ID.
+            1000.000 n4’s disk is wiped, and it loses its hint for n3.
         "#]],
     );
 }
