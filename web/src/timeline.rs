@@ -9,7 +9,7 @@ mod labels;
 pub mod list;
 mod missing;
 pub(crate) mod press;
-mod scale;
+pub(crate) mod scale;
 mod slider;
 mod speed;
 pub mod tools;
