@@ -255,9 +255,21 @@ mod tests {
 
     #[test]
     fn the_checks_cite_the_same_faults_as_the_commands_describe() {
-        let ends =
-            ["slow n1 1", "clock n1 +0s", "link n1 to n2", "heal n1 from n2", "restart zone east"];
-        for line in COMMANDS.iter().map(|spec| spec.example()).chain(ends) {
+        // These examples are lists of several commands.
+        let is_list = |name| ["crash", "restart", "set"].contains(&name);
+        let examples =
+            COMMANDS.iter().filter(|spec| !is_list(spec.name)).map(|spec| spec.example());
+        let others = [
+            "crash n1",
+            "crash zone east",
+            "restart n1",
+            "restart zone east",
+            "slow n1 1",
+            "clock n1 +0s",
+            "link n1 to n2",
+            "heal n1 from n2",
+        ];
+        for line in examples.chain(others) {
             let command: Command = line.parse().expect(line);
             // These break nothing, but can be the cause of a result.
             let is_change = matches!(

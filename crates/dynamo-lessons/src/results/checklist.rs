@@ -378,9 +378,21 @@ mod tests {
     #[test]
     fn the_grading_waits_after_the_same_ends_of_faults_as_the_commands_describe() {
         use FaultKind::{Crash, Message, Partition, Pause};
-        let ends =
-            ["slow n1 1", "clock n1 +0s", "link n1 to n2", "heal n1 from n2", "restart zone east"];
-        for line in COMMANDS.iter().map(|spec| spec.example()).chain(ends) {
+        // These examples are lists of several commands.
+        let is_list = |name| ["crash", "restart", "set"].contains(&name);
+        let examples =
+            COMMANDS.iter().filter(|spec| !is_list(spec.name)).map(|spec| spec.example());
+        let others = [
+            "crash n1",
+            "crash zone east",
+            "restart n1",
+            "restart zone east",
+            "slow n1 1",
+            "clock n1 +0s",
+            "link n1 to n2",
+            "heal n1 from n2",
+        ];
+        for line in examples.chain(others) {
             let command: Command = line.parse().expect(line);
             let Some(change) = command.fault_change() else { continue };
             let is_recovery =
