@@ -82,8 +82,10 @@ journey("a lesson survives a later visit, a demonstration and its file", FREE, a
   await button(list(page), "Share").click();
   await expect(share.getByLabel("Description")).toHaveValue("Read it twice.");
   const file = await saved(page, share);
-  const [forStudents] = await Promise.all([page.waitForEvent("download"), button(share, "Markdown file").click()]);
-  assert.equal(forStudents.suggestedFilename(), "week-1-for-students.md");
+  await expect(share.getByText("links, embed code and files contain its answers")).toBeVisible();
+  await expect(share.getByRole("heading", { name: /students/ })).toHaveCount(0);
+  const [markdown] = await Promise.all([page.waitForEvent("download"), button(share, "Markdown file").click()]);
+  assert.equal(markdown.suggestedFilename(), "week-1.md");
   await page.keyboard.press("Escape");
   await yourWork(page);
   await button(documents(page), "Delete").click();

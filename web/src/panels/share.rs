@@ -159,7 +159,8 @@ pub fn Share(props: &ShareProps) -> Html {
         None => save.clone(),
     };
     let markdown = |title: &str, source: &str| {
-        let (dispatch, name) = (dispatch.clone(), format!("{title} for students"));
+        let dispatch = dispatch.clone();
+        let name = title.to_string();
         let source = source.to_string();
         Callback::from(move |_| dispatch.dispatch(files::save_text(&name, "md", &source)))
     };
@@ -184,6 +185,7 @@ pub fn Share(props: &ShareProps) -> Html {
                 { tag::heading(say::share::LINK) }
                 { local::warning(for_others) }
                 { tag::hint(about_link) }
+                if lesson.is_some() { { tag::hint(CONTAINS_ANSWERS) } }
                 { line(LINK, say::share::LINK_TO_THIS_RUN, link, &copied) }
                 { tag::warnings(unlinked.as_slice()) }
                 if tried.is_some() { { switch("Open at the current step", *starts_here, on_start) } }
@@ -193,7 +195,7 @@ pub fn Share(props: &ShareProps) -> Html {
             </section>
             if let Some((title, source)) = lesson {
                 <section>
-                    { tag::heading("Export for students") }
+                    { tag::heading("Export the lesson") }
                     { tag::hint(unsolved.as_deref().unwrap_or(say::author::LESSON_ABOUT)) }
                     <div class="actions">
                         { for [
@@ -295,6 +297,7 @@ const LINK: &str = "share-link";
 const NEW_LINK: &str = "Your edits have made a new link, to which students' results do not carry over. An earlier link still opens the lesson as it was.";
 const BEHIND_THE_LABORATORY: &str = "This shares your run, not the Laboratory. To share advice on N, R and W, choose Copy link below its form.";
 const SCORM_ADVICE: &str = "In Moodle, keep “Maximum grade” at 100, and weight the activity in the gradebook. After an edit, upload the package as a new activity.";
+const CONTAINS_ANSWERS: &str = "A lesson's links, embed code and files contain its answers. A determined student can look them up, so use paper for exams.";
 const FROM_THE_START: &str =
     "The link opens the whole lesson at its first step. Nothing is uploaded.";
 const WHOLE_DOCUMENT: &str =
