@@ -4,12 +4,12 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { button, clean, fits, moment, notice, rested, text } from "../helpers/page.mjs";
+import { button, clean, fits, moment, notice, rested, text, tool } from "../helpers/page.mjs";
 import { hosted, spliceHost } from "../helpers/hosted.mjs";
 import { platform, recorded, responded } from "../helpers/scorm.mjs";
-import { teach } from "../helpers/step-list.mjs";
+import { field, list, row, teach } from "../helpers/step-list.mjs";
 import { opened } from "../helpers/support.mjs";
-import { FREE } from "../helpers/views.mjs";
+import { FREE, openAt } from "../helpers/views.mjs";
 import { documents, yourWork } from "../helpers/work.mjs";
 
 const slide = (page) => page.locator(".slide");
@@ -26,6 +26,30 @@ async function pressUntil(page, wanted, check = async () => {}) {
     await check();
   }
 }
+
+journey("nothing answers a prediction about siblings, and the preview starts with its nodes up", FREE, async ({ page }) => {
+  await openAt(page, "setup positions=even\nat 0s c1 put basket milk\nat 1s c2 put basket tea\nat 2s c1 get basket", 2_500_000);
+  await tool(page, "Edit steps");
+  for (const step of [1, 3]) {
+    await row(page, step).click();
+    await list(page).getByRole("radio", { name: "Predict" }).check();
+    await field(page, "Question").fill("How many versions?");
+    await field(page, "Option 1").fill("One");
+    await field(page, "Option 2").fill("Two");
+    await field(page, "Option 2 is correct").check();
+  }
+  await button(page, "Edit as Markdown").click();
+  const starts = page.locator(".preview figure").filter({ hasText: "The starting state." });
+  await expect(starts).toHaveCount(2);
+  await expect(starts.filter({ hasText: /down|Conflict/ })).toHaveCount(0);
+  await page.keyboard.press("Escape");
+
+  await button(page, "Present").click();
+  await expect(slide(page)).toContainText("Question 2");
+  await expect(page.locator(".stage-room")).not.toContainText(/conflict|sibling/i);
+  await press(page);
+  await expect(page.locator(".stage-room")).toContainText("Conflict");
+});
 
 journey("a lesson made by clicking is presented and printed", FREE, async ({ page }) => {
   await teach(page);
@@ -105,7 +129,6 @@ journey("a step about the health chart has it on its slide", { hash: "#lesson=a-
 
 const WORK = { hash: "#page=work" };
 const WEEK = "dynamo-session/tests/driver/week-5.txt";
-const row = (page, number) => page.locator(".step-row").nth(number - 1);
 
 async function openFile(page, path) {
   const [chooser] = await Promise.all([page.waitForEvent("filechooser"), button(page, "Open a file").click()]);

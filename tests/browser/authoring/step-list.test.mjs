@@ -60,7 +60,7 @@ journey("clicks become a lesson that a student solves in an iframe", FREE, async
     await expect(frame.getByText("Select all that apply")).toHaveCount(0);
     await frame.getByRole("radio", { name: "R = 3" }).check();
     await answer(frame, "R = 2");
-    await frame.getByText("2 of 2 points").first().waitFor();
+    await frame.getByText(/^Your score: .*100%/).waitFor();
   });
 });
 

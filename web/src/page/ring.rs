@@ -18,7 +18,7 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::problem::figure::use_answered;
 use crate::platform::skip;
-use crate::stage::captions::Captions;
+use crate::stage::captions::{Captions, is_withheld};
 use crate::stage::notes::note;
 use crate::stage::pair::Rings;
 use crate::stage::summary::summary;
@@ -130,6 +130,8 @@ fn captions(session: &Session, shown: &Shown, is_still: bool) -> Html {
     let is_paced = !is_still && session.is_fast() && shown.mode == Mode::Keys;
     let fixed = session.player.fixed_caption().map(String::from);
     let fixed = fixed.or_else(|| trees::caption(session, shown));
+    // An empty caption keeps its room.
+    let fixed = if is_withheld(session) { Some(String::new()) } else { fixed };
     html! {
         <Captions shown={shown.clone()} held={session.caption()} playing={session.player.is_playing()} {is_paced} {fixed} advice={session.advice()} />
     }

@@ -63,6 +63,12 @@ pub fn Captions(
     html! { <Sentence {shown} held={held.filter(|_| !is_moving)} playing=false fixed={fixed.clone()} advice={*advice} /> }
 }
 
+/// Whether a slide asks for a prediction. The caption is then that of the slide before, and one such
+/// as "C conflicts with B" would answer the question.
+pub fn is_withheld(session: &Session) -> bool {
+    session.is_lecture() && session.awaits_prediction()
+}
+
 fn sentence(shown: &Shown, held: Option<EventId>) -> Option<String> {
     let explained = shown.reason().and_then(|it| it.caption);
     explained.or_else(|| {
@@ -107,7 +113,7 @@ pub fn narration(session: &Session, shown: &Shown, is_busy: bool) -> Html {
     let last = steps.all()[..count].last();
     let rests = steps.current(view.moment) == count.checked_sub(1) || held.is_some();
     let told = match session.player.is_playing() {
-        _ if is_busy || session.is_text_only() => None,
+        _ if is_busy || session.is_text_only() || is_withheld(session) => None,
         true => last
             .and_then(|it| run.caption_beside(view, Some(it.record), shown.focus.as_ref()))
             .map(|it| it.text),
