@@ -302,7 +302,7 @@ if (globalThis.customElements && !customElements.get("dynamo-playground")) {
       const old = this.querySelector(":scope > iframe[slot=frame]");
       this.#frame = Object.assign(document.createElement("iframe"), {
         src,
-        allow: "fullscreen",
+        allow: "fullscreen; clipboard-write",
         slot: "frame",
         // For a folder, a dev server such as Vite's sends the host's own page. The file is not the
         // default, because other servers redirect it and drop the query.

@@ -5,6 +5,7 @@ import { hosted } from "../helpers/hosted.mjs";
 import { inside } from "../helpers/hosts.mjs";
 import { hostJourney, journey } from "../helpers/journey.mjs";
 import { button, cleanInBothThemes, onRing, rested, settled, text } from "../helpers/page.mjs";
+import { opened } from "../helpers/support.mjs";
 import { mode, perform, view } from "../helpers/views.mjs";
 import { make, rowButtons, shareField, WIDGETS } from "../helpers/widgets.mjs";
 
@@ -95,12 +96,39 @@ journey("the settings of a widget are those of free play, and an error takes the
   assert.doesNotMatch(await text(page), / put /);
 });
 
+journey("a widget leads to its first control, and shows the rest of the quorum", { hash: "?embed&controls=r,get#open=figure-2&t=end", ...SMALLEST }, async ({ page, url }) => {
+  const main = page.locator(".button.is-main");
+  await expect(main).toHaveText(["Get"]);
+  await expect(page.locator(".fixed-setting")).toHaveText(["N = 3", "W = 2"]);
+  await button(page, "Previous step").click();
+  await expect(main).toHaveText(["Get", "Play"]);
+
+  await opened(page, url.replace(/\?.*/, "?embed&controls=crash#open=figure-2&t=end"));
+  await expect(main).toHaveText(["Crash"]);
+  await expect(page.locator(".fixed-setting")).toHaveCount(0);
+  await button(page, "Crash D").click();
+  await expect.poll(() => text(page)).toMatch(/crash D/);
+});
+
+journey("the Merkle experiment by itself shows the trees, unless the address has a mode", { hash: "?embed&controls=merkle#free" }, async ({ page, url }) => {
+  await expect(page.locator(".views")).toBeVisible();
+  await perform(page, "Add keys");
+  await perform(page, "Reset");
+  await expect(page.locator(".views")).toBeVisible();
+
+  await page.goto("about:blank");
+  await opened(page, `${url}&mode=key`);
+  await button(page, "Add keys").waitFor();
+  await expect(page.locator(".views")).toHaveCount(0);
+});
+
 hostJourney("an element and a code block take the list, and the host's commands still work", async (visit) => {
   const html = `<script src="${visit.url}embed.js"></script>
     <dynamo-playground controls="get, Partition" power script="put basket milk" t="end"></dynamo-playground>
     <div data-dynamo-controls="merkle"><pre class="dynamo">put basket milk</pre></div>`;
   await hosted(visit, { html }, async (page, frame) => {
     await expect.poll(() => rowButtons(frame)).toEqual(["Get", "Partition"]);
+    assert.ok(await frame.evaluate(() => document.featurePolicy.allowsFeature("clipboard-write")));
     await page.evaluate(() => document.querySelector("dynamo-playground").queue("put basket tea"));
     await button(frame, "Crash n2").press("Enter");
     await expect.poll(() => text(frame)).toMatch(/put basket "tea"[^]*crash n2/);
@@ -118,6 +146,7 @@ journey("Share starts with the first controls of each mode, and with the view th
     await shareField(page, "Mode").selectOption(name);
     await expect(code).toHaveValue(expected);
   }
+  await expect(code).toHaveValue(/allow="fullscreen; clipboard-write"/);
   await expect(shareField(page, "Start at")).toHaveValue("current");
   await shareField(page, "Controls").selectOption("Playback");
   await expect(shareField(page, "Start at")).toHaveValue("beginning");

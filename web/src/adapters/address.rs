@@ -3,14 +3,16 @@
 use dynamo_session::address::options::{with_options, with_options_and_layers};
 use dynamo_session::address::{self, fragment, lesson};
 use dynamo_session::course::progress::Next;
-use dynamo_session::document::route::Route;
+use dynamo_session::document::route::{Route, part};
 use dynamo_session::host::figure;
-use dynamo_session::session::{Action, Clock, Session, Touring};
+use dynamo_session::selection::tab::Tab;
+use dynamo_session::session::{Action, Clock, Select, Session, Touring};
 use dynamo_session::storage::workspace::Workspace;
 use dynamo_session::tour::chapter::{free_play, tour_cluster};
 use dynamo_sim::Setup;
 
 use crate::adapters::{library, reload};
+use crate::platform::controls::ControlSet;
 pub use crate::platform::location::Form;
 use crate::platform::location::{base, hash, packaged_lesson, parameter, repaired};
 use crate::platform::{progress, random};
@@ -50,8 +52,17 @@ pub fn with_address(session: Session) -> Session {
     let address = repaired();
     address.report(match Form::of_the_address() {
         Form::Page => with_options_and_layers(session, &address.hash),
-        Form::Embed | Form::Paper => with_options(session, &address.hash),
+        Form::Embed => with_embed_options(session, &address.hash),
+        Form::Paper => with_options(session, &address.hash),
     })
+}
+
+/// Applies the options of an embed's hash, and the mode that its controls imply.
+pub fn with_embed_options(session: Session, hash: &str) -> Session {
+    let session = with_options(session, hash);
+    let is_only_merkle = Surface::of(&session).chosen.is_some_and(ControlSet::is_only_merkle);
+    let names_look = part(hash, "mode").is_some() || part(hash, "view").is_some();
+    if is_only_merkle && !names_look { session.reduce(Select::View(Tab::Merkle)) } else { session }
 }
 
 /// The session that an embed begins with.

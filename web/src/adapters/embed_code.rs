@@ -196,6 +196,10 @@ impl Embedding {
             parts.remove(&["view"]);
             parts.set("mode", &options.mode);
         }
+        // Without a mode in its address, this widget would open in Merkle.
+        if options.controls == Options::CHOSEN && options.chosen().is_only_merkle() {
+            parts.set("mode", &options.mode);
+        }
         match self.view(options) {
             Some((view, true)) => parts.set("view", &view.name()),
             // The run may remember the view that its author has selected.
@@ -269,7 +273,7 @@ pub fn iframe(url: &str, title: &str) -> String {
     let (url, title) = (attribute(url), attribute(title));
     format!(
         "<iframe src=\"{url}\" title=\"{title}\" width=\"100%\" height=\"560\" \
-         allow=\"fullscreen\" sandbox=\"{SANDBOX}\" data-external=\"1\"></iframe>"
+         allow=\"fullscreen; clipboard-write\" sandbox=\"{SANDBOX}\" data-external=\"1\"></iframe>"
     )
 }
 

@@ -52,7 +52,7 @@ pub fn TimeBar(TimeBarProps { session, surface, chart_end }: &TimeBarProps) -> H
     html! {
         <>
             <section class={classes!("timebar", class)} aria-label={say::time::TIME}>
-                <Transport playing={session.player.is_playing()} {is_first} can_present={surface.present} />
+                <Transport playing={session.player.is_playing()} {is_first} is_main={is_play_main(session, *surface)} can_present={surface.present} />
                 if surface.speed { <SpeedChoice speed={session.speed()} /> }
                 { scrubber }
                 if surface.pencil && can_edit_steps { { list::opener(&dispatch, is_editing) } }
@@ -61,6 +61,15 @@ pub fn TimeBar(TimeBarProps { session, surface, chart_end }: &TimeBarProps) -> H
             { list::adding_bar(session, &dispatch).unwrap_or_default() }
         </>
     }
+}
+
+/// A widget is there for its own controls, so its Play stands out only while steps are waiting.
+fn is_play_main(session: &Session, surface: Surface) -> bool {
+    if surface.chosen.is_none() {
+        return true;
+    }
+    let steps = &session.pictured_run().index().steps;
+    !session.player.is_playing() && steps.over(session.playhead()) < steps.all().len()
 }
 
 fn clock(session: &Session) -> String {

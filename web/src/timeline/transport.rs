@@ -17,6 +17,8 @@ pub struct TransportProps {
     pub playing: bool,
     /// Whether this is the first screen, which has no earlier step.
     pub is_first: bool,
+    /// Whether Play is the suggested next click.
+    pub is_main: bool,
     /// Whether it has the button that presents.
     pub can_present: bool,
 }
@@ -39,7 +41,7 @@ pub fn Transport(props: &TransportProps) -> Html {
     let presenter = dispatch.clone();
     html! {
         <div class={classes!("transport", props.is_first.then_some("is-first"))} role="group" aria-label={say::time::TRANSPORT}>
-            <button type="button" class="button is-main is-play" title={say::keyboard::SPACE}
+            <button type="button" class={classes!("button", props.is_main.then_some("is-main"), "is-play")} title={say::keyboard::SPACE}
                 onclick={dispatch.callback::<MouseEvent>(Playback::Toggle)}>
                 { icon }<span>{ name }</span>
             </button>

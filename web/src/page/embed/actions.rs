@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use dynamo_session::address::options;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Navigate, Select, Session};
 use dynamo_session::shown::Shown;
@@ -116,6 +115,6 @@ pub fn reset(dispatch: &Dispatch) -> Callback<MouseEvent> {
     Callback::from(move |_| {
         let opening = address::asked(&hash()).unwrap_or(Action::Navigate(Navigate::Reset));
         let opened = dispatch.session().reduce(opening);
-        dispatch.replace(options::with_options(opened, &hash()));
+        dispatch.replace(address::with_embed_options(opened, &hash()));
     })
 }
