@@ -68,12 +68,11 @@ pub fn ending(
             </li>
         }
     };
-    let hand_in = hand_in_place(dispatch, study, credit);
-    let is_hand_in_next = hand_in == Some(Place::Foot) && is_answered && open_step.is_none();
-    let is_onward_next = is_answered && !is_hand_in_next;
+    let hand_in = hand_in_place(dispatch, study, results, credit);
+    let is_onward_next = is_answered && hand_in != Some(Place::Foot);
     let hand_in_at = |place| {
         html! {
-            if hand_in == Some(place) { { hand_in_button(dispatch, is_hand_in_next) } }
+            if hand_in == Some(place) { { hand_in_button(dispatch, place == Place::Foot) } }
         }
     };
     let text = html! {
@@ -99,21 +98,26 @@ pub fn ending(
 /// Where the button "Hand in" is.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Place {
-    /// Among the buttons that lead on.
+    /// At the foot of the page, as the button that leads on.
     Foot,
     /// Below the score.
     Score,
 }
 
 /// A student hands in only points that are shown, and that no platform records.
-fn hand_in_place(dispatch: &Dispatch, study: &Study, credit: Option<Credit>) -> Option<Place> {
+fn hand_in_place(
+    dispatch: &Dispatch,
+    study: &Study,
+    results: &Results,
+    credit: Option<Credit>,
+) -> Option<Place> {
     let session = dispatch.session();
     if credit != Some(Credit::Private) || study.tasks.is_empty() || session.is_trial() {
         return None;
     }
     // In the page's own course, most readers have no teacher, and go on to the next lesson.
     let is_from_teacher = Surface::of(&session).is_embed || study.text.is_some();
-    Some(if is_from_teacher { Place::Foot } else { Place::Score })
+    Some(if is_from_teacher && results.is_complete(study) { Place::Foot } else { Place::Score })
 }
 
 fn hand_in_button(dispatch: &Dispatch, is_main: bool) -> Html {

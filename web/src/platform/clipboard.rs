@@ -2,7 +2,7 @@
 
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::HtmlTextAreaElement;
+use web_sys::{HtmlElement, HtmlTextAreaElement};
 
 #[wasm_bindgen]
 extern "C" {
@@ -10,16 +10,23 @@ extern "C" {
     fn exec_command(name: &str) -> Result<bool, JsValue>;
 }
 
-/// Selects a field and copies its text. Unlike [`copy`], this needs no permission from the page
-/// around an embed.
+/// Copies the text of a field. Unlike [`copy`], this needs no permission from the page around an
+/// embed. If the browser refuses, the text stays selected, for the user to copy.
 pub fn copy_field(field: &HtmlTextAreaElement, then: impl FnOnce(bool) + 'static) {
+    let focused = gloo_utils::document().active_element();
+    let scrolled = field.scroll_top();
     // The command copies the selection of the focused field.
     _ = field.focus();
     field.select();
-    match exec_command("copy") {
-        Ok(true) => then(true),
-        _ => copy(&field.value(), then),
+    if !exec_command("copy").unwrap_or(false) {
+        return copy(&field.value(), then);
     }
+    _ = field.set_selection_range(0, 0);
+    field.set_scroll_top(scrolled);
+    if let Some(focused) = focused.and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
+        _ = focused.focus();
+    }
+    then(true);
 }
 
 /// Copies a text to the clipboard, and reports whether the browser allowed it.
