@@ -38,7 +38,7 @@ fn home() -> Option<Action> {
 
 /// The session that the page begins with, and the workspace that stores it.
 pub fn session() -> (Session, Workspace) {
-    let mut workspace = Workspace::new(library::open());
+    let mut workspace = library::workspace();
     let session = match Form::of_the_address() {
         Form::Page => reload::resumed(begun(free_play()), &mut workspace, with_address),
         Form::Paper => with_address(begun(free_play())),

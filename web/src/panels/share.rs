@@ -10,6 +10,7 @@ mod teaching;
 use std::rc::Rc;
 
 use dynamo_session::address::{left_out, practice_link};
+use dynamo_session::course::hand_in;
 use dynamo_session::course::predicted::Predicted;
 use dynamo_session::course::study::Reader;
 use dynamo_session::course::task::Practice;
@@ -193,6 +194,9 @@ pub fn Share(props: &ShareProps) -> Html {
                     { tag::hint(say::share::long_link(long)) }
                 }
             </section>
+            if let Some(study) = study.filter(|study| is_lesson && link.is_ok() && !study.tasks.is_empty()) {
+                { teaching::results(&hand_in::code(study)) }
+            }
             if let Some((title, source)) = lesson {
                 <section>
                     { tag::heading("Export the lesson") }
@@ -274,6 +278,7 @@ pub fn SharePractice(props: &SharePracticeProps) -> Html {
                 { local::warning(Package::Html.download(TITLE, &format!("#{fragment}"), &dispatch)) }
                 { line(LINK, "Link to these problems", &Ok(address::with_fragment(Form::Page, &fragment)), &copied) }
             </section>
+            { teaching::results(&hand_in::practice_code(practice)) }
             <section>
                 { tag::heading("Files and paper") }
                 { tag::hint("The SCORM package reports each answer and the score to your platform; links and HTML files report nothing. A determined student can look up the answers, so use paper for exams.") }

@@ -7,6 +7,19 @@ use dynamo_words as say;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 
+/// How a teacher without a learning platform gets results, and the code that those must have.
+pub fn results(code: &str) -> Html {
+    html! {
+        <section>
+            { tag::heading("Results") }
+            <p class="hint">
+                { "Without a learning platform, students choose Hand in on the last page, and send you a text. It has the code " }
+                <b class="hand-in-code mono">{ code }</b>{ " if it is for this assignment." }
+            </p>
+        </section>
+    }
+}
+
 /// Present, and the way to the editor if there is one.
 pub fn section(
     session: &Session,
