@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "../helpers/expect.mjs";
+import { checkHomework, doHomework, makeHomework } from "../helpers/hand-in.mjs";
 import { grow, host, inside, isDrawnUnseen, NODE, playFrames, POLL } from "../helpers/hosts.mjs";
 import { rested, until } from "../helpers/page.mjs";
 import { make, rowButtons, WIDGETS } from "../helpers/widgets.mjs";
@@ -56,6 +57,22 @@ host("mkdocs", {
     await expect.poll(() => rowButtons(frame)).toEqual(widget.buttons);
     await widget.use(frame);
   }
+});
+
+host("mkdocs", {
+  claim: "the guide's homework is interrupted and handed in, in mkdocs at 390 px",
+  async write(folder, page, url) {
+    const { html, code } = await makeHomework(page, url, "../notes/");
+    writeFileSync(join(folder, "docs", "homework.md"), `# Homework\n\nIts code is \`${code}\`.\n\n${html}\n`);
+    writeFileSync(join(folder, "docs", "notes.md"), "# Notes\n");
+  },
+  copy: "mkdocs-homework",
+  build: [...PYTHON, "./tools/bin/mkdocs build --quiet"],
+  made: "site",
+  page: "homework/index.html",
+}, async ({ page }) => {
+  const code = await page.locator("article code").innerText();
+  await checkHomework(page, await doHomework(page), code);
 });
 
 host("jupyter", {

@@ -80,9 +80,10 @@ export const NODE = "npm install --ignore-scripts --no-audit --no-fund";
 
 // Builds an example with these commands, and opens `page` of the folder `made` on a site of its own.
 // `noise` is what the host's own page complains of. `write` may add pages, with a tab of the playground.
-export function host(name, { claim = `frames play in ${name}`, write, build, made = ".", page: path, noise = /^$/ }, look) {
+// Tests that run side by side each need their own `copy` of an example.
+export function host(name, { claim = `frames play in ${name}`, write, copy = write && `${name}-written`, build, made = ".", page: path, noise = /^$/ }, look) {
   journey(claim, { hash: "", timeout: 15 * MINUTES }, async ({ browser, origin, url, page }) => {
-    const folder = copyExample(name, url, write && `${name}-written`);
+    const folder = copyExample(name, url, copy);
     await write?.(folder, page, url);
     for (const line of build) await tell(folder, line);
     const site = await serve({ folder: join(folder, made), base: "/" });
