@@ -1,32 +1,40 @@
 // Drops the presses that the person did not aim at the control that would get them.
 //
-// - The second click of a double click reaches only the control of the first, with the same label.
-//   A control with `data-once` never takes it, and one that toggles always does.
-// - A tap on the ring does not click on what it has just opened.
+// - The second click of a double click reaches only the control of the first, and only if that has
+//   kept its label or is a toggle.
+// - A tap on the stage does not click on the panel that it has just opened.
 // - An Enter that is held down counts once.
 // Any other key, and so a presenter's clicker, always counts.
 {
+  /** `data-id` marks the shapes on the stage that can be pressed. */
   const CONTROLS = "button, a[href], summary, label, input, select, textarea, [data-id]";
-  /** They cost points, or have no label that would tell Crash from Restart. */
-  const ONCE = "[data-once], .reach";
   /** Their second click undoes the first, which is what their new label says. */
   const TOGGLES = ".is-play, [role=switch], [aria-expanded], summary";
+  /**
+   * These never take a second click. `data-once` marks a button that costs points. `.reach` is a
+   * finger's target for a power button, which has no label that would tell Crash from Restart.
+   */
+  const ONCE = "[data-once], .reach";
   /** The longest time between the presses of a double click, in milliseconds. */
   const INTERVAL = 500;
   /** A finger does not hit the same pixel twice. */
   const SPOT = 16;
 
-  /** @typedef {{ down: PointerEvent, control: Element | null, label: string }} Press */
+  /** @typedef {{ down: PointerEvent, control: Element | null, label: string, isOnStage: boolean }} Press */
 
-  /** @type {Press | undefined} The press before the current one. */
-  let first;
-  /** @type {Press | undefined} */
+  /** @type {Press | undefined} The latest press. */
   let current;
+  /** @type {Press | undefined} The press before it, if the two are a double click. */
+  let firstOfDouble;
   let isDropped = false;
+  let releasedAt = 0;
+
+  /** @type {(event: Event, selector: string) => Element | null} */
+  const closest = ({ target }, selector) => (target instanceof Element ? target.closest(selector) : null);
 
   /** @param {Event} event */
-  const controlAt = ({ target }) => {
-    const control = target instanceof Element ? target.closest(CONTROLS) : null;
+  const controlAt = (event) => {
+    const control = closest(event, CONTROLS);
     // A label passes its click on to its field.
     return control instanceof HTMLLabelElement ? control.control : control;
   };
@@ -34,52 +42,58 @@
   /** @param {Element | null} control */
   const labelOf = (control) => control?.getAttribute("aria-label") ?? control?.textContent ?? "";
 
+  /** @param {Event} event */
+  const isOnStage = (event) => closest(event, ".stage-field") !== null;
+
   /** @type {(earlier: PointerEvent, later: PointerEvent) => boolean} */
   const isDouble = (earlier, later) => later.timeStamp - earlier.timeStamp <= INTERVAL
     && Math.hypot(later.clientX - earlier.clientX, later.clientY - earlier.clientY) <= SPOT;
 
-  /** @type {(control: Element | null, earlier: Press) => boolean} */
-  const takesSecondClick = (control, earlier) => {
-    if (control !== earlier.control || control?.matches(ONCE)) return false;
-    return labelOf(control) === earlier.label || Boolean(control?.matches(TOGGLES));
+  /** @type {(control: Element | null, first: Press) => boolean} */
+  const takesSecondClick = (control, first) => {
+    if (control !== first.control || control?.matches(ONCE)) return false;
+    return labelOf(control) === first.label || Boolean(control?.matches(TOGGLES));
+  };
+
+  /** @param {Event} event */
+  const stop = (event) => {
+    event.preventDefault();
+    event.stopImmediatePropagation();
   };
 
   /**
-   * Stops an event of a press that is dropped. This is decided anew until the press has acted,
-   * because the page may still be drawing the result of the first click.
+   * Each event of a press decides anew, because the page may still be drawing the result of the
+   * first click. Once a press is dropped, its later events are too.
    * @param {MouseEvent} event
    */
-  const dropIfUnmeant = (event) => {
-    if (!event.isTrusted) return false;
-    if (first && !takesSecondClick(controlAt(event), first)) isDropped = true;
-    if (isDropped) {
-      event.preventDefault();
-      event.stopImmediatePropagation();
-    }
-    return isDropped;
+  const stopIfUnmeant = (event) => {
+    if (!event.isTrusted) return;
+    if (firstOfDouble && !takesSecondClick(controlAt(event), firstOfDouble)) isDropped = true;
+    if (isDropped) stop(event);
   };
 
   addEventListener("pointerdown", (down) => {
     if (!down.isPrimary) return;
     // A dropped press starts no double click, or someone who keeps clicking would never get through.
-    const last = isDropped ? first : current;
-    first = last && isDouble(last.down, down) ? last : undefined;
+    const lastCounted = isDropped ? firstOfDouble : current;
+    firstOfDouble = lastCounted && isDouble(lastCounted.down, down) ? lastCounted : undefined;
     const control = controlAt(down);
-    current = { down, control, label: labelOf(control) };
+    current = { down, control, label: labelOf(control), isOnStage: isOnStage(down) };
     isDropped = false;
   }, true);
 
   // Its default action moves the focus, or opens a list.
   addEventListener("mousedown", (event) => {
-    // The system counts the clicks of a mouse, by its user's settings. Safari does not count taps.
-    if (current?.down.pointerType === "mouse" && event.detail < 2) first = undefined;
-    dropIfUnmeant(event);
+    // For a mouse the system has to agree, because its user may have set a shorter interval.
+    if (current?.down.pointerType === "mouse" && event.detail < 2) firstOfDouble = undefined;
+    stopIfUnmeant(event);
   }, true);
 
-  // The ring acts on this event, so it is told that its press has come to nothing.
   addEventListener("pointerup", (event) => {
-    if (!dropIfUnmeant(event)) return;
-    event.target?.dispatchEvent(new PointerEvent("pointercancel", { bubbles: true }));
+    releasedAt = event.timeStamp;
+    stopIfUnmeant(event);
+    // The stage and the time bar act on this event, so they are told that their press is over.
+    if (isDropped) event.target?.dispatchEvent(new PointerEvent("pointercancel", { bubbles: true }));
   }, true);
 
   // A swipe is no click.
@@ -88,19 +102,17 @@
   }, true);
 
   addEventListener("click", (event) => {
-    // A key or a screen reader has clicked.
-    if (event.detail === 0) return;
+    const isKeyOrScreenReader = event.detail === 0 || event.timeStamp - releasedAt > INTERVAL;
+    if (isKeyOrScreenReader) return;
     // After a tap, the browser clicks on whatever is under the finger by then.
-    const wasOnRing = current?.control?.matches("[data-id]");
-    if (wasOnRing && !controlAt(event)?.matches("[data-id]")) isDropped = true;
-    dropIfUnmeant(event);
+    if (current?.isOnStage && !isOnStage(event)) isDropped = true;
+    stopIfUnmeant(event);
   }, true);
 
   addEventListener("keydown", (event) => {
-    if (!event.repeat || event.key !== "Enter" || event.shiftKey) return;
-    // Where Enter starts a line, it repeats like any letter.
-    if (controlAt(event)?.matches("textarea:not([enterkeyhint])")) return;
-    event.preventDefault();
-    event.stopImmediatePropagation();
+    if (!event.repeat || event.key !== "Enter") return;
+    // Where Enter starts a line, it repeats like any letter. A field that it submits needs Shift for that.
+    const startsLine = closest(event, event.shiftKey ? "textarea" : "textarea:not([enterkeyhint])");
+    if (!startsLine) stop(event);
   }, true);
 }

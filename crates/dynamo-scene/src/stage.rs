@@ -71,7 +71,7 @@ pub use scale::{MORE_NODES, ONE_TOKEN, SCALE};
 #[doc(hidden)]
 pub use {
     gestures::knife::knife_at, messages::crowd::in_crowd_at, parts::trail::Trail, power::POWER,
-    power::REACH, stops::CONFLICT,
+    power::REACH_SUFFIX, stops::CONFLICT,
 };
 #[doc(hidden)]
 pub use {gestures::lasso::lasso_at, gestures::lasso::marks_at};

@@ -99,7 +99,7 @@ impl Press {
             button: item.as_deref().and_then(Button::of),
             has_moved: false,
             // The outer target of a power button looks like empty space.
-            is_free: item.is_none_or(|id| id.ends_with(stage::REACH)),
+            is_free: item.is_none_or(|id| id.ends_with(stage::REACH_SUFFIX)),
             line: Vec::new(),
         })
     }

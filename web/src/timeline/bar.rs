@@ -119,7 +119,7 @@ fn use_scrubber(session: &Session, scale: Scale, dispatch: &Dispatch) -> Html {
                 onpointerdown={slider.on(Slider::pointer_down)}
                 onpointermove={slider.on(Slider::pointer_move)}
                 onpointerup={slider.on(Slider::pointer_up)}
-                onpointercancel={slider.on(Slider::pointer_end)}
+                onpointercancel={slider.on(Slider::let_go_unless_touch)}
                 ontouchend={slider.on(Slider::touch_end)}
                 ontouchcancel={slider.on(Slider::touch_end)} />
         </div>

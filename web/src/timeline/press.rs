@@ -3,7 +3,7 @@
 use web_sys::PointerEvent;
 
 /// A pointer that has moved less than this has clicked; in pixels.
-const CLICK: u32 = 5;
+const DRAG_THRESHOLD: u32 = 5;
 
 /// A pointer that is down on a slider or a track.
 #[derive(Clone, Copy, PartialEq)]
@@ -30,10 +30,10 @@ impl Press {
     /// The same press after a move. A finger has to begin sideways, or else the browser takes it
     /// over and scrolls.
     pub fn moved(self, event: &PointerEvent) -> Press {
-        let across = self.x.abs_diff(event.client_x());
-        let down = self.y.abs_diff(event.client_y());
-        let is_scroll = self.may_scroll && down >= across;
-        let has_left_spot = event.buttons() != 0 && across.max(down) >= CLICK;
-        Press { is_drag: self.is_drag || has_left_spot && !is_scroll, ..self }
+        let dx = self.x.abs_diff(event.client_x());
+        let dy = self.y.abs_diff(event.client_y());
+        let is_scroll = self.may_scroll && dy >= dx;
+        let begins_drag = event.buttons() != 0 && dx.max(dy) >= DRAG_THRESHOLD && !is_scroll;
+        Press { is_drag: self.is_drag || (event.is_primary() && begins_drag), ..self }
     }
 }

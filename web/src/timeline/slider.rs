@@ -42,7 +42,9 @@ impl Slider {
     }
 
     pub fn pointer_down(&self, event: PointerEvent) {
-        self.grip.replace(Press::begin(&event).map(|press| Grip { press, step: self.step }));
+        if let Some(press) = Press::begin(&event) {
+            self.grip.replace(Some(Grip { press, step: self.step }));
+        }
     }
 
     pub fn pointer_move(&self, event: PointerEvent) {
@@ -54,6 +56,7 @@ impl Slider {
     /// Seeks to the slider's value, which is a time or else a distance along the cells.
     pub fn input(&self, event: InputEvent) {
         // A browser moves the thumb as soon as a finger lands, even if that goes on to scroll.
+        // Drawing the slider again puts the thumb back.
         if self.press().is_some_and(|press| press.may_scroll && !press.is_drag) {
             return self.redraw.force_update();
         }
@@ -75,13 +78,14 @@ impl Slider {
                     let moment = self.moment_at(x.clamp(0.0, self.axis.width()));
                     self.dispatch.dispatch(Playback::Aim(moment));
                 }
+                // That of a mouse was.
                 None => {}
             }
         }
-        self.pointer_end(event);
+        self.let_go_unless_touch(event);
     }
 
-    pub fn pointer_end(&self, event: PointerEvent) {
+    pub fn let_go_unless_touch(&self, event: PointerEvent) {
         // A finger that scrolls gets no more pointer events, but can move the thumb until it lifts.
         if event.pointer_type() != "touch" {
             self.let_go();

@@ -16,7 +16,7 @@ use crate::shape::{Item, Shape, place};
 /// The beginning of the IDs of a node's power button and of its targets.
 pub const POWER: &str = "power.";
 /// The end of the ID of the part of a finger's target that is outside the tile.
-pub const REACH: &str = ".reach";
+pub const REACH_SUFFIX: &str = ".reach";
 
 const RADIUS: f64 = 12.0;
 /// How far a finger's target reaches to the left of the button's centre: only as far as its sign,
@@ -28,7 +28,8 @@ const DOWNWARD: f64 = 12.0;
 fn reach(tile: &Tile) -> Area {
     let (at, _) = tile.power();
     // At the top of the picture it has to grow downward, where it is still beside the middle.
-    let top = (at.y + DOWNWARD - FINGER.1).max(0.0);
+    let (_, height) = FINGER;
+    let top = (at.y + DOWNWARD - height).max(0.0);
     Area::from_corner(at.x - LEFTWARD, top, FINGER)
 }
 
@@ -42,29 +43,29 @@ pub(super) fn paint_reaches(scene: &Scene<'_>, tiles: &[Tile], items: &mut Vec<I
     for tile in tiles {
         let Pick::Node(node) = tile.content.pick else { continue };
         let (_, is_inside) = tile.power();
-        // A hidden button must not be hit.
+        // The class `corner` hides the target together with its button.
         let is_shown = is_inside || scene.has_only_power || scene.pick == Some(&Pick::Node(node));
         let class = if is_shown { "reach" } else { "reach corner" };
-        items.push(target(node, REACH, class.into(), reach(tile).shape(0.0)));
+        items.push(target(node, REACH_SUFFIX, class.into(), reach(tile).shape(0.0)));
     }
 }
 
-/// Draws the button above `selects`, the target of its tile. It is a tab stop only where the keyboard
-/// has no other way. Otherwise a small tile shows it only while the node is pointed at or selected.
+/// Draws the button above the target of its tile. It is a tab stop only where the keyboard has no
+/// other way to act. On a small tile, the style sheet hides it until its node is pointed at or selected.
 pub(super) fn paint(
     scene: &Scene<'_>,
     tile: &Tile,
     node: NodeId,
-    selects: Area,
+    tile_target: Area,
     items: &mut Vec<Item>,
 ) {
     let (at, is_inside) = tile.power();
     if is_inside {
         // The tile's target covers this part of the finger's, so it is drawn again on top.
         let reach = reach(tile);
-        let width = selects.right() - reach.left();
-        let height = reach.bottom().min(selects.bottom()) - selects.top();
-        let covered = Area::from_corner(reach.left(), selects.top(), (width, height));
+        let width = tile_target.right() - reach.left();
+        let height = reach.bottom().min(tile_target.bottom()) - tile_target.top();
+        let covered = Area::from_corner(reach.left(), tile_target.top(), (width, height));
         items.push(target(node, ".inner", "reach".into(), covered.shape(0.0)));
     }
     let is_up = scene.view.nodes[&node].is_up();

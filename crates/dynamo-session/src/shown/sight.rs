@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use dynamo_core::{Key, MessageName, NodeId, RequestId};
 use dynamo_scene::layout::{Lens, Seats, Size};
-use dynamo_scene::stage::{Drawing, Geometry, POWER, Quorums, REACH, Trail};
+use dynamo_scene::stage::{Drawing, Geometry, POWER, Quorums, REACH_SUFFIX, Trail};
 use dynamo_scene::steps::Kind;
 use dynamo_scene::{Item, LAYERS, Layer, Pick, Touch};
 use dynamo_sim::{EventId, Moment, View};
@@ -301,7 +301,7 @@ impl Sight {
         });
         for node in &self.marked {
             // A small tile hides its button and a finger's target for it, unless they are marked.
-            let ids = [format!("{POWER}{node}"), format!("{POWER}{node}{REACH}")];
+            let ids = [format!("{POWER}{node}"), format!("{POWER}{node}{REACH_SUFFIX}")];
             for item in layers.iter_mut().flatten().filter(|item| ids.contains(&item.id)) {
                 item.class = format!("{} marked", item.class);
             }

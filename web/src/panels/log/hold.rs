@@ -15,23 +15,25 @@ pub struct Hold {
     /// Whether the newest row is scrolled out of view.
     pub is_scrolled: bool,
     listed: Moment,
-    playhead: Moment,
+    previous_playhead: Moment,
     was_playing: bool,
 }
 
 impl Hold {
     /// Moves on with the playhead unless the rows are held, and returns the last moment to list.
+    /// `is_paged_back` says that the user has pressed Earlier.
     pub fn follow(&mut self, playhead: Moment, is_playing: bool, is_paged_back: bool) -> Moment {
-        // Whoever steps, seeks or starts playback wants to see what happens there.
-        let is_users_move = !self.was_playing && (is_playing || playhead != self.playhead);
+        // Whoever moves the paused playhead, or starts playback, wants to see what happens there.
+        let is_users_move = !self.was_playing && (is_playing || playhead != self.previous_playhead);
         if is_users_move {
             self.is_scrolled = false;
         }
         let is_held = self.is_pointed_at || self.has_focus || self.is_scrolled || is_paged_back;
-        if is_users_move || !is_held || playhead < self.listed {
+        let lists_future = playhead < self.listed;
+        if is_users_move || !is_held || lists_future {
             self.listed = playhead;
         }
-        self.playhead = playhead;
+        self.previous_playhead = playhead;
         self.was_playing = is_playing;
         self.listed
     }
