@@ -140,7 +140,7 @@ impl HandIn<'_> {
             return vec![format!("{outcome}, moves not recorded")];
         };
         if moves.commands.is_empty() {
-            return vec![format!("{outcome}, without any move")];
+            return vec![outcome];
         }
         let mut lines = vec![if is_solved {
             format!("{outcome}, with these moves:")
