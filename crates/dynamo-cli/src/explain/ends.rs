@@ -81,11 +81,19 @@ impl Changes {
 
     /// A row for each change that has completed while another is still pending.
     pub fn complete_before_others(&mut self, view: &View) -> Vec<Row> {
-        let mut entries = view.newest().history.iter();
-        match entries.any(|(_, entry)| entry.stage != Stage::InEffect) {
-            true => self.complete(view),
-            false => Vec::new(),
+        let mut has_pending = false;
+        for (stamp, entry) in view.newest().history.iter() {
+            has_pending |= entry.stage != Stage::InEffect;
+            // A node has left only once it has dropped its keys.
+            if let Change::Leave(node) = &entry.change
+                && entry.stage == Stage::InEffect
+                && !self.completed.contains(stamp)
+                && view.nodes.get(node).is_some_and(|state| !state.disk.is_empty())
+            {
+                return Vec::new();
+            }
         }
+        if has_pending { self.complete(view) } else { Vec::new() }
     }
 
     fn complete(&mut self, view: &View) -> Vec<Row> {

@@ -24,7 +24,7 @@ pub struct Reading {
     pub loads: Loads,
     /// The membership changes that were ordered, and not rejected at once.
     pub changes: Vec<Change>,
-    /// The moments at which a node has stored news of a membership change.
+    /// The moments at which a node has stored news of a membership change, or has finished leaving.
     pub ring_updates: Vec<Moment>,
     /// The records with a caption, by the ID of their step.
     pub cues: BTreeMap<EventId, Vec<EventId>>,
@@ -92,7 +92,8 @@ impl Reading {
             TraceEvent::CommandApplied { command: Command::Membership { change, .. }, .. } => {
                 self.changes.push(change.clone())
             }
-            TraceEvent::DiskCompleted { outcome: Outcome::Kept, .. } => {
+            TraceEvent::DiskCompleted { outcome: Outcome::Kept, .. }
+            | TraceEvent::Noted { fact: Fact::Emptied, .. } => {
                 self.ring_updates.push(record.moment);
             }
             TraceEvent::Noted { fact: Fact::ChangeRefused { change, .. }, .. } => {

@@ -115,17 +115,23 @@ pub fn tell(run: &mut Run, keys: &[&Key]) -> Story {
     let mut changes = Changes::new(reading.changes.clone());
     for (index, step) in steps.iter().enumerate() {
         // One step can span several changes, each of which ends at its own time.
+        let mut has_several_changes = false;
         while let Some(moment) = updates.next_if(|moment| *moment < step.end) {
             cursor.seek(run, moment);
             let completed = changes.complete_before_others(cursor.view());
             if !completed.is_empty() {
                 let transfers = reading.take_transfers(index, moment);
-                rows.extend(ring.moves(cursor.view(), &transfers));
+                rows.extend(transfer_row(cursor.view(), &transfers));
+                rows.extend(ring.row(cursor.view()));
                 rows.extend(completed);
+                has_several_changes = true;
             }
         }
         cursor.seek(run, step.end);
         let view = cursor.view();
+        if has_several_changes {
+            rows.extend(transfer_row(view, &reading.take_transfers(index, step.end)));
+        }
         let teller = Teller {
             run,
             view,
@@ -209,21 +215,20 @@ impl<'a> ToldRing<'a> {
         }
     }
 
-    /// The rows for the transfers of a change that has completed in a view, and for its ring.
-    fn moves(&mut self, view: &View, transfers: &[Effect]) -> Vec<Row> {
-        let mut rows = Vec::new();
-        if let Some(last) = transfers.last() {
-            let mut row = Row::new(last.moment, row_name(last.action));
-            row.add_effects(view, None, transfers);
-            rows.push(row);
-        }
+    /// A row of its own for what has changed.
+    fn row(&mut self, view: &View) -> Option<Row> {
         let mut row = Row::new(view.moment, "new ring");
         self.follow(view, &mut row);
-        if !row.sentences.is_empty() {
-            rows.push(row);
-        }
-        rows
+        (!row.sentences.is_empty()).then_some(row)
     }
+}
+
+/// The transfers of one membership change, at the time of the last.
+fn transfer_row(view: &View, transfers: &[Effect]) -> Option<Row> {
+    let last = transfers.last()?;
+    let mut row = Row::new(last.moment, row_name(last.action));
+    row.add_effects(view, None, transfers);
+    Some(row)
 }
 
 /// Words the step that ends in a view.
