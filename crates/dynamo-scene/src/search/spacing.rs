@@ -64,9 +64,9 @@ impl Spacing {
                 <= height
         };
         let full = Spacing::full(levels, height, is_wide);
-        let tight = Spacing::tight(levels, height, is_wide, Cards::WithoutHistory);
-        let tightest = Spacing::tight(levels, height, is_wide, Cards::OneLine);
-        [full, tight].into_iter().find(fits).unwrap_or(tightest)
+        let tight = |cards| Spacing::tight(levels, height, is_wide, cards);
+        let from_the_best = [full, tight(Cards::Full), tight(Cards::WithoutHistory)];
+        from_the_best.into_iter().find(fits).unwrap_or(tight(Cards::OneLine))
     }
 
     fn full(levels: f64, height: f64, is_wide: bool) -> Spacing {
