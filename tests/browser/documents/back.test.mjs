@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { answer, ask, button, card, fits, go, menu, notice, rested, settled, text, tool } from "../helpers/page.mjs";
+import { answer, ask, button, card, conflict, fits, go, menu, notice, rested, settled, text, tool } from "../helpers/page.mjs";
 import { begun, opened } from "../helpers/support.mjs";
 
 const FREE = { hash: "#free", reducedMotion: "reduce" };
@@ -76,6 +76,9 @@ journey("a phone shares its replay, whose link survives a chat", PHONE, async ({
   await opened(reader, `${link.replace(/(&by=[^&]*)\w/, "$1").replaceAll("&", "&amp;")}).`);
   await expect(findings(reader)).toHaveText(comparison, { useInnerText: true });
   await expect(notice(reader)).toContainText("“by”");
+  await go(reader, "page=lessons");
+  await back(reader);
+  await expect(findings(reader)).toHaveText(comparison, { useInnerText: true });
 });
 
 journey("Lessons takes the entry of Menu, and a reload keeps the mode that was chosen last", PHONE, async ({ page }) => {
@@ -107,4 +110,19 @@ journey("Conflict keeps its text when the device turns, and after Back has close
   assert.equal(await first.inputValue(), "two tickets");
   await button(page, "Put both").click();
   assert.match(await text(page), /two tickets/);
+});
+
+journey("Share keeps a typed title after Back, and says what its link leaves out", { ...FREE, hash: "#lesson=gossip" }, async ({ page }) => {
+  const title = dialog(page).getByLabel("Title", { exact: true });
+  await tool(page, "Share");
+  await title.fill("Week 4");
+  await back(page);
+  await tool(page, "Share");
+  await expect(title).toHaveValue("Week 4");
+
+  await go(page, "free");
+  await conflict(page);
+  await button(page, "Merge siblings").click();
+  await tool(page, "Share");
+  await expect(dialog(page)).toContainText("This link opens without the merge.");
 });

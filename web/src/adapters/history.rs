@@ -8,7 +8,7 @@ mod visits;
 
 use std::rc::Rc;
 
-use dynamo_session::address::entries::{Browser, Entries, Entry, Place, reopened};
+use dynamo_session::address::entries::{Browser, Entries, Entry, Place, returned_to};
 use dynamo_session::document::route::Route;
 use dynamo_session::session::{Action, Navigate, Select, Session};
 use js_sys::Date;
@@ -147,7 +147,7 @@ impl History {
         let place = self.new_place(&session);
         let mut entry = entry.unwrap_or(Entry::of(place));
         entry.place = Place { id: entry.place.id, ..place };
-        session = reopened(&session, &entry.layers, &entry.screen);
+        session = returned_to(&session, &entry);
         self.entries = Entries::at(entry);
         Some(Arrival { session, has_dialog: false })
     }

@@ -40,6 +40,9 @@ pub struct Proposal {
     pub values: [String; 2],
 }
 
+/// The title and the description of an embed.
+pub type EmbedTexts = [String; 2];
+
 /// The open dialog, and what a closed one has left.
 #[derive(Default)]
 pub struct Dialogs {
@@ -47,6 +50,8 @@ pub struct Dialogs {
     last_closed: Option<Open>,
     /// What the user has made of a proposal, and has not put yet.
     edited: Option<(Proposal, [String; 2])>,
+    /// What they have made of the texts that Share proposes for the embed of a lesson.
+    retitled: Option<(EmbedTexts, EmbedTexts)>,
 }
 
 impl Dialogs {
@@ -90,5 +95,18 @@ impl Dialogs {
     /// Forgets those edits.
     pub fn forget_conflict(&mut self) {
         self.edited = None;
+    }
+
+    /// The texts of an embed, with the user's edits of the proposed ones.
+    pub fn embed_texts(&self, proposed: EmbedTexts) -> EmbedTexts {
+        match &self.retitled {
+            Some((edited, texts)) if *edited == proposed => texts.clone(),
+            _ => proposed,
+        }
+    }
+
+    /// Keeps those edits.
+    pub fn edit_embed_texts(&mut self, proposed: EmbedTexts, texts: EmbedTexts) {
+        self.retitled = Some((proposed, texts));
     }
 }

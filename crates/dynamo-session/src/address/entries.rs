@@ -77,7 +77,7 @@ impl Entries {
         self.open = open;
 
         self.wanted.screen.clear();
-        if !self.wanted.layers.is_empty() {
+        if !self.open.is_empty() {
             self.wanted.screen = Screen::of_layers(Layers::of(session)).to_string();
         }
         has_arrived || self.written.as_ref() != Some(&self.wanted)
@@ -153,8 +153,16 @@ impl Entries {
     }
 }
 
+/// The state after Back or Forward has returned from another place to this entry.
+pub fn returned_to(session: &Session, entry: &Entry) -> Session {
+    // An explanation or a replay that a link has opened has no entry of its own.
+    let mut kinds = [&entry.layers[..], &[Layer::Why, Layer::Replay]].concat();
+    kinds.sort();
+    reopened(session, &kinds, &entry.screen)
+}
+
 /// The state in which these layers of an entry are open again, as far as that is still possible.
-pub fn reopened(session: &Session, kinds: &[Layer], screen: &str) -> Session {
+fn reopened(session: &Session, kinds: &[Layer], screen: &str) -> Session {
     let mut next = session.clone();
     for &kind in kinds {
         let mut layers = Screen::parse(screen).layers.only(&[kind]);

@@ -16,8 +16,8 @@ use crate::selection::panel::Panel;
 use crate::selection::tool::Tool;
 use crate::words::ignored_parts;
 
-/// A kind of layer. At most one of each is open.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// A kind of layer, the lowest first. At most one of each is open.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Layer {
     /// The merge table.
     Merge,

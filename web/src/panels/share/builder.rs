@@ -12,6 +12,7 @@ use crate::kit::fields::{Choice, Field, typed};
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::{frame, location};
+use crate::state::dialogs::EmbedTexts;
 use crate::state::store::use_dispatch;
 
 const CODE: &str = "share-embed";
@@ -35,7 +36,9 @@ pub fn Builder(BuilderProps { embedding, copied, is_run }: &BuilderProps) -> Htm
     let options = use_state_eq(|| {
         let Ok(embedding) = embedding else { return Options::default() };
         let stored = dispatch.workspace().embed_choices(&dispatch.session());
-        remembered::options(embedding, &stored.unwrap_or_default())
+        let options = remembered::options(embedding, &stored.unwrap_or_default());
+        let [title, description] = dispatch.dialogs().embed_texts(texts_of(&options));
+        Options { title, description, ..options }
     });
     let on_change = {
         let options = options.setter();
@@ -45,7 +48,8 @@ pub fn Builder(BuilderProps { embedding, copied, is_run }: &BuilderProps) -> Htm
             copied.set(None);
         })
     };
-    let on_text = use_texts(*is_run, &on_change);
+    let proposed = embedding.as_ref().map(|it| texts_of(&it.defaults)).unwrap_or_default();
+    let on_text = use_texts(*is_run, proposed, &on_change);
     let on_choose = on_change.reform(move |next: Options| {
         dispatch.workspace().keep_embed_choices(&dispatch.session(), remembered::text(&next));
         next
@@ -69,9 +73,18 @@ pub fn Builder(BuilderProps { embedding, copied, is_run }: &BuilderProps) -> Htm
     }
 }
 
-/// The callback for a new title or description, which a run also keeps for itself.
+fn texts_of(options: &Options) -> EmbedTexts {
+    [options.title.clone(), options.description.clone()]
+}
+
+/// The callback for a new title or description. A run keeps them for itself, and those of any other
+/// embed last until the page closes.
 #[hook]
-fn use_texts(is_run: bool, on_change: &Callback<Options>) -> Callback<Options> {
+fn use_texts(
+    is_run: bool,
+    proposed: EmbedTexts,
+    on_change: &Callback<Options>,
+) -> Callback<Options> {
     let dispatch = use_dispatch();
     let has_typed = use_mut_ref(|| false);
     on_change.reform(move |next: Options| {
@@ -80,6 +93,8 @@ fn use_texts(is_run: bool, on_change: &Callback<Options>) -> Callback<Options> {
             let title = if next.title == say::page::NAME { "" } else { &next.title };
             let session = dispatch.session();
             dispatch.replace(session.with_title(title, &next.description, has_typed.replace(true)));
+        } else {
+            dispatch.dialogs().edit_embed_texts(proposed.clone(), texts_of(&next));
         }
         next
     })

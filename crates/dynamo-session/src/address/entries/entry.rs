@@ -40,7 +40,7 @@ pub struct Entry {
     pub place: Place,
     /// The layers in the order in which Forward opens them. Each but the last has an earlier entry.
     pub layers: Vec<Layer>,
-    /// What they show, as options of an address.
+    /// What all open layers show, as options of an address.
     pub screen: String,
 }
 
@@ -67,6 +67,9 @@ impl Entry {
 
     /// The entry of the same place at a smaller depth.
     pub(super) fn up_to(&self, depth: usize) -> Entry {
+        if depth == 0 && self.depth() > 0 {
+            return Entry::of(self.place);
+        }
         Entry { layers: self.layers[..depth].to_vec(), ..self.clone() }
     }
 
