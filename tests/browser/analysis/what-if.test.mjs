@@ -42,10 +42,9 @@ journey("a change of the quorum leads to its first difference, and back", FREE, 
   assert.equal(await text(page), own);
 });
 
-journey("a command and a reload both return to the user's run", FREE, async ({ page }) => {
+journey("a reload keeps the replay, and a command returns to the user's run", FREE, async ({ page }) => {
   await askAboutStrict(page);
   await page.reload();
-  await button(page, "What if it had been strict all along?").click();
   await button(page, "Previous").waitFor();
   await expect(button(page, "Get")).toBeHidden();
   await page.evaluate(() => dynamo.act("c1 get basket"));
