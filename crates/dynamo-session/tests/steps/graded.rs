@@ -129,7 +129,7 @@ fn an_unfinished_question_is_not_shared_and_returns_from_markdown() {
         (question("Why? Choose one.", false, &both), "The question says"),
     ] {
         let list = asking(&steps(), &[questions().remove(0), unfinished]);
-        let why = list.trial().err().expect(omission).1;
+        let why = list.trial().expect_err(omission).1;
         assert!(why.starts_with(&format!("Question 2: {omission}")), "{why}");
         let text = list.markdown();
         assert_eq!(student(&text).with_list(&text).expect(&text).markdown(), text);
