@@ -10,12 +10,13 @@ mod vocabulary;
 mod words;
 
 use std::cmp::Reverse;
+use std::iter::once;
 
 use crate::sort::InOrder;
 use entries::Passage;
 pub use entries::{Entry, Place};
 pub use query::Correction;
-use query::{Pattern, Query, Term};
+use query::{Pattern, Query, TypedWord};
 use vocabulary::Vocabulary;
 
 /// Nobody reads further.
@@ -82,7 +83,7 @@ struct Rank {
     score: u32,
     /// Whether the query is its title.
     is_named: bool,
-    /// In how many passages the words occur.
+    /// In how many passages the words occur, or 0 if its headings have them all.
     mentions: usize,
     is_term: bool,
 }
@@ -130,35 +131,32 @@ fn is_same_lesson(one: &Place, other: &Place) -> bool {
 }
 
 /// The sum of the weights of the typed words that occur in any of some passages.
-fn weight<'a>(query: &Query, passages: impl Iterator<Item = &'a Passage> + Clone) -> u32 {
-    let best = |term: &Term| passages.clone().map(|passage| term.weight_in(passage)).max();
-    query.terms.iter().filter_map(best).sum()
-}
-
-fn weight_of_sentence(query: &Query, sentence: &Passage) -> u32 {
-    query.terms.iter().map(|term| term.weight_in(sentence)).sum()
+fn weight_found<'a>(query: &Query, passages: impl Iterator<Item = &'a Passage> + Clone) -> u32 {
+    let best = |word: &TypedWord| passages.clone().map(|passage| word.weight_in(passage)).max();
+    query.words.iter().filter_map(best).sum()
 }
 
 /// `None` if the entry has none of the typed words.
 fn rank(query: &Query, entry: &Entry) -> Option<Rank> {
-    let of_entry = weight(query, entry.all_passages());
-    if of_entry == 0 {
+    let entry_weight = weight_found(query, entry.all_passages());
+    if entry_weight == 0 {
         return None;
     }
     let is_term = entry.place == Place::Term;
-    let of_title = weight(query, entry.headings.iter());
-    let of_sentences: Vec<u32> =
-        entry.all_passages().map(|sentence| weight_of_sentence(query, sentence)).collect();
+    let heading_weight = weight_found(query, entry.headings.iter());
+    let sentence_weights: Vec<u32> =
+        entry.all_passages().map(|sentence| weight_found(query, once(sentence))).collect();
     // A definition does not repeat its term, so the two are one sentence.
-    let of_best = if is_term { of_entry } else { of_sentences.iter().copied().max().unwrap_or(0) };
+    let best_weight =
+        if is_term { entry_weight } else { sentence_weights.iter().copied().max().unwrap_or(0) };
     let is_named = is_title(query, &entry.headings[0]);
-    // A lesson that is found by its title opens at its first step, and not at the wordiest.
-    let is_found_by_title = of_title == of_entry;
-    let mentioning = of_sentences.iter().filter(|weight| **weight > 0);
+    // The steps of a lesson that is found by its title then tie, and the first one wins.
+    let is_found_by_title = heading_weight == entry_weight;
+    let mentioning = sentence_weights.iter().filter(|weight| **weight > 0);
     let mentions = if is_found_by_title { 0 } else { mentioning.count() };
     Some(Rank {
         is_definition: is_term && is_named,
-        score: of_entry + of_best + of_title / 2,
+        score: entry_weight + best_weight + heading_weight / 2,
         is_named,
         mentions,
         is_term,
@@ -168,15 +166,15 @@ fn rank(query: &Query, entry: &Entry) -> Option<Rank> {
 /// Whether a title has every typed word, and no other.
 fn is_title(query: &Query, title: &Passage) -> bool {
     let mut words = title.words.iter().zip(query.marks(title));
-    query.terms.iter().all(|term| term.weight_in(title) > 0)
+    query.words.iter().all(|typed| typed.weight_in(title) > 0)
         && words.all(|(word, is_marked)| is_marked || word.is_filler)
 }
 
 fn hit(query: &Query, entry: &Entry) -> Hit {
-    let weight_of = |passage: &Passage| weight_of_sentence(query, passage);
-    // Of equal passages, this is the first.
+    let weight_of = |passage: &Passage| weight_found(query, once(passage));
+    // The best passage. Of equal ones, `max_by_key` would take the last.
     let quoted = entry.passages.iter().min_by_key(|passage| Reverse(weight_of(passage)));
-    let shown_weight = weight(query, entry.headings.iter().chain(quoted));
+    let shown_weight = weight_found(query, entry.headings.iter().chain(quoted));
     Hit {
         place: entry.place.clone(),
         title: entry.title.clone(),

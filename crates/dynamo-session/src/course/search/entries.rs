@@ -166,7 +166,7 @@ fn sentences(text: &str) -> Vec<Passage> {
     text.lines().flat_map(|line| line.split_inclusive(". ")).map(Passage::new).collect()
 }
 
-/// The prose of some blocks, with a paragraph on each line.
+/// The prose of some blocks, with a line end after each paragraph.
 fn paragraphs(blocks: &[Block]) -> String {
     let mut text = String::new();
     for block in blocks {

@@ -54,8 +54,11 @@ impl Pattern {
     pub fn rarity(&self, entries: &[Entry]) -> Option<u32> {
         let has_it = |entry: &&Entry| entry.all_passages().any(|passage| self.is_in(passage));
         let count = entries.iter().filter(has_it).count() as u128;
+        if count == 0 {
+            return None;
+        }
         // The eighth powers give the integer logarithm a precision of an eighth of a bit.
-        let ratio = (entries.len() as u128 + 1).pow(8).checked_div(count.pow(8))?;
+        let ratio = (entries.len() as u128 + 1).pow(8) / count.pow(8);
         Some((ratio.ilog2() + 1) * 100 / 8)
     }
 }
@@ -67,9 +70,9 @@ struct Form {
 }
 
 /// A typed word that the site has, in one form or another.
-pub struct Term(Vec<Form>);
+pub struct TypedWord(Vec<Form>);
 
-impl Term {
+impl TypedWord {
     /// The weight of its best form in a passage, or 0.
     pub fn weight_in(&self, passage: &Passage) -> u32 {
         let found = self.0.iter().filter(|form| form.pattern.is_in(passage));
@@ -78,7 +81,7 @@ impl Term {
 }
 
 pub struct Query {
-    pub terms: Vec<Term>,
+    pub words: Vec<TypedWord>,
     /// The typed words that no entry has.
     pub missing: Vec<String>,
     pub corrections: Vec<Correction>,
@@ -86,30 +89,32 @@ pub struct Query {
 
 impl Query {
     pub fn read(typed: &str, vocabulary: &Vocabulary, entries: &[Entry]) -> Query {
-        let mut query = Query { terms: Vec::new(), missing: Vec::new(), corrections: Vec::new() };
+        let mut query = Query { words: Vec::new(), missing: Vec::new(), corrections: Vec::new() };
         let mut words = Vec::new();
         for word in with_compounds(words::split(typed), vocabulary) {
             words.extend(query.recognize(word, typed, vocabulary));
         }
         let has_subject = words.iter().any(|word| !word.is_filler);
         for (index, word) in words.iter().enumerate() {
-            // On its own, a filler is the beginning of a longer word, as "an" is of "anti-entropy".
-            if word.is_filler && (has_subject || index + 1 < words.len()) {
+            // Fillers are skipped, but "an" may be the beginning of "anti-entropy".
+            let may_be_unfinished = !has_subject && index + 1 == words.len();
+            if word.is_filler && !may_be_unfinished {
                 continue;
             }
             let synonyms = synonyms_at(&words, index, vocabulary);
             let forms = forms(word, synonyms, vocabulary, entries);
-            if forms.is_empty() {
-                query.missing.push(typed[word.range.clone()].into());
-            } else {
-                query.terms.push(Term(forms));
+            let as_typed = String::from(&typed[word.range.clone()]);
+            if !forms.is_empty() {
+                query.words.push(TypedWord(forms));
+            } else if !query.missing.contains(&as_typed) {
+                query.missing.push(as_typed);
             }
         }
-        query.missing.dedup();
         query
     }
 
-    /// The words that a typed one stands for. Usually that is the word itself.
+    /// The words that a typed one stands for. Usually that is the word itself. A corrected typo is
+    /// also recorded.
     fn recognize(&mut self, word: Word, typed: &str, vocabulary: &Vocabulary) -> Vec<Word> {
         if word.is_filler || vocabulary.has(&word) || vocabulary.can_complete(&word) {
             return vec![word];
@@ -129,7 +134,7 @@ impl Query {
     /// For each word of a passage, whether it was searched for.
     pub fn marks(&self, passage: &Passage) -> Vec<bool> {
         let mut marks = vec![false; passage.words.len()];
-        for form in self.terms.iter().flat_map(|term| &term.0) {
+        for form in self.words.iter().flat_map(|TypedWord(forms)| forms) {
             for occurrence in form.pattern.occurrences(passage) {
                 marks[occurrence].fill(true);
             }
@@ -178,8 +183,8 @@ fn forms(
     vocabulary: &Vocabulary,
     entries: &[Entry],
 ) -> Vec<Form> {
-    let is_whole = word.is_number() || !word.is_filler && vocabulary.has(word);
-    let pattern = if is_whole {
+    let is_complete = word.is_number() || (!word.is_filler && vocabulary.has(word));
+    let pattern = if is_complete {
         Pattern::Stems(vec![word.stem.clone()])
     } else {
         Pattern::Beginning(word.text.clone())
