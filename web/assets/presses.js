@@ -9,7 +9,7 @@
   /** `data-id` marks the shapes on the stage that can be pressed. */
   const CONTROLS = "button, a[href], summary, label, input, select, textarea, [data-id]";
   /** Their second click undoes the first, which is what their new label says. */
-  const TOGGLES = ".is-play, [role=switch], [aria-expanded], summary";
+  const TOGGLES = ".is-play, [role=switch], [aria-expanded], summary, [data-id='stop.scale']";
   /**
    * These never take a second click. `data-once` marks a button that costs points. `.reach` is a
    * finger's target for a power button, which has no label that would tell Crash from Restart.
