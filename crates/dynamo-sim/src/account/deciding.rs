@@ -12,7 +12,7 @@ use super::progress::is_pending;
 use super::{
     Account, Attempt, Claim, End, Failure, Fault, Halt, Obstacle, RingCount, Skip, Statement,
 };
-use crate::script::{Command, FaultKind, MessageRef};
+use crate::script::{Command, FaultKind, MessageFault, MessageRef};
 use crate::time::{Moment, Time};
 use crate::trace::{EventId, Loss, Trace, TraceEvent};
 use crate::view::View;
@@ -36,7 +36,7 @@ pub struct Origin {
 }
 
 impl Origin {
-    /// That of a command's record, or of a crash or a loss of data that a command has caused.
+    /// The command behind a record, which is that command, or a crash or loss of data that it caused.
     pub fn of(trace: &Trace, id: EventId) -> Option<Origin> {
         let mut record = trace.get(id)?;
         if matches!(record.event, TraceEvent::NodeCrashed { .. } | TraceEvent::DiskChanged { .. }) {
@@ -61,15 +61,16 @@ impl Account {
     /// What made a request fail.
     pub fn causes_of_failure(&self, trace: &Trace, view: &View, failure: &Failure) -> Vec<Cause> {
         let past = Past { trace, view };
+        // `failure.causes` has the symptoms of the last try, and `failure.all` those of every try.
         let mut symptoms = failure.causes.clone();
         symptoms.retain(|symptom| symptom.claim.is_cause());
-        let causes = self.traced(trace, view, &symptoms);
+        let causes = self.root_causes(trace, view, &symptoms);
         if causes.iter().any(|cause| cause.origin.is_some()) {
             return causes;
         }
         // The last try may have met no fault, but run out of the time that earlier ones had used.
         symptoms.extend(failure.all.iter().filter_map(|earlier| past.root(earlier)));
-        self.traced(trace, view, &symptoms)
+        self.root_causes(trace, view, &symptoms)
     }
 
     /// The ring on which a failed put lacked the quorum that it had on another.
@@ -112,7 +113,12 @@ impl Account {
                 Some(_) => self.silence(past, attempt, node, *decision),
                 None => self.avoided(past, attempt.coordinator, node, attempt.began),
             };
-            all.extend(symptom.filter(|it| !is_pending(&it.claim) || past.root(it).is_some()));
+            let Some(symptom) = symptom else { continue };
+            // A response that is still on its way matters only if a fault has delayed it.
+            let is_on_time = is_pending(&symptom.claim) && past.root(&symptom).is_none();
+            if !is_on_time {
+                all.push(symptom);
+            }
         }
         all
     }
@@ -134,8 +140,8 @@ impl Account {
         let record_after = |time| EventId(trace.count_until(Moment::end_of(time)) as u32);
         let at = record_after(from);
         // A pause that begins with the end of the wait has not prolonged it.
-        let pause = past.pause(node, from, record_after(until)).filter(|id| past.time(*id) < until);
-        let (why, proof) = match pause {
+        let before_end = record_after(Time(until.0.saturating_sub(1)));
+        let (why, proof) = match past.pause(node, from, before_end) {
             Some(pause) => (Fault::Paused, pause),
             None => (Fault::Slow, past.slowdown(node, at)?),
         };
@@ -143,7 +149,7 @@ impl Account {
     }
 
     /// Follows symptoms back to their faults. Each cause appears once, those of nodes first.
-    pub fn traced(&self, trace: &Trace, view: &View, symptoms: &[Statement]) -> Vec<Cause> {
+    pub fn root_causes(&self, trace: &Trace, view: &View, symptoms: &[Statement]) -> Vec<Cause> {
         let past = Past { trace, view };
         let mut found = Vec::new();
         for symptom in symptoms {
@@ -155,6 +161,7 @@ impl Account {
             found.extend(masked);
         }
         let mut causes: Vec<Cause> = Vec::new();
+        // The index makes this a stable sort by node.
         for (_, index) in sorted(found.iter().map(rank).zip(0..).collect()) {
             let statement: &Statement = &found[index];
             let origin = self.start_of_fault(past, statement).and_then(|id| Origin::of(trace, id));
@@ -180,7 +187,8 @@ impl Account {
         {
             all.push(fault(Fault::Cut(by), partition));
         }
-        // A slow node is replaced or awaited like a dead one, but it seldom fails a request.
+        // A slow node is replaced or awaited like a dead one, but it seldom fails a request. So its
+        // slowness is named only for a success.
         if *why != Fault::Slow
             && self.success().is_some()
             && let Some(slowdown) = past.slowdown(*node, at)
@@ -226,8 +234,9 @@ impl Account {
         let mut found = None;
         past.trace.show(self.began.0 as usize, before.0 as usize, |id, record| {
             if let TraceEvent::CommandApplied { command, .. } = &record.event
-                && matches!(command, Command::Message(target, _) if *target == message)
-                && command.started_fault().is_some()
+                && let Command::Message(target, MessageFault::Lose | MessageFault::Delay(_)) =
+                    command
+                && *target == message
             {
                 found = Some(id);
             }
@@ -243,28 +252,34 @@ impl Account {
         let is_lasting = |claim: &Claim| {
             claim.is_cause() && !is_only_late(claim) && !matches!(claim, Claim::Skipped { .. })
         };
-        let Some(attempt) = self.decisive() else {
-            return !failure.causes.iter().any(|cause| is_lasting(&cause.claim));
-        };
+        let has_lasting_cause = failure.causes.iter().any(|cause| is_lasting(&cause.claim));
+        let Some(attempt) = self.decisive() else { return !has_lasting_cause };
+        if matches!(attempt.end, Some((_, End::Crashed))) {
+            return false;
+        }
+        if !has_lasting_cause {
+            return true;
+        }
+
+        // Some nodes would never have responded. The others may be enough, if the coordinator was
+        // still waiting for them.
         let end = match attempt.end {
-            Some((_, End::Crashed)) => return false,
-            _ if !failure.causes.iter().any(|cause| is_lasting(&cause.claim)) => return true,
             Some((end, End::Missed)) => end,
             None => self.horizon,
             Some(_) => return false,
         };
-
-        // Some nodes would never have responded, but the others may be enough.
-        let mut slots = Vec::new();
+        let mut served_primaries = Vec::new();
         for contact in &attempt.contacts {
             let silence = self.silence(past, attempt, contact.replica.node, end);
             let would_respond =
                 contact.response.is_some() || silence.is_none_or(|it| is_only_late(&it.claim));
-            if would_respond && !slots.contains(&contact.replica.place()) {
-                slots.push(contact.replica.place());
+            // A primary and its fallbacks count only once.
+            let primary = contact.replica.place();
+            if would_respond && !served_primaries.contains(&primary) {
+                served_primaries.push(primary);
             }
         }
-        slots.len() >= self.started.needed.into()
+        served_primaries.len() >= self.started.needed.into()
     }
 }
 

@@ -30,14 +30,14 @@ pub struct Delay<'a> {
 }
 
 impl<'a> Delay<'a> {
-    /// That of a successful request, unless it was healthy.
+    /// The delay of a successful request. A healthy one has none.
     pub fn of(trace: &'a Trace, view: &'a View, account: &'a Account) -> Option<Self> {
-        let coordinator = account.success()?.coordinator;
+        account.success()?;
         let request = view.requests.get(&account.started.request)?;
         let path = waits(trace, request);
         let has_timed_out = path.iter().any(|wait| match wait.what {
             Awaited::Timer(..) => true,
-            // The path does not follow the timers of a client that retries or coordinates.
+            // A wait of the client itself was a timeout if the client retried or coordinated.
             Awaited::Patience(_) => request.attempts > 1 || account.started.via.is_none(),
             Awaited::Message(..) | Awaited::Disk(_) => false,
         });
@@ -50,25 +50,22 @@ impl<'a> Delay<'a> {
             symptoms.extend(journey.into_iter().filter(|setback| setback.claim.is_cause()));
         }
         // A slow coordinator delays a request whichever replicas respond.
-        let has_waited_for_replica = awaited.iter().any(|(node, _)| {
-            let contact = account.success().and_then(|attempt| attempt.contact(*node));
-            contact.is_some() && coordinator != (*node).into()
-        });
+        let has_waited_for_replica = !replicas_among(&awaited, account).is_empty();
         if has_waited_for_replica || has_waited_for_silence(&path) || !fallbacks.is_empty() {
             symptoms.extend(account.absences(trace, view));
         }
 
-        let causes = account.traced(trace, view, &symptoms);
+        let causes = account.root_causes(trace, view, &symptoms);
         let latency = request.ended.as_ref()?.0.since(request.at);
         let delay =
             Delay { trace, view, account, causes, awaited, has_timed_out, fallbacks, latency };
-        delay.cause().is_some().then_some(delay)
+        delay.cause_sentence().is_some().then_some(delay)
     }
 
     /// The causes as a sentence, without its full stop.
-    pub fn cause(&self) -> Option<String> {
+    pub fn cause_sentence(&self) -> Option<String> {
         let words = self.account.words(self.view);
-        // Only such a quorum has to wait for a replica when the others are healthy.
+        // With R or W = N, one missing replica is enough to make a request wait.
         let has_waited = self.has_timed_out || !self.awaited_replicas().is_empty();
         let rule = if has_waited { words.rule_of_all(self.trace) } else { None };
         words.opening(&self.causes, rule)
@@ -107,18 +104,15 @@ impl<'a> Delay<'a> {
 
     /// The slow or paused nodes whose responses the coordinator waited for.
     pub fn awaited_replicas(&self) -> Vec<NodeId> {
-        let Some(attempt) = self.account.success() else { return Vec::new() };
-        let responders = attempt.responders().into_iter().map(|contact| contact.replica.node);
-        let is_awaited = |node: &NodeId| self.awaited.iter().any(|(awaited, _)| awaited == node);
-        responders.filter(|node| attempt.coordinator != (*node).into()).filter(is_awaited).collect()
+        replicas_among(&self.awaited, self.account)
     }
 
-    /// The first detour around a node that has delayed the request or was replaced in its quorum,
-    /// if the picture does not show the reason.
+    /// The first detour that mattered, and whose reason the ring does not show.
     pub fn hidden_detour(&self) -> Option<Detour> {
         let awaited = self.awaited_replicas();
         let detours = self.account.detours(self.trace, self.view, self.account.success()?);
         detours.into_iter().find(|detour| {
+            // It mattered if its fallback counted, or if the request still waited for its node.
             let has_counted = detour.fallback.is_some_and(|node| self.fallbacks.contains(&node));
             !detour.reason.claim.is_obvious() && (has_counted || awaited.contains(&detour.node))
         })
@@ -138,7 +132,7 @@ impl<'a> Delay<'a> {
 pub fn remark(trace: &Trace, view: &View, account: &Account) -> Option<String> {
     let delay = Delay::of(trace, view, account);
     if let Some(delay) = delay.as_ref().filter(|delay| delay.needs_own_sentence()) {
-        return Some(delay.cause()? + ".");
+        return Some(delay.cause_sentence()? + ".");
     }
     let detour = match account.is_get() {
         true => delay?.hidden_detour()?,
@@ -149,6 +143,14 @@ pub fn remark(trace: &Trace, view: &View, account: &Account) -> Option<String> {
         }
     };
     account.words(view).detour(&detour)
+}
+
+/// Those of the awaited nodes that responded to the coordinator in time, apart from itself.
+fn replicas_among(awaited: &[(NodeId, Fault)], account: &Account) -> Vec<NodeId> {
+    let Some(attempt) = account.success() else { return Vec::new() };
+    let responders = attempt.responders().into_iter().map(|contact| contact.replica.node);
+    let is_awaited = |node: &NodeId| awaited.iter().any(|(other, _)| other == node);
+    responders.filter(|node| attempt.coordinator != (*node).into()).filter(is_awaited).collect()
 }
 
 /// Whether a coordinator has waited until it gave up on a replica.

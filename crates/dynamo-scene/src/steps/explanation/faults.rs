@@ -31,53 +31,39 @@ pub struct Faults {
     pub origins: Vec<Origin>,
 }
 
-/// Those of a diagnosis's faults that the flagged request or the missed write has met.
-pub fn met(trace: &Trace, view: &View, flag: &Flag, faults: &[EventId]) -> Option<Faults> {
+/// Words the faults of a diagnosis that the flagged request or the missed write has met.
+pub fn describe(trace: &Trace, view: &View, flag: &Flag, faults: &[EventId]) -> Option<Faults> {
     let write = Account::of(trace, view, flag.write)?;
-    let mut involved = participants(trace, view, &write);
     let flagged = Account::of(trace, view, flag.request)?;
+    let mut involved = participants(trace, view, &write);
     involved.extend(participants(trace, view, &flagged));
-    let mut faults = faults.to_vec();
-    // Without such a crash, the get might still not have waited for that node. But the other
-    // faults would be no explanation while a replica with the write seemed to be in reach.
-    if faults.iter().any(|id| Origin::of(trace, *id).is_some()) {
-        faults.extend(crashes_of_holders(trace, view, flag, &flagged));
-        faults = sorted(faults);
-        faults.dedup();
-    }
-    let wording = Wording { trace, view, write: &write };
 
-    let mut origins = Vec::new();
-    let mut groups: Vec<(Clause, Vec<NodeId>)> = Vec::new();
-    for id in faults {
-        // Settings and membership changes are no faults. The second sentence names them.
-        let Some(origin) = Origin::of(trace, id) else { continue };
-        let node = struck_node(trace, id);
-        // Under traffic, the crash of a bystander can change the load balancer's draws.
-        let has_lost_data = matches!(origin.kind, FaultKind::DataLoss | FaultKind::BadSector);
-        if !has_lost_data
-            && origin.kind != FaultKind::Clock
-            && node.is_some_and(|node| !involved.contains(&node))
-        {
-            continue;
-        }
-        let clause = wording.clause(id, origin.kind, node);
-        match groups.iter_mut().find(|(shared, _)| *shared == clause) {
-            Some((_, nodes)) => nodes.extend(node.filter(|node| !nodes.contains(node))),
-            None => groups.push((clause, Vec::from_iter(node))),
-        }
-        origins.push(origin);
+    // Settings and membership changes have no origin. The second sentence names them.
+    let is_relevant = |id: &EventId| {
+        Origin::of(trace, *id).is_some_and(|origin| !is_bystander(trace, *id, origin, &involved))
+    };
+    let mut relevant: Vec<EventId> = faults.iter().copied().filter(is_relevant).collect();
+    // Replicas that held the write and were down are named too, or the reader would ask why they
+    // did not respond. Alone they prove nothing: the get need not have waited for them.
+    if !relevant.is_empty() {
+        relevant.extend(crashes_of_holders(trace, view, flag, &flagged));
     }
+    let mut relevant = sorted(relevant);
+    relevant.dedup();
 
-    let clauses = groups.into_iter().map(|(clause, struck)| match clause {
-        Clause::Predicate(one, several) => {
-            let predicate = if struck.len() == 1 { one } else { several };
-            format!("{} {predicate}", nodes(Names::of(view), &sorted(struck)))
-        }
-        Clause::Text(text) => text,
-    });
-    let text = Words::enumeration(clauses.collect());
+    let origins = Vec::from_iter(relevant.iter().filter_map(|id| Origin::of(trace, *id)));
+    let text = Wording { trace, view, write: &write }.sentence(&relevant);
     (!origins.is_empty()).then_some(Faults { text, origins })
+}
+
+/// Whether a fault struck a node that took part in neither request. Under traffic a replay can
+/// confirm such a fault, because it changes the load balancer's draws.
+fn is_bystander(trace: &Trace, id: EventId, origin: Origin, involved: &[NodeId]) -> bool {
+    match origin.kind {
+        // The write can have moved to another node, and its rival can have another coordinator.
+        FaultKind::DataLoss | FaultKind::BadSector | FaultKind::Clock => false,
+        _ => struck_node(trace, id).is_some_and(|node| !involved.contains(&node)),
+    }
 }
 
 /// The crashes of the primaries that had a write when a get missed it.
@@ -129,6 +115,28 @@ struct Wording<'a> {
 }
 
 impl Wording<'_> {
+    /// Some faults as one sentence. Nodes with the same fault share a clause.
+    fn sentence(&self, faults: &[EventId]) -> String {
+        let mut groups: Vec<(Clause, Vec<NodeId>)> = Vec::new();
+        for &id in faults {
+            let Some(origin) = Origin::of(self.trace, id) else { continue };
+            let node = struck_node(self.trace, id);
+            let clause = self.clause(id, origin.kind, node);
+            match groups.iter_mut().find(|(shared, _)| *shared == clause) {
+                Some((_, nodes)) => nodes.extend(node.filter(|node| !nodes.contains(node))),
+                None => groups.push((clause, Vec::from_iter(node))),
+            }
+        }
+        let clauses = groups.into_iter().map(|(clause, struck)| match clause {
+            Clause::Predicate(one, several) => {
+                let predicate = if struck.len() == 1 { one } else { several };
+                format!("{} {predicate}", nodes(Names::of(self.view), &sorted(struck)))
+            }
+            Clause::Text(text) => text,
+        });
+        Words::enumeration(clauses.collect())
+    }
+
     fn clause(&self, id: EventId, kind: FaultKind, node: Option<NodeId>) -> Clause {
         let command = match self.trace.get(id).map(|record| &record.event) {
             Some(TraceEvent::CommandApplied { command, .. }) => Some(command),
@@ -163,7 +171,8 @@ impl Wording<'_> {
         }
     }
 
-    /// A crash before the write kept that from the node. A later one kept the node's copy from others.
+    /// Says when a node crashed: after the write, or before it and without a restart until then, or
+    /// before it with such a restart.
     fn crash(&self, id: EventId, node: Option<NodeId>) -> Clause {
         let verb = self.write.words(self.view).verb();
         if self.write.ended.as_ref().is_some_and(|(end, _)| *end < id) {

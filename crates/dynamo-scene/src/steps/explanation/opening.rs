@@ -23,7 +23,7 @@ pub fn of_diagnosis(
     flag: &Flag,
     diagnosis: &Diagnosis,
 ) -> (String, Vec<Origin>) {
-    let Some(faults) = faults::met(trace, view, flag, &diagnosis.faults) else {
+    let Some(faults) = faults::describe(trace, view, flag, &diagnosis.faults) else {
         return (of_flag(view, flag, &diagnosis.grounds), Vec::new());
     };
     let result = result(view, flag);

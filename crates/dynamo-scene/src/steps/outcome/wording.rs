@@ -64,7 +64,7 @@ impl Report<'_> {
         if delay.awaited.is_empty() {
             return None;
         }
-        Some(format!(" {}, so {}.", delay.cause()?, delay.effect()))
+        Some(format!(" {}, so {}.", delay.cause_sentence()?, delay.effect()))
     }
 
     /// The clause about the versions that a successful put had not seen.

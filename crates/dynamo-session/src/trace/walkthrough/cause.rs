@@ -23,7 +23,7 @@ impl Writer<'_> {
 
     fn opening_of_success(&self, outcome: &Outcome) -> Option<(String, Vec<Cause>)> {
         let delay = self.delay.as_ref()?;
-        let cause = delay.cause()?;
+        let cause = delay.cause_sentence()?;
         let effect = delay.effect();
         let text = match outcome.is_ordinary {
             true => format!("{cause}. So {effect}."),
