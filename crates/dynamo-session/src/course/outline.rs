@@ -18,7 +18,7 @@ use crate::trace::stops;
 pub use check::Review;
 pub use goal::{Checklist, Entry};
 use graded::GradedQuestion;
-pub use question::{Question, Role};
+pub use question::{Choice, Question, Role};
 
 /// The steps of a run.
 #[derive(Clone, Debug, PartialEq)]

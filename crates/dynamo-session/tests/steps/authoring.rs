@@ -1,7 +1,7 @@
 //! A list of steps becomes a lesson file that students can solve, and that file a list again.
 
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::course::outline::{Outline, Role};
+use dynamo_session::course::outline::{Choice, Outline, Role};
 use dynamo_session::course::study::Reader;
 use dynamo_session::files::opening;
 use dynamo_session::selection::Mode;
@@ -25,7 +25,7 @@ fn asked(session: &Session, step: usize, role: Role, prompt: &str) -> Session {
         if role == Role::Exercise {
             question.hint = "Try `n3`.".into();
         } else {
-            question.options = vec![(false, "1. No".into()), (true, "<b>Yes</b>".into())];
+            question.options = vec![Choice::new(false, "1. No"), Choice::new(true, "<b>Yes</b>")];
         }
     };
     session.with_outline(&ask, false)

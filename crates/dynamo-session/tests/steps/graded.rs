@@ -1,6 +1,7 @@
 //! Graded questions that are added in the list of steps.
 
 use dynamo_lessons::{Lesson, plain};
+use dynamo_session::course::outline::Choice;
 use dynamo_session::course::outline::graded::GradedQuestion;
 use dynamo_session::course::study::Reader;
 use dynamo_session::course::task::Task;
@@ -15,7 +16,7 @@ use crate::integration::driver::{after, clicked, command, opened};
 fn question(prompt: &str, is_single_choice: bool, options: &[(bool, &str)]) -> GradedQuestion {
     GradedQuestion {
         prompt: prompt.into(),
-        options: options.iter().map(|(is_right, text)| (*is_right, text.to_string())).collect(),
+        options: options.iter().map(|(is_right, text)| Choice::new(*is_right, *text)).collect(),
         is_single_choice,
         explanation: String::new(),
     }
@@ -126,7 +127,8 @@ fn an_unfinished_question_is_not_shared_and_returns_from_markdown() {
         (question("", false, &[]), "Enter the question."),
         (question("Why?", true, &[(true, "a"), (false, "")]), "Enter at least two options."),
         (question("Why?", true, &[(false, "a"), (false, "b"), (true, "")]), "Mark an option"),
-        (question("Why? Choose one.", false, &both), "The question says"),
+        (question("Why? Choose one.", false, &[(true, "a"), (false, "b")]), "The question says"),
+        (question("Why?", true, &both), "Mark only one"),
     ] {
         let list = asking(&steps(), &[questions().remove(0), unfinished]);
         let why = list.trial().expect_err(omission).1;

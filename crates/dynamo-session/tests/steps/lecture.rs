@@ -4,7 +4,7 @@ use dynamo_lessons::practice::Set;
 use dynamo_lessons::{Act, Block, plain};
 use dynamo_session::course::handout::{Handout, Picture, Section};
 use dynamo_session::course::lecture::Presenter;
-use dynamo_session::course::outline::{Outline, Role};
+use dynamo_session::course::outline::{Choice, Outline, Role};
 use dynamo_session::course::slide::{Slide, kind};
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::course::task::Practice;
@@ -36,7 +36,7 @@ fn list() -> Session {
     let ask = |it: &mut Outline| {
         it.assign(2, Role::Predict, &list.document.run);
         it.items[2].question.prompt = "Does it wait for n3?".into();
-        it.items[2].question.options = vec![(false, "No".into()), (true, "Yes".into())];
+        it.items[2].question.options = vec![Choice::new(false, "No"), Choice::new(true, "Yes")];
         it.assign(5, Role::Exercise, &list.document.run);
         it.items[5].question.prompt = "Store a hint.".into();
     };

@@ -3,7 +3,7 @@
 use dynamo_core::Versioning;
 use dynamo_lab::risks::Risk;
 use dynamo_samples::{sample, samples};
-use dynamo_session::course::outline::Role;
+use dynamo_session::course::outline::{Choice, Role};
 use dynamo_session::files::{opened, opening};
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Navigate, Session};
@@ -21,7 +21,7 @@ fn lesson() -> Tab {
             &|it| {
                 let question = &mut it.items[0].question;
                 (question.role, question.prompt) = (Role::Predict, "Does it succeed?".into());
-                question.options = vec![(true, "Yes".into()), (false, "No".into())];
+                question.options = vec![Choice::new(true, "Yes"), Choice::new(false, "No")];
             },
             false,
         )

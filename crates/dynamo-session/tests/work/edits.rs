@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use dynamo_session::course::outline::Role;
+use dynamo_session::course::outline::{Choice, Role};
 use dynamo_session::course::study::Study;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Branching, Navigate, Playback, Select, Session};
@@ -94,7 +94,7 @@ pub fn edit(
                     let question = &mut it.items[step].question;
                     (question.role, question.prompt) =
                         ([Role::Predict, Role::Watch][number % 2], text.clone());
-                    question.options = vec![(true, "Yes".into()), (false, "No".into())];
+                    question.options = vec![Choice::new(true, "Yes"), Choice::new(false, "No")];
                 },
                 false,
             );

@@ -73,8 +73,8 @@ impl Fields {
         html! { <button type="button" {class} onclick={self.callback(press)}>{ name }</button> }
     }
 
-    /// The handler of a control that changes the outline.
-    pub fn on_outline<E>(&self, change: impl Fn(&mut Outline) + 'static) -> Callback<E> {
+    /// A callback that changes the outline, and then moves the focus if `focusing` has asked for it.
+    pub fn edit_callback<E>(&self, change: impl Fn(&mut Outline) + 'static) -> Callback<E> {
         let fields = self.clone();
         Callback::from(move |_| fields.apply(&|session| session.with_outline(&change, false)))
     }

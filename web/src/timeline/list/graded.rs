@@ -28,7 +28,7 @@ pub struct GradedQuestionsProps {
 pub fn GradedQuestions(props: &GradedQuestionsProps) -> Html {
     let count = props.questions.len();
     let on_open = props.on_open.clone();
-    let add = props.fields.focusing(".graded .is-open textarea").on_outline(move |outline| {
+    let add = props.fields.focusing(".graded .is-open textarea").edit_callback(move |outline| {
         outline.graded.push(GradedQuestion::blank());
         on_open.emit(Some(count));
     });
@@ -48,7 +48,7 @@ impl GradedQuestionsProps {
     fn row(&self, index: usize) -> Html {
         let question = &self.questions[index];
         let is_open = self.open == Some(index);
-        let is_unfinished = question.omission().is_some();
+        let is_unfinished = question.flaw().is_some();
         let open = self.on_open.reform(move |_| Some(index));
         html! {
             <li key={index} class={classes!("step", is_open.then_some("is-open"))}>
@@ -60,7 +60,7 @@ impl GradedQuestionsProps {
                     }
                 </button>
                 if is_open {
-                    { self.arrange(index) }
+                    { self.arrange_buttons(index) }
                     { self.form(index) }
                 }
             </li>
@@ -68,11 +68,11 @@ impl GradedQuestionsProps {
     }
 
     /// The buttons that move and delete a question.
-    fn arrange(&self, index: usize) -> Html {
+    fn arrange_buttons(&self, index: usize) -> Html {
         let arrow = |name: &'static str, icon: Icon, target: Option<usize>, focus: &'static str| {
             let on_open = self.on_open.clone();
             let onclick = target.map(|target| {
-                self.fields.focusing(focus).on_outline(move |outline| {
+                self.fields.focusing(focus).edit_callback(move |outline| {
                     outline.graded.swap(index, target);
                     on_open.emit(Some(target));
                 })
@@ -83,7 +83,7 @@ impl GradedQuestionsProps {
         };
         let next = Some(index + 1).filter(|next| *next < self.questions.len());
         let on_open = self.on_open.clone();
-        let delete = self.fields.focusing(".graded > .steps-add").on_outline(move |outline| {
+        let delete = self.fields.focusing(".graded > .steps-add").edit_callback(move |outline| {
             outline.graded.remove(index);
             on_open.emit(None);
         });
@@ -106,30 +106,34 @@ impl GradedQuestionsProps {
             locate: Rc::new(move |outline| &mut outline.graded[index].options),
         };
         let parts = [
-            self.text(index, "prompt", "Question", "What should students know now?", |it| {
+            self.text_field(index, "prompt", "Question", "What should students know now?", |it| {
                 &mut it.prompt
             }),
             options.html(),
-            self.text(index, "explanation", "Explanation after the answer", "Optional", |it| {
-                &mut it.explanation
-            }),
+            self.text_field(
+                index,
+                "explanation",
+                "Explanation after the answer",
+                "Optional",
+                |it| &mut it.explanation,
+            ),
         ];
         html! {
             <div class="step-form">
-                { self.kinds(index) }
+                { self.choice_switch(index) }
                 <>{ for parts }</>
                 <div role="status">
-                    if let Some(omission) = question.omission() { <p class="step-verdict is-flawed">{ omission }</p> }
+                    if let Some(flaw) = question.flaw() { <p class="step-verdict is-flawed">{ flaw }</p> }
                 </div>
             </div>
         }
     }
 
     /// The switch between one and several correct options, in the words that students will read.
-    fn kinds(&self, index: usize) -> Html {
+    fn choice_switch(&self, index: usize) -> Html {
         let kind = |name: &'static str, is_single_choice: bool| {
             let checked = self.questions[index].is_single_choice == is_single_choice;
-            let onchange = self.fields.on_outline(move |outline| {
+            let onchange = self.fields.edit_callback(move |outline| {
                 outline.graded[index].set_single_choice(is_single_choice);
             });
             html! { <label><input type="radio" name="graded-kind" {checked} {onchange} />{ name }</label> }
@@ -142,7 +146,7 @@ impl GradedQuestionsProps {
         }
     }
 
-    fn text(
+    fn text_field(
         &self,
         index: usize,
         name: &str,
@@ -151,6 +155,7 @@ impl GradedQuestionsProps {
         part: fn(&mut GradedQuestion) -> &mut String,
     ) -> Html {
         let id = format!("graded-{index}-{name}");
+        // `part` needs `&mut` even to read, so it gets a copy here.
         let mut question = self.questions[index].clone();
         let input = self.fields.long().outline_input(
             &id,

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use dynamo_session::course::outline::Outline;
+use dynamo_session::course::outline::{Choice, Outline};
 use yew::prelude::*;
 
 use super::fields::Fields;
@@ -10,19 +10,18 @@ use super::fields::Fields;
 /// A question has at most so many options.
 const MOST_OPTIONS: usize = 8;
 
-/// The texts of the options, and whether each is correct.
-type Entries = Vec<(bool, String)>;
+/// Finds the options of a question in an outline.
+type Locate = Rc<dyn Fn(&mut Outline) -> &mut Vec<Choice>>;
 
 /// The fields for the options of one question.
 pub struct OptionFields<'a> {
     pub fields: &'a Fields,
     /// The start of the IDs of the fields.
     pub id: &'a str,
-    pub options: &'a Entries,
+    pub options: &'a [Choice],
     /// Whether marking one option as correct unmarks the others.
     pub is_single_choice: bool,
-    /// Finds these options in an outline.
-    pub locate: Rc<dyn Fn(&mut Outline) -> &mut Entries>,
+    pub locate: Locate,
 }
 
 impl OptionFields<'_> {
@@ -35,7 +34,7 @@ impl OptionFields<'_> {
         let add = self
             .fields
             .focusing(".step-option:last-of-type > .input")
-            .on_outline(move |outline| locate(outline).push((false, String::new())));
+            .edit_callback(move |outline| locate(outline).push(Choice::default()));
         html! {
             <fieldset key="options" class="step-options">
                 <legend>{ legend }</legend>
@@ -48,24 +47,24 @@ impl OptionFields<'_> {
     }
 
     fn option(&self, index: usize) -> Html {
-        let (is_right, text) = &self.options[index];
+        let Choice { is_right, text } = &self.options[index];
         let name = format!("Option {}", index + 1);
         let id = format!("{}-option-{index}", self.id);
 
         let locate = self.locate.clone();
         let is_single_choice = self.is_single_choice;
-        let mark = self.fields.on_outline(move |outline| {
+        let mark = self.fields.edit_callback(move |outline| {
             let options = locate(outline);
             if is_single_choice {
-                options.iter_mut().for_each(|(is_right, _)| *is_right = false);
+                options.iter_mut().for_each(|option| option.is_right = false);
             }
-            options[index].0 = !options[index].0;
+            options[index].is_right = !options[index].is_right;
         });
         let locate = self.locate.clone();
         let input = self
             .fields
             .long()
-            .outline_input(&id, text, &name, move |outline| &mut locate(outline)[index].1);
+            .outline_input(&id, text, &name, move |outline| &mut locate(outline)[index].text);
         html! {
             <div key={index} class="step-option">
                 <input type={if is_single_choice { "radio" } else { "checkbox" }} name={format!("{}-correct", self.id)}

@@ -37,7 +37,9 @@ impl Outline {
     /// What the author has yet to enter for a step.
     pub fn omission(&self, step: usize) -> Option<&'static str> {
         let (item, question) = (&self.items[step], &self.items[step].question);
-        let has = |is_right| question.options.iter().any(|it| it.0 == is_right && !it.1.is_empty());
+        let has = |is_right| {
+            question.options.iter().any(|it| it.is_right == is_right && !it.text.is_empty())
+        };
         Some(match question.role {
             Role::Watch => return None,
             Role::Exercise if question.prompt.is_empty() => "Enter the task.",
@@ -93,8 +95,8 @@ impl Outline {
             return Some((None, format!("In “Edit as Markdown”, {wrong}.")));
         }
         for (number, question) in (1..).zip(&self.graded) {
-            if let Some(omission) = question.omission() {
-                return Some((None, format!("Question {number}: {omission}")));
+            if let Some(flaw) = question.flaw() {
+                return Some((None, format!("Question {number}: {flaw}")));
             }
         }
         let omission = (0..self.items.len()).find_map(|it| Some((it, self.omission(it)?)));

@@ -4,7 +4,7 @@ use dynamo_lessons::results::{Clicks, Condition, describe};
 use dynamo_lessons::trials::Trials;
 use dynamo_sim::script::{Line, Trigger};
 
-use super::{Outline, Role};
+use super::{Choice, Outline, Role};
 use crate::trace::shared::SharedRun;
 
 /// The conditions that a goal can have.
@@ -80,7 +80,7 @@ impl Outline {
         let question = &mut self.items[step].question;
         question.role = role;
         if question.options.is_empty() {
-            question.options = vec![(false, String::new()); 2];
+            question.options = vec![Choice::default(); 2];
         }
     }
 

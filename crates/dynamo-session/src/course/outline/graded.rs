@@ -15,17 +15,17 @@ use std::fmt::Write;
 use dynamo_lessons::{Block, Question, plain};
 use dynamo_sim::Script;
 
-use super::lesson::{escaped, words};
-use super::one_line;
+use super::lesson::{escaped, first_paragraph};
+use super::{Choice, one_line};
 
 /// A question that earns a point.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct GradedQuestion {
     /// The question. The lesson adds “Choose one.” where that applies.
     pub prompt: String,
-    /// The options, and whether each is correct.
-    pub options: Vec<(bool, String)>,
-    /// Whether students are told that exactly one option is correct.
+    /// The options.
+    pub options: Vec<Choice>,
+    /// Whether students are told that exactly one option is right.
     pub is_single_choice: bool,
     /// What students can read once they have answered.
     pub explanation: String,
@@ -34,38 +34,42 @@ pub struct GradedQuestion {
 impl GradedQuestion {
     /// A question as the author first sees it.
     pub fn blank() -> Self {
-        let options = vec![(false, String::new()); 2];
+        let options = vec![Choice::default(); 2];
         GradedQuestion { options, is_single_choice: true, ..GradedQuestion::default() }
     }
 
-    /// Switches between one and several correct options. Of several, the first stays correct.
+    /// Switches between one and several right options. Of several, the first stays right.
     pub fn set_single_choice(&mut self, is_single_choice: bool) {
         self.is_single_choice = is_single_choice;
         if is_single_choice {
-            let correct = self.options.iter_mut().filter(|(is_right, _)| *is_right);
-            correct.skip(1).for_each(|(is_right, _)| *is_right = false);
+            for option in self.options.iter_mut().filter(|option| option.is_right).skip(1) {
+                option.is_right = false;
+            }
         }
     }
 
-    /// What the author has yet to enter or correct.
-    pub fn omission(&self) -> Option<&'static str> {
+    /// What the author has yet to enter or change.
+    pub fn flaw(&self) -> Option<&'static str> {
         let entered = self.entered_options().count();
-        let correct = self.entered_options().filter(|(is_right, _)| *is_right).count();
+        let right = self.entered_options().filter(|option| option.is_right).count();
         if self.prompt.is_empty() {
             Some("Enter the question.")
         } else if entered < 2 {
             Some("Enter at least two options.")
-        } else if correct == 0 {
+        } else if right == 0 {
             Some("Mark an option as correct.")
-        } else if correct > 1 && self.full_prompt().ends_with(Question::CHOOSE_ONE) {
-            Some("The question says “Choose one.”, but several options are correct.")
+        } else if !self.is_single_choice && self.prompt.ends_with(Question::CHOOSE_ONE) {
+            Some("The question says “Choose one.” Delete that, or switch to Choose one.")
+        } else if self.is_single_choice && right > 1 {
+            // The form prevents this, but Script and Markdown do not.
+            Some("Mark only one option as correct, or switch to Select all that apply.")
         } else {
             None
         }
     }
 
-    fn entered_options(&self) -> impl Iterator<Item = &(bool, String)> {
-        self.options.iter().filter(|(_, text)| !text.is_empty())
+    fn entered_options(&self) -> impl Iterator<Item = &Choice> {
+        self.options.iter().filter(|option| !option.text.is_empty())
     }
 
     /// The prompt that students read.
@@ -74,17 +78,25 @@ impl GradedQuestion {
         if !self.is_single_choice || prompt.ends_with(Question::CHOOSE_ONE) {
             return prompt.clone();
         }
+        if prompt.is_empty() {
+            return Question::CHOOSE_ONE.into();
+        }
         let period = if prompt.ends_with(char::is_alphanumeric) { "." } else { "" };
-        format!("{prompt}{period} {}", Question::CHOOSE_ONE).trim_start().to_string()
+        format!("{prompt}{period} {}", Question::CHOOSE_ONE)
     }
 
-    /// A question of a lesson file, as far as the form can show it.
+    /// A question of a lesson file, as far as the form can show it. Nothing is lost, because
+    /// `Outline::script_of` refuses a file that it cannot generate again.
     pub(super) fn from_lesson(question: &Question) -> Self {
-        // `Question::options` has none until one is correct, but an unfinished question reopens too.
+        // `Question::options` has none until one is right, but an unfinished question reopens too.
         let mut options = Vec::new();
         for block in &question.text {
             let Block::List { items, .. } = block else { continue };
-            options.extend(items.iter().map(|(tick, text)| (*tick == Some(true), words(text))));
+            options.extend(
+                items
+                    .iter()
+                    .map(|(tick, text)| Choice::new(*tick == Some(true), first_paragraph(text))),
+            );
         }
         let text = match question.text.first() {
             Some(Block::Paragraph(text)) => plain(text),
@@ -95,13 +107,14 @@ impl GradedQuestion {
             prompt: without_rule.unwrap_or(&text).trim_end().to_string(),
             options,
             is_single_choice: without_rule.is_some(),
-            explanation: words(&question.answer),
+            explanation: first_paragraph(&question.answer),
         }
     }
 }
 
+/// The kinds of comments that store a question.
 #[derive(Clone, Copy)]
-enum Part {
+enum QuestionLine {
     SingleChoice,
     MultipleChoice,
     Right,
@@ -109,17 +122,22 @@ enum Part {
     Explanation,
 }
 
-impl Part {
-    const ALL: [Part; 5] =
-        [Part::SingleChoice, Part::MultipleChoice, Part::Right, Part::Wrong, Part::Explanation];
+impl QuestionLine {
+    const ALL: [QuestionLine; 5] = [
+        QuestionLine::SingleChoice,
+        QuestionLine::MultipleChoice,
+        QuestionLine::Right,
+        QuestionLine::Wrong,
+        QuestionLine::Explanation,
+    ];
 
     fn tag(self) -> &'static str {
         match self {
-            Part::SingleChoice => "[question one]",
-            Part::MultipleChoice => "[question several]",
-            Part::Right => "[question right]",
-            Part::Wrong => "[question wrong]",
-            Part::Explanation => "[question explanation]",
+            QuestionLine::SingleChoice => "[question one]",
+            QuestionLine::MultipleChoice => "[question several]",
+            QuestionLine::Right => "[question right]",
+            QuestionLine::Wrong => "[question wrong]",
+            QuestionLine::Explanation => "[question explanation]",
         }
     }
 
@@ -127,34 +145,38 @@ impl Part {
         format!("# {} {}", self.tag(), one_line(text)).trim_end().to_string()
     }
 
-    /// The part that a comment holds, and its text.
-    fn parse(comment: &str) -> Option<(Part, &str)> {
+    /// The kind of a comment, and its text.
+    fn parse(comment: &str) -> Option<(QuestionLine, &str)> {
         let comment = comment.strip_prefix('#')?.trim_start();
-        Part::ALL.into_iter().find_map(|it| Some((it, comment.strip_prefix(it.tag())?.trim())))
+        QuestionLine::ALL
+            .into_iter()
+            .find_map(|it| Some((it, comment.strip_prefix(it.tag())?.trim())))
     }
 }
 
-fn is_part(comment: &str) -> bool {
-    Part::parse(comment).is_some()
+fn is_question_comment(comment: &str) -> bool {
+    QuestionLine::parse(comment).is_some()
 }
 
 /// The questions of a script.
 pub fn read(script: &Script) -> Vec<GradedQuestion> {
     let mut questions: Vec<GradedQuestion> = Vec::new();
-    for (part, text) in script.closing.iter().filter_map(|comment| Part::parse(comment)) {
+    for (kind, text) in script.closing.iter().filter_map(|comment| QuestionLine::parse(comment)) {
         // Options whose prompt was deleted in Script become an unfinished question.
-        if matches!(part, Part::SingleChoice | Part::MultipleChoice) || questions.is_empty() {
+        if matches!(kind, QuestionLine::SingleChoice | QuestionLine::MultipleChoice)
+            || questions.is_empty()
+        {
             questions.push(GradedQuestion::default());
         }
         let Some(question) = questions.last_mut() else { continue };
-        match part {
-            Part::SingleChoice | Part::MultipleChoice => {
+        match kind {
+            QuestionLine::SingleChoice | QuestionLine::MultipleChoice => {
                 question.prompt = text.into();
-                question.is_single_choice = matches!(part, Part::SingleChoice);
+                question.is_single_choice = matches!(kind, QuestionLine::SingleChoice);
             }
-            Part::Right => question.options.push((true, text.into())),
-            Part::Wrong => question.options.push((false, text.into())),
-            Part::Explanation => question.explanation = text.into(),
+            QuestionLine::Right => question.options.push(Choice::new(true, text)),
+            QuestionLine::Wrong => question.options.push(Choice::new(false, text)),
+            QuestionLine::Explanation => question.explanation = text.into(),
         }
     }
     questions
@@ -163,28 +185,31 @@ pub fn read(script: &Script) -> Vec<GradedQuestion> {
 /// Replaces the questions of a script. Its other comments stay.
 pub(super) fn write(questions: &[GradedQuestion], script: &mut Script) {
     let comments = &mut script.closing;
-    comments.retain(|comment| !is_part(comment));
+    comments.retain(|comment| !is_question_comment(comment));
     for question in questions {
-        let kind =
-            if question.is_single_choice { Part::SingleChoice } else { Part::MultipleChoice };
+        let kind = if question.is_single_choice {
+            QuestionLine::SingleChoice
+        } else {
+            QuestionLine::MultipleChoice
+        };
         comments.push(kind.comment(&question.prompt));
-        for (is_right, text) in &question.options {
-            let part = if *is_right { Part::Right } else { Part::Wrong };
-            comments.push(part.comment(text));
+        for Choice { is_right, text } in &question.options {
+            let kind = if *is_right { QuestionLine::Right } else { QuestionLine::Wrong };
+            comments.push(kind.comment(text));
         }
         if !question.explanation.is_empty() {
-            comments.push(Part::Explanation.comment(&question.explanation));
+            comments.push(QuestionLine::Explanation.comment(&question.explanation));
         }
     }
 }
 
 /// The script with its questions at the end again, if a command was typed below them. They would
-/// otherwise become that command's caption, with their answers.
+/// otherwise become that command's caption, with their answers. `None` if no question is misplaced.
 pub fn moved_to_end(script: &Script) -> Option<Script> {
     let mut script = script.clone();
     let mut misplaced = Vec::new();
     for line in &mut script.lines {
-        misplaced.extend(line.comments.extract_if(.., |comment| is_part(comment)));
+        misplaced.extend(line.comments.extract_if(.., |comment| is_question_comment(comment)));
     }
     if misplaced.is_empty() {
         return None;
@@ -202,7 +227,7 @@ pub(super) fn markdown(questions: &[GradedQuestion]) -> String {
     }
     for question in questions {
         _ = writeln!(text, "\n- {}", escaped(&question.full_prompt()));
-        for (is_right, option) in question.entered_options() {
+        for Choice { is_right, text: option } in question.entered_options() {
             let tick = if *is_right { 'x' } else { ' ' };
             _ = writeln!(text, "  - [{tick}] {}", escaped(option));
         }

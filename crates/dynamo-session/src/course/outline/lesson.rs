@@ -10,7 +10,7 @@ use dynamo_sim::Script;
 use dynamo_sim::script::{Line, Trigger};
 
 use super::graded::{self, GradedQuestion};
-use super::{Outline, Question, Role, about, description, one_line};
+use super::{Choice, Outline, Question, Role, about, description, one_line};
 use crate::selection::look::Look;
 use crate::selection::step_view::StepView;
 use crate::selection::tab::Tab;
@@ -80,7 +80,9 @@ impl Outline {
                 script.lines.retain(|it| !is_solution(it));
             } else if question.role == Role::Predict {
                 body.push('\n');
-                for (is_right, text) in question.options.iter().filter(|it| !it.1.is_empty()) {
+                for Choice { is_right, text } in
+                    question.options.iter().filter(|it| !it.text.is_empty())
+                {
                     _ = writeln!(
                         body,
                         "- [{}] {}",
@@ -110,7 +112,7 @@ impl Outline {
         let lesson: Lesson = text.parse().ok()?;
         let stops = lesson.steps.iter().map(Step::stop).collect::<Option<Vec<_>>>()?;
         let title = if lesson.title == UNTITLED { "" } else { &lesson.title };
-        let about = about(title, &words(&lesson.about));
+        let about = about(title, &first_paragraph(&lesson.about));
         let run = SharedRun::play(Script { about, ..lesson.script.clone() });
         let old = Outline::of(&run, Look::default());
         let (mut new, mut first) = (old.clone(), 0);
@@ -134,12 +136,21 @@ impl Outline {
                 _ => None,
             });
             let (item, view) = (&mut new.items[last], StepView::of(&lesson, index));
-            item.caption = words(if role == Role::Watch { &step.text } else { &step.after });
+            item.caption =
+                first_paragraph(if role == Role::Watch { &step.text } else { &step.after });
             item.look = Look { view: view.tab, ..Look::of(view.mode) };
             item.question = Question {
                 role,
-                prompt: if role == Role::Watch { String::new() } else { words(&step.text) },
-                options: step.prediction.iter().map(|it| (it.is_right, plain(&it.text))).collect(),
+                prompt: if role == Role::Watch {
+                    String::new()
+                } else {
+                    first_paragraph(&step.text)
+                },
+                options: step
+                    .prediction
+                    .iter()
+                    .map(|it| Choice::new(it.is_right, plain(&it.text)))
+                    .collect(),
                 goal: goal.unwrap_or_default(),
                 hint: step.hints.first().map(|it| plain(it)).unwrap_or_default(),
                 begins: false,
@@ -169,7 +180,7 @@ fn letters(text: &str) -> impl Iterator<Item = char> {
 }
 
 /// The first paragraph of some blocks.
-pub(super) fn words(blocks: &[Block]) -> String {
+pub(super) fn first_paragraph(blocks: &[Block]) -> String {
     let first = blocks.iter().find_map(|block| match block {
         Block::Paragraph(text) => Some(plain(text)),
         _ => None,

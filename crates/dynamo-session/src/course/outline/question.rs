@@ -14,6 +14,22 @@ pub enum Role {
     Exercise,
 }
 
+/// An option of a prediction or a graded question.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Choice {
+    /// Whether students should choose it.
+    pub is_right: bool,
+    /// Its text. Students get no option without one.
+    pub text: String,
+}
+
+impl Choice {
+    /// An option with this text.
+    pub fn new(is_right: bool, text: impl Into<String>) -> Self {
+        Choice { is_right, text: text.into() }
+    }
+}
+
 /// The question of a step. It keeps the parts of other roles, in case the author returns to one.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Question {
@@ -21,8 +37,8 @@ pub struct Question {
     pub role: Role,
     /// The question or the task.
     pub prompt: String,
-    /// The options of a prediction, and whether each is correct.
-    pub options: Vec<(bool, String)>,
+    /// The options of a prediction.
+    pub options: Vec<Choice>,
     /// The goal of an exercise, as `dynamo-require` lines.
     pub goal: String,
     /// Its tip.
@@ -38,7 +54,7 @@ impl Question {
             match name.as_str() {
                 "predict" => (it.role, it.prompt) = (Role::Predict, text),
                 "task" => (it.role, it.prompt) = (Role::Exercise, text),
-                "right" | "wrong" => it.options.push((name == "right", text)),
+                "right" | "wrong" => it.options.push(Choice::new(name == "right", text)),
                 "draft" => it.prompt = text,
                 "goal" => it.goal = format!("{}\n{text}", it.goal).trim().into(),
                 "hint" => it.hint = text,
@@ -58,8 +74,8 @@ impl Question {
             Role::Predict => add("predict", &self.prompt),
             Role::Exercise => add("task", &self.prompt),
         }
-        if self.role == Role::Predict || self.options.iter().any(|it| !it.1.is_empty()) {
-            for (is_right, text) in &self.options {
+        if self.role == Role::Predict || self.options.iter().any(|it| !it.text.is_empty()) {
+            for Choice { is_right, text } in &self.options {
                 add(if *is_right { "right" } else { "wrong" }, text);
             }
         }
