@@ -6,6 +6,7 @@ mod goal;
 pub mod graded;
 mod lesson;
 mod question;
+mod text;
 
 use dynamo_scene::steps::lines;
 use dynamo_scene::steps::notes::Note;

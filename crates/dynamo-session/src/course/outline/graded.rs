@@ -15,7 +15,7 @@ use std::fmt::Write;
 use dynamo_lessons::{Block, Question, plain};
 use dynamo_sim::Script;
 
-use super::lesson::{escaped, first_paragraph};
+use super::text::{escaped, first_paragraph};
 use super::{Choice, one_line};
 
 /// A question that earns a point.

@@ -10,6 +10,7 @@ use dynamo_sim::Script;
 use dynamo_sim::script::{Line, Trigger};
 
 use super::graded::{self, GradedQuestion};
+use super::text::{escaped, first_paragraph};
 use super::{Choice, Outline, Question, Role, about, description, one_line};
 use crate::selection::look::Look;
 use crate::selection::step_view::StepView;
@@ -179,15 +180,6 @@ fn letters(text: &str) -> impl Iterator<Item = char> {
     })
 }
 
-/// The first paragraph of some blocks.
-pub(super) fn first_paragraph(blocks: &[Block]) -> String {
-    let first = blocks.iter().find_map(|block| match block {
-        Block::Paragraph(text) => Some(plain(text)),
-        _ => None,
-    });
-    first.unwrap_or_default()
-}
-
 fn paragraph(into: &mut String, marker: &str, text: &str) {
     if !text.is_empty() {
         _ = writeln!(into, "\n{marker}{}", escaped(text));
@@ -196,20 +188,6 @@ fn paragraph(into: &mut String, marker: &str, text: &str) {
 
 fn block(into: &mut String, language: &str, code: &str) {
     _ = writeln!(into, "\n```{language}\n{}\n```", code.trim_end());
-}
-
-/// Markdown that shows exactly this text.
-pub(super) fn escaped(text: &str) -> String {
-    let (mut all, mut previous) = (String::new(), ' ');
-    let marker = text.find(|it: char| !it.is_ascii_digit());
-    for (index, letter) in text.char_indices() {
-        let is_markup = "\\`*_[]<>#&|~\"'".contains(letter)
-            || "-.".contains(letter) && previous == letter
-            || "-+=.)".contains(letter) && Some(index) == marker;
-        all.extend(is_markup.then_some('\\').into_iter().chain([letter]));
-        previous = letter;
-    }
-    all
 }
 
 fn view_block(look: Look) -> String {
