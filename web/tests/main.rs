@@ -5,6 +5,7 @@ mod decisions;
 #[path = "../../crates/dynamo-session/tests/driver/mod.rs"]
 mod driver;
 mod free_play;
+mod search;
 mod statements;
 mod styles;
 mod surface;

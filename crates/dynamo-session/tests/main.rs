@@ -35,7 +35,6 @@ mod released;
 mod replay;
 mod rewording;
 mod screen;
-mod search;
 mod sentences;
 mod session;
 mod status;

@@ -5,8 +5,8 @@ import { journey } from "../helpers/journey.mjs";
 import { FREE, mode, openAt, rendered, view } from "../helpers/views.mjs";
 
 // Backgrounds, click targets, the plain ring, and plates whose text carries the meaning.
-const EXEMPT = `.field, .stop, .power, .spoke, .way-target, .region, .risk-shade, [class="risk-arc"], .vnode.single,
-  .node, .client, .tint, .slot, .chip, .plate, .key-plate, .gather.target, .arrow-plate, .carrier, .face, .sign.request`;
+const EXEMPT = `.field, .stop, .power, .reach, .conflict-target, .spoke, .way-target, .region, .risk-shade, [class="risk-arc"], .vnode.single,
+  .node, .client, .tint, .slot, .chip, .plate, .key-plate, .conflict-plate, .gather.target, .arrow-plate, .carrier, .face, .sign.request`;
 
 // The classes of marks of which neither fill nor outline has a contrast of 3 on both papers.
 const faint = (page) => page.locator(".stage :is(path, line, rect, circle)").evaluateAll((marks, exempt) => {

@@ -18,7 +18,7 @@ static INDEX: LazyLock<Index> = LazyLock::new(|| Index::new(&article()));
 /// The sections of the article, as `web/assets/article-text.js` finds them.
 fn article() -> Vec<Entry> {
     let regex = |pattern: &str| Regex::new(pattern).unwrap();
-    let page = include_str!("../../../web/example/chapter.html");
+    let page = include_str!("../example/chapter.html");
     let asides = r"(?s)^.*<main>|<figure.*?</figure>|<nav.*?</nav>|<thead.*?</thead>|<footer.*|<strong>The price</strong>";
     let main = regex(asides).replace_all(page, "");
     let marked = regex(r#"<h[12](?: id="(\w+)")?>"#).replace_all(&main, "\0$1\n");
