@@ -25,7 +25,7 @@ impl Inquiry<'_> {
             Some(symptom) => {
                 let until = symptom.patience().map_or(at, |it| Moment::end_of(at.time + it));
                 let mut script = self.run.script().clone();
-                reach::pin_entries(&mut script, self.view);
+                reach::pin_entries(&mut script, self.run.trace(), self.view);
                 Causes::find(self.run, &script, self.known, &self.proposed, (at, until), symptom)
             }
         }

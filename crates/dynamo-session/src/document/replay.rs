@@ -76,7 +76,8 @@ impl Document {
             let mut script = premise.apply(next.tree.trunk())?;
             if !premise.faults().is_empty() {
                 let end = Moment::end_of(self.run.known_until());
-                reach::pin_entries(&mut script, &self.run.get().view_at(end));
+                let run = self.run.get();
+                reach::pin_entries(&mut script, run.trace(), &run.view_at(end));
             }
             next.isolate(script)?;
             next.keep_turns(&self.run)

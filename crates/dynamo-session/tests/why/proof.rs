@@ -89,7 +89,10 @@ fn course_without(session: &Session, lines: Vec<usize>, id: RequestId) -> Option
     let (replayed, _) = open.replay().and_then(|open| open.result.as_ref()).expect("a replay");
     let [own, replay] = replayed.runs.each_ref().map(end_of);
     let entry = |view: &View| view.requests.get(&id).map(|request| request.started.via);
-    assert!(entry(&replay).is_none() || entry(&replay) == entry(&own));
+    // With every node down, the load balancer had no choice that a replay could keep.
+    let start = session.document.run.get().trace().get(own.requests.get(&id)?.event)?.moment;
+    let had_choice = session.document.run.get().view_at(start).nodes.values().any(|it| it.is_up());
+    assert!(!had_choice || entry(&replay).is_none() || entry(&replay) == entry(&own));
     course(&replayed.runs[1], id)
 }
 

@@ -8,6 +8,7 @@ use dynamo_core::{Change, ClientId, NodeId};
 use super::{are_all_open, are_linked, is_fetching, is_running};
 use crate::links::Links;
 use crate::script::{Command, Script};
+use crate::trace::{EventId, Topic, Trace, TraceEvent};
 use crate::view::View;
 
 /// What the load balancer knows of a node.
@@ -71,12 +72,23 @@ pub fn entries(view: &View, client: ClientId) -> Vec<NodeId> {
 
 /// Sends each request of a script to the node that got it in the run of a view. The load balancer
 /// draws among the healthy nodes, so a replay without any fault would otherwise use other ones.
-pub fn pin_entries(script: &mut Script, view: &View) {
+pub fn pin_entries(script: &mut Script, trace: &Trace, view: &View) {
     for line in &mut script.lines {
         if let Command::Operation(operation) = &mut line.command
             && let Some(request) = view.requests.get(&operation.request)
         {
-            operation.via = request.started.via;
+            // The load balancer picks a dead node only if all are dead. It would have picked any
+            // node that was up, so a replay has to leave that choice to it.
+            let entry = request.started.via.filter(|node| !was_down(trace, *node, request.event));
+            operation.via = operation.via.or(entry);
         }
     }
+}
+
+fn was_down(trace: &Trace, node: NodeId, at: EventId) -> bool {
+    let is_change = |event: &TraceEvent| {
+        matches!(event, TraceEvent::NodeCrashed { .. } | TraceEvent::NodeStarted { .. })
+    };
+    let last = trace.last_about(Topic::Process(node), at, &is_change);
+    last.is_some_and(|(_, record)| matches!(record.event, TraceEvent::NodeCrashed { .. }))
 }
