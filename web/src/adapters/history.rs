@@ -5,6 +5,7 @@
 
 mod tab;
 mod visits;
+mod wait;
 
 use std::rc::Rc;
 
@@ -13,51 +14,60 @@ use dynamo_session::document::route::Route;
 use dynamo_session::session::{Action, Navigate, Select, Session};
 use js_sys::Date;
 use tab::{Tab, has_own_history};
-use visits::{Visits, run_of, section_of};
+use visits::{OWN_RUN, Visits, run_of, section_of};
+use wait::Wait;
+use yew::functional::UseForceUpdateHandle;
 
 use crate::adapters::address;
 use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
-use crate::platform::location::{hash, is_embedded};
+use crate::platform::location::{self, is_embedded};
 use crate::state::store::Dispatch;
 
-/// A browser may ignore the request to go back. The page waits for so many milliseconds.
-const PATIENCE: f64 = 5_000.0;
+/// Where a load, a link, Back or Forward has led.
+#[derive(Clone, Copy, PartialEq)]
+enum Arrival {
+    /// Another entry of the current place. Its address may be of an earlier step, and is rewritten.
+    SamePlace,
+    /// Another place, whose address stays.
+    OtherPlace,
+}
+
+/// What the page shows there.
+struct Destination {
+    session: Session,
+    has_dialog: bool,
+}
 
 struct History {
     tab: Tab,
     entries: Entries,
     visits: Visits,
-    /// The session of the last render, and whether a dialog was open over it.
+    /// The session of the last render.
     shown: Rc<Session>,
-    had_dialog: bool,
-    /// Whether the browser has come to another place, whose address then stays.
-    has_arrived: bool,
-    /// Whether it has come to any entry, whose address may be of an earlier step.
-    has_travelled: bool,
-    /// When the page last began to go back.
-    waiting_since: f64,
+    /// Where the browser has led since that render.
+    arrival: Option<Arrival>,
+    /// Present while the page itself is going back.
+    wait: Option<Wait>,
+    page: UseForceUpdateHandle,
     /// The ID of the newest place.
     last_id: u64,
 }
 
 impl History {
     /// Begins at the entry that the page was loaded in. After a reload, its layers keep theirs.
-    fn new(session: &Rc<Session>) -> History {
+    fn new(session: &Rc<Session>, page: UseForceUpdateHandle) -> History {
         let tab = Tab::default();
         let load = Date::now() as u64;
-        let mut entry = tab.entry().unwrap_or(Entry::of(Place { load, run: 0, id: load }));
-        entry.place.load = load;
-        entry.place.run = run_of(session);
+        let entry = refreshed(tab.entry(), Place { load, run: run_of(session), id: load });
         History {
             tab,
             entries: Entries::at(entry),
             visits: Visits::default(),
             shown: session.clone(),
-            had_dialog: false,
-            has_arrived: true,
-            has_travelled: true,
-            waiting_since: 0.0,
+            arrival: Some(Arrival::OtherPlace),
+            wait: None,
+            page,
             last_id: load,
         }
     }
@@ -71,13 +81,20 @@ impl History {
     /// Makes the address and the history agree with what the page shows.
     fn follow(&mut self, session: &Rc<Session>, has_dialog: bool) {
         let before = std::mem::replace(&mut self.shown, session.clone());
-        let had_dialog = std::mem::replace(&mut self.had_dialog, has_dialog);
-        let has_arrived = std::mem::take(&mut self.has_arrived);
-        let mut must_write = std::mem::take(&mut self.has_travelled);
+        let arrival = self.arrival.take();
+        let mut must_write = arrival.is_some();
 
-        let has_moved = !has_arrived && !is_same_place(&before, session);
-        if has_arrived || has_moved || !has_same_route(&before, session) {
-            self.tab.hash = self.visits.hash_for(session, has_arrived.then(hash));
+        if self.wait.as_ref().is_some_and(Wait::is_overdue) {
+            let place = self.new_place(&before);
+            self.entries.give_up_waiting(place, &mut self.tab);
+            must_write = true;
+        }
+
+        let is_led_by_browser = arrival == Some(Arrival::OtherPlace);
+        let has_moved = !is_led_by_browser && !is_same_place(&before, session);
+        if is_led_by_browser || has_moved || !has_same_route(&before, session) {
+            let arrived_at = is_led_by_browser.then(location::hash);
+            self.tab.hash = self.visits.hash_for(session, arrived_at);
             must_write = true;
         }
         if !has_own_history() {
@@ -87,11 +104,9 @@ impl History {
             let place = self.new_place(session);
             self.entries.move_to(place);
         }
-        if must_write || has_dialog != had_dialog || !is_next_frame(&before, session) {
-            must_write |= self.entries.follow(&before, session, has_dialog);
-        }
+        must_write |= self.entries.follow(&before, session, has_dialog);
         if must_write {
-            self.write(session);
+            self.write();
         }
     }
 
@@ -103,81 +118,81 @@ impl History {
         }
     }
 
-    fn write(&mut self, session: &Session) {
+    fn write(&mut self) {
+        // A wait that is under way keeps its timer.
         if self.entries.is_waiting() {
-            if Date::now() - self.waiting_since < PATIENCE {
-                return;
-            }
-            // The entries beneath are out of reach, so the current one begins a place.
-            let entry = Entry::of(self.new_place(session));
-            self.tab.replace(&entry);
-            self.entries = Entries::at(entry);
+            return;
         }
         self.entries.write(&mut self.tab);
-        self.waiting_since = Date::now();
-        self.mark_waiting();
+        self.update_wait();
     }
 
-    /// Lets tools that drive the page see that its address is about to change.
-    fn mark_waiting(&self) {
+    /// Starts or stops the timer, and lets tools that drive the page see that its address is about
+    /// to change.
+    fn update_wait(&mut self) {
+        let is_waiting = self.entries.is_waiting();
+        self.wait = is_waiting.then(|| Wait::begin(self.page.clone()));
         let root = gloo_utils::document_element();
-        let _ = root.toggle_attribute_with_force("data-late", self.entries.is_waiting());
+        let _ = root.toggle_attribute_with_force("data-late", is_waiting);
     }
 
-    /// Follows the browser to an entry. `None` if the page has only removed entries of closed layers.
-    fn arrive(&mut self, session: &Session) -> Option<Arrival> {
+    /// Follows the browser to an entry. `None` if the page itself went back.
+    fn arrive(&mut self, session: &Session) -> Option<Destination> {
         let entry = self.tab.entry();
         let is_awaited = self.entries.end_waiting(entry.as_ref());
-        self.mark_waiting();
+        self.update_wait();
         if is_awaited {
-            self.write(session);
+            self.write();
             return None;
         }
-        self.has_travelled = true;
         if let Some(entry) = &entry
             && entry.place.is_same(self.entries.place())
             && has_own_history()
         {
+            // An arrival at another place that has not been rendered yet still counts.
+            self.arrival.get_or_insert(Arrival::SamePlace);
             let session = self.entries.travel(session, entry);
-            return Some(Arrival { session, has_dialog: self.entries.has_dialog() });
+            return Some(Destination { session, has_dialog: self.entries.has_dialog() });
         }
 
-        self.has_arrived = true;
-        let mut session = self.opened_by(session, entry.as_ref());
-        let place = self.new_place(&session);
-        let mut entry = entry.unwrap_or(Entry::of(place));
-        entry.place = Place { id: entry.place.id, ..place };
-        session = returned_to(&session, &entry);
+        self.arrival = Some(Arrival::OtherPlace);
+        let opened = self.opened_by(session, entry.as_ref());
+        let entry = refreshed(entry, self.new_place(&opened));
+        let session = returned_to(&opened, &entry);
         self.entries = Entries::at(entry);
-        Some(Arrival { session, has_dialog: false })
+        Some(Destination { session, has_dialog: false })
     }
 
     /// The run and the section of another place. A link that was just followed has no entry yet.
     fn opened_by(&self, session: &Session, entry: Option<&Entry>) -> Session {
-        let asked = address::asked(&hash());
-        let is_free = asked.is_none() && matches!(Route::parse(&hash()), Some(Ok(Route::Free)));
+        let hash = location::hash();
+        let asked = address::asked(&hash);
+        let is_free = asked.is_none() && matches!(Route::parse(&hash), Some(Ok(Route::Free)));
         let place = entry.map(|entry| entry.place);
         let known = place.filter(|place| place.load == self.entries.place().load);
-        let run = match known.map(|place| place.run) {
-            Some(0) => Navigate::FreePlay,
+        let navigation = match known.map(|place| place.run) {
+            Some(OWN_RUN) => Navigate::FreePlay,
             Some(run) if self.visits.has(run) && session.has(run) => Navigate::Revisit(run),
             _ if is_free && !is_embedded() => Navigate::FreePlay,
             // A link, or an entry from before a reload.
-            _ => return address::with_address(after(session.clone(), asked)),
+            _ => return address::with_address(reduce_if_some(session.clone(), asked)),
         };
         let section = asked.filter(|action| matches!(action, Action::Select(Select::Tool(_))));
-        let next = after(session.reduce(run), section);
+        let next = reduce_if_some(session.reduce(navigation), section);
         if entry.is_none() { address::with_address(next) } else { next }
     }
 }
 
-/// What the page shows at the entry that Back, Forward or a link has led to.
-struct Arrival {
-    session: Session,
-    has_dialog: bool,
+/// A stored entry keeps its ID and its layers, and takes the load and the run of `place`. Without
+/// one, this is the first entry of `place`.
+fn refreshed(stored: Option<Entry>, place: Place) -> Entry {
+    let Some(mut entry) = stored else { return Entry::of(place) };
+    entry.place.load = place.load;
+    entry.place.run = place.run;
+    entry
 }
 
-fn after(session: Session, action: Option<Action>) -> Session {
+fn reduce_if_some(session: Session, action: Option<Action>) -> Session {
     action.map(|action| session.reduce(action)).unwrap_or(session)
 }
 
@@ -190,16 +205,11 @@ fn has_same_route(before: &Session, session: &Session) -> bool {
         || before.document.activity.route() == session.document.activity.route()
 }
 
-/// Whether only time has passed, which opens and closes no layer.
-fn is_next_frame(before: &Session, session: &Session) -> bool {
-    let is_playing = before.player.is_playing() && session.player.is_playing();
-    is_playing && Rc::ptr_eq(&before.selection, &session.selection)
-}
-
 /// Keeps the address up to date, and follows Back, Forward and links.
 #[hook]
 pub fn use_history(session: &Rc<Session>, dispatch: &Dispatch) {
-    let history = use_mut_ref(|| History::new(session));
+    let page = use_force_update();
+    let history = use_mut_ref(|| History::new(session, page));
     use_effect({
         let (history, dispatch) = (history.clone(), dispatch.clone());
         move || {
@@ -210,8 +220,8 @@ pub fn use_history(session: &Rc<Session>, dispatch: &Dispatch) {
     let dispatch = dispatch.clone();
     // Unlike `hashchange`, it also fires between two entries with the same address.
     use_window_event("popstate", move |_| {
-        let arrival = history.borrow_mut().arrive(&dispatch.session());
-        let Some(Arrival { session, has_dialog }) = arrival else { return };
+        let destination = history.borrow_mut().arrive(&dispatch.session());
+        let Some(Destination { session, has_dialog }) = destination else { return };
         dispatch.replace(session);
         let dialog = dispatch.dialogs().last_closed();
         match dialog {

@@ -10,9 +10,13 @@
 
 mod entry;
 
+use std::rc::Rc;
+
+use dynamo_sim::Moment;
 pub use entry::{Entry, Place};
 
 use super::options::Screen;
+use crate::session::layers::explanation::Explanation;
 use crate::session::{Action, Layer, Layers, Session};
 
 /// The history of a tab.
@@ -35,8 +39,9 @@ pub struct Entries {
     written: Option<Entry>,
     /// All layers that were open at the last look, also those without an entry.
     open: Vec<Layer>,
-    /// Whether the browser has just come to this entry. It would skip one that is added now.
-    has_arrived: bool,
+    /// Whether a load, a link, Back or Forward has caused the next change of the page. What that
+    /// opens gets no new entry, because Back skips entries that are pushed without a user's gesture.
+    is_led_by_browser: bool,
     /// The place and the depth that the page itself is going back to.
     awaited: Option<(Place, usize)>,
 }
@@ -44,7 +49,13 @@ pub struct Entries {
 impl Entries {
     /// Begins at the entry that a load, a link, Back or Forward has led to.
     pub fn at(entry: Entry) -> Entries {
-        Entries { wanted: entry, written: None, open: Vec::new(), has_arrived: true, awaited: None }
+        Entries {
+            wanted: entry,
+            written: None,
+            open: Vec::new(),
+            is_led_by_browser: true,
+            awaited: None,
+        }
     }
 
     /// The current place.
@@ -60,19 +71,25 @@ impl Entries {
 
     /// Notes the layers after a change of the page. True if there is something to write.
     pub fn follow(&mut self, before: &Session, session: &Session, has_dialog: bool) -> bool {
-        let has_arrived = std::mem::take(&mut self.has_arrived);
+        let is_led_by_browser = std::mem::take(&mut self.is_led_by_browser);
         let mut open = session.layers();
         open.extend(has_dialog.then_some(Layer::Dialog));
+
+        // Browsers limit the rate of writes, so playback writes only when it shows or hides a layer.
+        let is_settled = !is_led_by_browser && self.is_written() && open == self.open;
+        if is_settled && is_next_frame(before, session) {
+            return false;
+        }
 
         let layers = &mut self.wanted.layers;
         layers.retain(|layer| open.contains(layer));
         for &layer in &open {
-            let is_new = !has_arrived && !self.open.contains(&layer);
+            let is_new = !is_led_by_browser && !self.open.contains(&layer);
             if is_new && is_opened_by_user(layer, before, session) {
                 layers.push(layer);
             }
         }
-        // A merge can open beneath a dialog, when its get ends.
+        // Keep the dialog last: a merge can open beneath it, when its get ends.
         layers.sort_by_key(|layer| *layer == Layer::Dialog);
         self.open = open;
 
@@ -80,7 +97,11 @@ impl Entries {
         if !self.open.is_empty() {
             self.wanted.screen = Screen::of_layers(Layers::of(session)).to_string();
         }
-        has_arrived || self.written.as_ref() != Some(&self.wanted)
+        is_led_by_browser || !self.is_written()
+    }
+
+    fn is_written(&self) -> bool {
+        self.written.as_ref() == Some(&self.wanted)
     }
 
     /// Brings the browser to the wanted entry, or begins to.
@@ -90,21 +111,48 @@ impl Entries {
             return;
         }
         let current = browser.entry().unwrap_or(Entry::of(self.place()));
-        let has_moved = !current.place.is_same(self.place());
-        // Menu and a dialog are only the way to another place, which takes over their entry.
-        let kept = if has_moved { current.depth_beneath_menus() + 1 } else { self.wanted.depth() };
-        if current.depth() > kept {
-            self.awaited = Some((current.place, kept));
-            return browser.go_back(current.depth() - kept);
+        if current.place.is_same(self.place()) {
+            self.write_layers(browser, &current);
+        } else {
+            self.write_new_place(browser, &current);
         }
+    }
 
-        let mut depth = if has_moved { 0 } else { current.depth() };
-        let first = self.wanted.up_to(depth);
-        if has_moved && current.depth() < kept {
-            browser.push(&first);
-        } else if has_moved || depth == self.wanted.depth() || current.layers != first.layers {
-            browser.replace(&first);
+    /// Writes the wanted layers while the browser is at an entry of the same place.
+    fn write_layers(&mut self, browser: &mut dyn Browser, current: &Entry) {
+        if current.depth() > self.wanted.depth() {
+            return self.go_back_to(browser, current, self.wanted.depth());
         }
+        // An entry that gets others above it keeps its text, unless it is that of another layer.
+        let updated = self.wanted.up_to(current.depth());
+        let is_top = current.depth() == self.wanted.depth();
+        if is_top || current.layers != updated.layers {
+            browser.replace(&updated);
+        }
+        self.push_layers(browser, current.depth());
+    }
+
+    /// Writes the wanted place while the browser is still at an entry of the previous one.
+    fn write_new_place(&mut self, browser: &mut dyn Browser, current: &Entry) {
+        // Menu and a dialog are only the way to another place, which takes over their lowest entry.
+        let beneath_menus = current.depth_beneath_menus();
+        let first = self.wanted.up_to(0);
+        match current.depth() - beneath_menus {
+            0 => browser.push(&first),
+            1 => browser.replace(&first),
+            _ => return self.go_back_to(browser, current, beneath_menus + 1),
+        }
+        self.push_layers(browser, 0);
+    }
+
+    /// Begins to go back to a smaller depth. The write is repeated after the arrival.
+    fn go_back_to(&mut self, browser: &mut dyn Browser, current: &Entry, depth: usize) {
+        self.awaited = Some((current.place, depth));
+        browser.go_back(current.depth() - depth);
+    }
+
+    /// Adds the entries of the layers above this depth, which completes a write.
+    fn push_layers(&mut self, browser: &mut dyn Browser, mut depth: usize) {
         while depth < self.wanted.depth() && self.is_at(browser, depth) {
             browser.push(&self.wanted.up_to(depth + 1));
             if !self.is_at(browser, depth + 1) {
@@ -112,7 +160,7 @@ impl Entries {
             }
             depth += 1;
         }
-        // A layer whose entry was refused must not take that of another one when it closes.
+        // Forget the layers whose push was refused, or closing them would go back too far.
         self.wanted.layers.truncate(depth);
         self.written = Some(self.wanted.clone());
     }
@@ -132,10 +180,18 @@ impl Entries {
         entry.is_some_and(|entry| entry.is_at(place, depth))
     }
 
+    /// Ends a wait that the browser has ignored. The entries beneath are out of reach, so the current
+    /// one becomes the first of a new place.
+    pub fn give_up_waiting(&mut self, place: Place, browser: &mut dyn Browser) {
+        let entry = Entry::of(place);
+        browser.replace(&entry);
+        *self = Entries::at(entry);
+    }
+
     /// Follows Back or Forward to another entry of the current place. Back only closes layers, so it
     /// keeps whatever the user has done since that entry was written.
     pub fn travel(&mut self, session: &Session, entry: &Entry) -> Session {
-        self.has_arrived = true;
+        self.is_led_by_browser = true;
         let layers = &mut self.wanted.layers;
         if entry.depth() <= layers.len() {
             let closed = layers.split_off(entry.depth());
@@ -169,23 +225,34 @@ fn reopened(session: &Session, kinds: &[Layer], screen: &str) -> Session {
         if next.layers().contains(&kind) || layers == Layers::default() {
             continue;
         }
-        let mut moment = None;
+        let mut end_at = None;
         if let Some(why) = &mut layers.why {
-            // At another step of a lesson, it could answer a prediction.
+            // At another step of a lesson, the explanation could reveal a prediction's answer.
             if next.document.is_lesson() && why.asked_at != Some(next.playhead()) {
                 continue;
             }
-            // Closing it returns to where the user is now, which may be after further commands.
-            why.until = why.until.or(why.asked_at);
-            why.asked_at = Some(next.playhead());
-            moment = why.moment;
+            rebase_explanation(why, next.playhead());
+            end_at = why.moment;
         }
-        let with_layer = next.reduce(Action::Reopen(Box::new(layers), moment));
+        let with_layer = next.reduce(Action::Reopen(Box::new(layers), end_at));
         if with_layer.layers().contains(&kind) {
             next = with_layer;
         }
     }
     next
+}
+
+/// Makes closing an explanation return to `playhead`, which may be after further commands.
+fn rebase_explanation(why: &mut Explanation, playhead: Moment) {
+    // The explanation still ends where it did, which by default is where it was first asked.
+    why.until = why.until.or(why.asked_at);
+    why.asked_at = Some(playhead);
+}
+
+/// Whether only time has passed.
+fn is_next_frame(before: &Session, session: &Session) -> bool {
+    let is_playing = before.player.is_playing() && session.player.is_playing();
+    is_playing && Rc::ptr_eq(&before.selection, &session.selection)
 }
 
 /// What a step of a lesson or of the tour opens is no layer of the user's, and neither is what a

@@ -51,13 +51,11 @@ impl Repaired {
         let Some(fragment) = hash.strip_prefix('#') else {
             return Repaired { hash: hash.into(), ignored: Vec::new() };
         };
-        let fragment = unescaped(fragment);
-        let mut parts: Vec<&str> = fragment.split('&').collect();
-        if let Some(last) = parts.last_mut() {
-            *last = without_punctuation(last, &fragment);
-        }
+        // Punctuation goes first, because the other parts are checked against a run that may be last.
+        let unescaped = unescaped(fragment);
+        let fragment = without_punctuation(&unescaped);
         let (damaged, intact): (Vec<&str>, Vec<&str>) =
-            parts.into_iter().partition(|part| is_damaged(part, &fragment));
+            fragment.split('&').partition(|part| is_damaged(part, fragment));
         Repaired {
             hash: format!("#{}", intact.join("&")),
             ignored: damaged.into_iter().map(|part| split(part).0.into()).collect(),
@@ -101,17 +99,19 @@ fn unescaped(fragment: &str) -> String {
     text
 }
 
-/// The last part, without the punctuation that makes it invalid.
-fn without_punctuation<'a>(mut last: &'a str, fragment: &str) -> &'a str {
-    while let Some(shorter) = PUNCTUATION.iter().find_map(|mark| last.strip_suffix(mark)) {
+/// A fragment without the punctuation that makes its last part invalid.
+fn without_punctuation(mut fragment: &str) -> &str {
+    while let Some(shorter) = PUNCTUATION.iter().find_map(|mark| fragment.strip_suffix(mark)) {
+        let last = fragment.rsplit_once('&').map_or(fragment, |(_, last)| last);
         let (name, _) = split(last);
-        // No other value ends in punctuation.
-        if TEXTS.contains(&name) || name == "key" && !is_damaged(last, fragment) {
+        // Only texts and valid keys may end in punctuation.
+        let is_valid_key = name == "key" && !is_damaged(last, fragment);
+        if TEXTS.contains(&name) || is_valid_key {
             break;
         }
-        last = shorter;
+        fragment = shorter;
     }
-    last
+    fragment
 }
 
 /// Whether a part has a value that cannot be read, although the rest of the link opens without it.
@@ -122,6 +122,7 @@ fn is_damaged(option: &str, fragment: &str) -> bool {
         "step" => value.parse::<usize>().is_err(),
         "t" if value.eq_ignore_ascii_case("end") => false,
         "t" | "key" | "pick" | "eyes" | "by" => has_run() && !is_part_of_link(option, fragment),
+        // `read` fails only for a bad value of a layer's option, and accepts every unknown name.
         _ => has_run() && Layers::default().read(name, value).is_none(),
     }
 }

@@ -113,8 +113,8 @@ impl Session {
         all.into_iter().filter_map(|(layer, is_open)| is_open.then_some(layer)).collect()
     }
 
-    /// Whether a merge is open. It is hidden at a moment before its siblings, unless it is only an
-    /// explanation that has led there.
+    /// Whether a merge is open and its siblings exist at the playhead. "Why?" moves the playhead, so
+    /// while that is open, the moment at which it was asked counts instead.
     fn has_merge(&self) -> bool {
         let Some(merging) = &self.selection.merging else { return false };
         let is_explaining = self.selection.why.is_some();
@@ -152,15 +152,15 @@ impl Session {
         }
     }
 
-    /// Opens layers again, and ends with the playhead at `now`. A notice names an explanation or a
-    /// replay that this run cannot have.
-    pub(super) fn reopen(&mut self, layers: Box<Layers>, now: Option<Moment>) {
-        let now = now.or(self.awaited()).unwrap_or(self.playhead());
+    /// Opens layers again, and leaves the playhead at `end_at`, or else where it is or is heading.
+    /// A notice names an explanation or a replay that this run cannot have.
+    pub(super) fn reopen(&mut self, layers: Box<Layers>, end_at: Option<Moment>) {
+        let end_at = end_at.or(self.awaited()).unwrap_or(self.playhead());
         let explained = layers.why.as_ref().map(|why| why.latest_moment(&self.document.run));
-        let latest = explained.unwrap_or(now).max(now);
+        let latest = explained.unwrap_or(end_at).max(end_at);
         if self.document.run.is_unloaded(latest) {
             self.aim_at(latest);
-            return self.pending.loading.postpone(Action::Reopen(layers, Some(now)));
+            return self.pending.loading.postpone(Action::Reopen(layers, Some(end_at)));
         }
         if explained.is_some() {
             self.simulate_both_to(latest);
@@ -170,7 +170,7 @@ impl Session {
         let mut ignored = Vec::new();
         if let Some(explanation) = &layers.why {
             let is_in_run = latest.time <= self.document.run.limit();
-            if !is_in_run || self.reopen_why(explanation, now).is_none() {
+            if !is_in_run || self.reopen_why(explanation, end_at).is_none() {
                 ignored.push("why".into());
             }
         }
@@ -193,7 +193,8 @@ impl Session {
         }
     }
 
-    /// Opens what lies beneath an explanation. Each of these would close those after it.
+    /// Opens what lies beneath an explanation. The order matters: opening an earlier one closes the
+    /// later ones.
     fn reopen_panels(&mut self, layers: &Layers) {
         if let Some(read) = layers.merge {
             self.reopen_merge(read, layers.why.as_ref());

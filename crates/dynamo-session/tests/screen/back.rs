@@ -1,12 +1,14 @@
 //! The entries of the history, in a model of a browser.
 
 use dynamo_session::address::entries::{Browser, Entries, Entry, Place};
+use dynamo_session::commands::presets::Preset;
+use dynamo_session::merge::unmerged;
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Explain, Layer, Select, Session};
+use dynamo_session::session::{Action, Clock, Explain, Layer, Merge, Playback, Select, Session};
 use dynamo_sim::explain::Question;
 
 use super::{assert_same_picture, clicks};
-use crate::integration::driver::{Case, Dice, clicked, script};
+use crate::integration::driver::{Case, Dice, after, after_all, clicked, key, script, view};
 
 /// A history whose first entry is the page's. Going back from there would leave the site.
 struct History {
@@ -135,6 +137,42 @@ fn a_layer_that_opens_on_the_way_back_gets_its_entry_after_the_arrival() {
     page.show(page.session.reduce(Select::Tool(Some(Tool::Log))));
     assert_eq!(page.history.current, 1);
     assert_eq!(page.history.entry().expect("an entry").layers, [Layer::Tool]);
+}
+
+#[test]
+fn after_an_ignored_step_back_the_next_layer_gets_its_entry() {
+    let mut page = Page::load(clicked(&["c1 put basket milk"]));
+    page.show(asking_why(&page.session));
+    page.render(page.session.reduce(Select::Close));
+    assert_eq!(page.history.destination.take(), Some(0));
+
+    page.entries.give_up_waiting(place(2), &mut page.history);
+    page.show(page.session.clone());
+    page.show(page.session.reduce(Select::Tool(Some(Tool::Log))));
+    assert_eq!(page.history.current, 2);
+    page.go(-1);
+    assert_eq!(page.session.layers(), []);
+    assert_eq!(page.history.entry(), Some(Entry::of(place(2))));
+}
+
+#[test]
+fn a_merge_that_playback_shows_again_has_its_entry_at_once() {
+    let conflict = after(&clicked(&["c1 put basket milk"]), Action::in_turn(Preset::Conflict));
+    let state = view(&conflict);
+    let mut clients = clicks::results(&conflict).into_iter().map(|(_, request)| request.client);
+    let (read, _) = clients.find_map(|client| unmerged(&state, &key(), client)).expect("siblings");
+    // With a later command, playback goes on beyond the get.
+    let mut page = Page::load(after_all(&conflict, &["crash n5"]));
+    page.show(page.session.reduce(Action::Merge(Merge::Open(read))));
+    page.show(page.session.reduce(Playback::Rewind));
+    assert_eq!(page.history.current, 0);
+
+    page.show(page.session.reduce(Playback::Toggle));
+    while page.session.player.is_playing() && page.session.layers().is_empty() {
+        page.show(page.session.reduce(Clock::Tick(50.0)));
+    }
+    assert!(page.session.player.is_playing());
+    assert_eq!(page.history.entry().expect("an entry").layers, [Layer::Merge]);
 }
 
 #[test]

@@ -151,3 +151,11 @@ fn punctuation_and_escapes_that_belong_to_a_link_stay() {
     let focus = followed(&format!("{run}&key=f(x)).")).selection.focus.clone();
     assert_eq!(focus.expect("a key").as_str(), "f(x)");
 }
+
+#[test]
+fn a_plain_key_before_the_run_survives_punctuation_at_the_end() {
+    let link = link(&clicked(&["c1 put cart milk"]));
+    let run = link[1..].split('&').next().expect("the run");
+    let hash = format!("#key=cart&{run}");
+    assert_eq!(Repaired::of(&format!("{hash}).")), Repaired { hash, ignored: Vec::new() });
+}

@@ -11,9 +11,12 @@ const FREE_PLAY: &str = "#free";
 /// Browsers keep about this many entries.
 const MOST_VISITS: usize = 50;
 
-/// The handle of the open run, or 0 for the user's own.
+/// Stands for the user's own run, in place of a handle.
+pub const OWN_RUN: u32 = 0;
+
+/// The handle of the open run, or [`OWN_RUN`].
 pub fn run_of(session: &Session) -> u32 {
-    if session.is_own() { 0 } else { session.handle() }
+    if session.is_own() { OWN_RUN } else { session.handle() }
 }
 
 /// The gallery or the Laboratory that covers it.
@@ -43,7 +46,7 @@ impl Visits {
     pub fn hash_for(&mut self, session: &Session, arrived_at: Option<String>) -> Option<String> {
         let run = run_of(session);
         let section = section_of(session);
-        if run != 0 && !self.has(run) {
+        if run != OWN_RUN && !self.has(run) {
             self.0.drain(..usize::from(self.0.len() == MOST_VISITS));
             let hash = arrived_at.clone().filter(|_| section.is_none());
             self.0.push(Visit { run, hash });
