@@ -130,7 +130,7 @@ fn hand_in_button(dispatch: &Dispatch, is_main: bool) -> Html {
 
 fn keeping(dispatch: &Dispatch) -> Keeping {
     let session = dispatch.session();
-    if session.is_trial() || frame::is_preview() || dispatch.workspace().loses_homework() {
+    if session.is_trial() || frame::is_preview() || dispatch.workspace().is_storage_refused() {
         Keeping::Nowhere
     } else if Surface::of(&session).stores {
         Keeping::Device

@@ -62,11 +62,11 @@ pub fn HandInDialog(HandInProps { study, on_close }: &HandInProps) -> Html {
     });
     let file_title = format!("{} {}", study.lesson.title, *name);
     let [on_copy, on_save] = if name.trim().is_empty() {
-        [ask_for_name(outcome.setter()), ask_for_name(outcome.setter())]
+        [name_request(outcome.setter()), name_request(outcome.setter())]
     } else {
         [
-            copy(text_area.clone(), outcome.setter()),
-            save(file_title, text.clone(), outcome.setter()),
+            copy_handler(text_area.clone(), outcome.setter()),
+            save_handler(file_title, text.clone(), outcome.setter()),
         ]
     };
     let error = (*outcome == Outcome::NameMissing).then_some(NAME_MISSING);
@@ -78,7 +78,7 @@ pub fn HandInDialog(HandInProps { study, on_close }: &HandInProps) -> Html {
     html! {
         <Dialog id="hand-in" title={HAND_IN} on_close={on_close.clone()}>
             <div class="hand-in">
-                <div>{ tag::warnings(open_tasks(&dispatch, study).as_slice()) }{ tag::hint(ABOUT) }</div>
+                <div>{ tag::warnings(unanswered_warning(&dispatch, study).as_slice()) }{ tag::hint(ABOUT) }</div>
                 { name_field }
                 <textarea ref={text_area} class="input" readonly=true rows="14" aria-label="Text to hand in" value={text} />
                 <div class="actions">
@@ -100,7 +100,7 @@ fn text(dispatch: &Dispatch, study: &Study, name: &str) -> String {
 }
 
 /// The warning for a student who is not finished.
-fn open_tasks(dispatch: &Dispatch, study: &Study) -> Option<String> {
+fn unanswered_warning(dispatch: &Dispatch, study: &Study) -> Option<String> {
     let results = dispatch.session().results(study);
     match study.tasks.iter().filter(|task| !results.is_graded(task.number)).count() {
         0 => None,
@@ -109,14 +109,15 @@ fn open_tasks(dispatch: &Dispatch, study: &Study) -> Option<String> {
     }
 }
 
-fn ask_for_name(outcome: UseStateSetter<Outcome>) -> Callback<MouseEvent> {
+/// The click handler of both buttons while the name is missing.
+fn name_request(outcome: UseStateSetter<Outcome>) -> Callback<MouseEvent> {
     Callback::from(move |_| {
         outcome.set(Outcome::NameMissing);
         dialog::focus(NAME);
     })
 }
 
-fn copy(text_area: NodeRef, outcome: UseStateSetter<Outcome>) -> Callback<MouseEvent> {
+fn copy_handler(text_area: NodeRef, outcome: UseStateSetter<Outcome>) -> Callback<MouseEvent> {
     Callback::from(move |_| {
         let Some(text_area) = text_area.cast::<HtmlTextAreaElement>() else { return };
         let outcome = outcome.clone();
@@ -127,7 +128,11 @@ fn copy(text_area: NodeRef, outcome: UseStateSetter<Outcome>) -> Callback<MouseE
     })
 }
 
-fn save(title: String, text: String, outcome: UseStateSetter<Outcome>) -> Callback<MouseEvent> {
+fn save_handler(
+    title: String,
+    text: String,
+    outcome: UseStateSetter<Outcome>,
+) -> Callback<MouseEvent> {
     Callback::from(move |_| {
         // As a notice, the message would be behind the dialog.
         if let Action::Say(message) | Action::Fail(message) = files::save_text(&title, "txt", &text)

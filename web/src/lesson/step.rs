@@ -255,7 +255,7 @@ impl Drawing<'_> {
         let is_graded =
             self.credit == Credit::Private && self.has_points() && !study.tasks.is_empty();
         let has_result = study.tasks.iter().any(|task| results.is_graded(task.number));
-        is_graded && !has_result && self.dispatch.workspace().loses_homework()
+        is_graded && !has_result && self.dispatch.workspace().is_storage_refused()
     }
 
     fn heading(&self, text: &str) -> Html {

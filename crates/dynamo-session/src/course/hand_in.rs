@@ -71,9 +71,15 @@ impl HandIn<'_> {
     fn score(&self) -> String {
         let tasks = &self.study.tasks;
         let earned: f64 = tasks.iter().map(|task| self.points(task)).sum();
-        let percent = (earned / tasks.len() as f64 * 100.0).round();
+        let score = self.results.score(self.study);
+        let percent = (score * 100.0).round();
         let unit = if tasks.len() == 1 { "point" } else { "points" };
-        format!("{percent}% ({earned} of {} {unit})", tasks.len())
+        let points = format!("{earned} of {} {unit}", tasks.len());
+        // A score never falls, even if a later version of the lesson has other tasks.
+        if score * tasks.len() as f64 > earned + 0.001 {
+            return format!("{percent}%, kept from an earlier visit (now {points})");
+        }
+        format!("{percent}% ({points})")
     }
 
     fn points(&self, task: &Task) -> f64 {
@@ -97,9 +103,9 @@ impl HandIn<'_> {
     fn heading(&self, task: &Task) -> String {
         match task.kind {
             TaskKind::Problem => format!("Problem {}", task.title),
-            // The page's heading has the author's task, where the file may have only a number.
+            // The task's own title may be "Exercise 1", where the step has "Your turn: Crash n3."
             TaskKind::Exercise => {
-                let title = &self.study.lesson.steps[task.number - 1].title;
+                let title = &self.study.lesson.steps[task.step_index()].title;
                 let title = title.strip_prefix("Your turn: ").unwrap_or(title);
                 if title.starts_with("Exercise") {
                     title.into()
@@ -112,7 +118,7 @@ impl HandIn<'_> {
     }
 
     fn question(&self, task: &Task) -> &Question {
-        &self.study.lesson.questions[task.number - Task::of_question(0)]
+        &self.study.lesson.questions[task.question_index()]
     }
 
     fn answer(&self, task: &Task) -> Vec<String> {
@@ -121,7 +127,7 @@ impl HandIn<'_> {
         };
         match &self.study.practice {
             Some(practice) => {
-                let (_, problem) = &practice.problems[task.number - 1];
+                let (_, problem) = &practice.problems[task.step_index()];
                 answered_parts(problem, response)
             }
             None => chosen_options(self.question(task), response),

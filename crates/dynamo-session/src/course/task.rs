@@ -40,6 +40,16 @@ impl Task {
         101 + index
     }
 
+    /// The index of the step that has this exercise or problem.
+    pub fn step_index(&self) -> usize {
+        self.number - 1
+    }
+
+    /// The index of this review question.
+    pub fn question_index(&self) -> usize {
+        self.number - Task::of_question(0)
+    }
+
     /// The exercises of a lesson, and its review questions that have options.
     pub fn of_lesson(lesson: &Lesson) -> Vec<Task> {
         let steps = (1..).zip(&lesson.steps).filter(|(_, it)| matches!(it.act, Act::Goal(_)));

@@ -146,7 +146,7 @@ impl Workspace {
     /// Stores what has changed, and returns the state to show.
     pub fn commit(&mut self, mut session: Session) -> Session {
         if let Some(embedded) = &mut self.embedded {
-            session = embedded.follow(session);
+            session = embedded.restore_and_store(session);
         }
         let session = self.follow_attempt(session);
         self.follow_moves(&session);

@@ -1,6 +1,7 @@
 //! What a student hands in has their own answers and moves.
 
 use dynamo_session::course::hand_in::{HandIn, code};
+use dynamo_session::course::results::Results;
 use dynamo_session::course::study::Reader;
 use dynamo_session::document::route::Route;
 use dynamo_session::session::{Action, Session};
@@ -108,6 +109,16 @@ fn moves_survive_a_reload_until_the_progress_is_reset() {
     assert_eq!(tab.storage.names(Scope::Browser), [""; 0]);
     // Earlier releases stored results without moves.
     assert!(text(tab.act(restore), None).contains("Solved, moves not recorded"));
+}
+
+#[test]
+fn a_higher_score_of_an_earlier_visit_is_kept() {
+    let mut tab = at_exercise();
+    let id = tab.session.document.study().expect("a lesson").id.clone();
+    tab.act(Action::Restore(id, Box::new(Results { best: Some(0.5), ..Results::default() })));
+    assert!(
+        text(&tab, None).contains("Score: 50%, kept from an earlier visit (now 0 of 2 points)")
+    );
 }
 
 #[test]

@@ -1,8 +1,9 @@
 //! Keeps an embedded lesson's problems, page and results for the life of the tab. The browser's own
 //! storage would pass them to the next student at a shared computer.
 //!
-//! They are restored at once, because most hosts never respond. One that does decides alone: what
-//! was restored is discarded, and from then on only moves are stored, under the student's ID.
+//! They are restored at once, because most hosts never respond. If the host responds, its state
+//! replaces what was restored. The tab then keeps only what no host stores, such as an unfinished
+//! attempt, under the student's ID.
 
 use std::cell::Cell;
 use std::collections::BTreeMap;
@@ -34,15 +35,16 @@ enum Owner {
     Tab,
     /// Nobody's, while the host's state is being applied.
     Changing,
-    /// That of the student whom the host has named, by a hash of their ID.
+    /// That of the student whom the host has named, by a hash of their ID. If it names nobody, the
+    /// users of the tab share their attempts, as they do without a host.
     Student(u64),
 }
 
 /// The lesson that was open at the last commit.
 struct OpenLesson {
     id: Rc<str>,
-    /// The step in its address. Two embeds of a lesson that begin at different steps each keep a page.
-    first_step: usize,
+    /// The step in the address that its host gave. Embeds that differ in it each keep a page.
+    given_step: usize,
     step: usize,
     results: Option<Rc<Results>>,
 }
@@ -80,8 +82,15 @@ fn seed_name(practice: &Practice) -> Option<String> {
     Some(format!("seed.{}.{}", practice.set, practice.salt?))
 }
 
+/// The step in the address that the host gave to an embed. A rewritten address has the `current`
+/// step instead, so this looks for the embed that the student has left there.
+fn original_step(steps: &BTreeMap<usize, usize>, current: usize) -> usize {
+    let left_there = steps.iter().find(|(_, step)| **step == current);
+    left_there.map_or(current, |(given, _)| *given)
+}
+
 impl Embedded {
-    fn owned(&self, name: &str) -> Option<String> {
+    fn key_for_owner(&self, name: &str) -> Option<String> {
         match self.owner {
             Owner::Tab => Some(name.into()),
             Owner::Changing => None,
@@ -90,32 +99,44 @@ impl Embedded {
     }
 
     pub(super) fn read(&self, name: &str) -> Option<String> {
-        self.storage.read(Scope::Tab, &self.owned(name)?)
+        self.storage.read(Scope::Tab, &self.key_for_owner(name)?)
     }
 
     /// Stores a text. One that is empty or does not fit removes the outdated one.
     pub(super) fn keep(&self, name: &str, text: &str) {
-        let Some(name) = self.owned(name) else { return };
+        let Some(key) = self.key_for_owner(name) else { return };
         if text.is_empty() {
-            self.storage.remove(Scope::Tab, &name);
-        } else if !self.storage.write(Scope::Tab, &name, text) {
+            self.forget(name);
+        } else if !self.storage.write(Scope::Tab, &key, text) {
             self.is_refused.set(true);
-            self.storage.remove(Scope::Tab, &name);
+            self.forget(name);
         }
     }
 
+    fn forget(&self, name: &str) {
+        if let Some(key) = self.key_for_owner(name) {
+            self.storage.remove(Scope::Tab, &key);
+        }
+    }
+
+    /// Finds out whether the browser refuses storage, before the student has anything to lose.
+    fn probe_storage(&self) {
+        self.keep("probe", "probe");
+        self.forget("probe");
+    }
+
     /// Restores a lesson that has just opened, and stores what changes in it.
-    pub(super) fn follow(&mut self, mut session: Session) -> Session {
+    pub(super) fn restore_and_store(&mut self, mut session: Session) -> Session {
         let loaded_from = self.loaded_from.take();
+        let is_first_commit = loaded_from.is_some();
         let Some(study) = session.document.study() else { return session };
         if self.owner != Owner::Tab || session.is_trial() {
             return session;
         }
         if self.open.as_ref().is_none_or(|open| open.id != study.id) {
-            // The student is to learn of a refusal before there is anything to lose.
-            self.keep("probe", "probe");
-            self.keep("probe", "");
-            if loaded_from.is_some() {
+            self.probe_storage();
+            // A set that is opened later is meant to have new problems.
+            if is_first_commit {
                 session = self.with_stored_problems(session);
             }
             session = self.resume(session, loaded_from);
@@ -142,16 +163,16 @@ impl Embedded {
             self.keep(&name, &practice.seed.to_string());
         }
         let steps = self.steps(&study);
-        let first_step = match steps.iter().find(|(_, step)| **step == study.step) {
-            Some((first_step, _)) if loaded_from == Some(Address::Rewritten) => *first_step,
+        let given_step = match loaded_from {
+            Some(Address::Rewritten) => original_step(&steps, study.step),
             _ => study.step,
         };
-        let step = steps.get(&first_step).copied().unwrap_or(first_step);
+        let step = steps.get(&given_step).copied().unwrap_or(given_step);
         let results = self.results(&study);
         if self.assignment.is_none() {
-            self.note_assignment(study.clone(), first_step, step);
+            self.note_assignment(study.clone(), given_step, step);
         }
-        self.open = Some(OpenLesson { id: study.id.clone(), first_step, step, results: None });
+        self.open = Some(OpenLesson { id: study.id.clone(), given_step, step, results: None });
 
         if let Some(results) = results {
             session = session.reduce(Action::Restore(study.id.clone(), Box::new(results)));
@@ -162,7 +183,7 @@ impl Embedded {
         session
     }
 
-    fn note_assignment(&mut self, mut study: Study, first_step: usize, step: usize) {
+    fn note_assignment(&mut self, mut study: Study, given_step: usize, step: usize) {
         let results = self.results(&study).unwrap_or_default();
         let is_restored = |task: &usize| {
             results.is_graded(*task)
@@ -171,8 +192,8 @@ impl Embedded {
         };
         let restored_tasks =
             study.tasks.iter().map(|task| task.number).filter(is_restored).collect();
-        study.step = first_step;
-        let has_restored_step = step != first_step;
+        study.step = given_step;
+        let has_restored_step = step != given_step;
         self.assignment = Some(Assignment { study, restored_tasks, has_restored_step });
     }
 
@@ -192,9 +213,9 @@ impl Embedded {
             return;
         }
         open.step = study.step;
-        let first_step = open.first_step;
+        let given_step = open.given_step;
         let mut steps = self.steps(study);
-        steps.insert(first_step, study.step);
+        steps.insert(given_step, study.step);
         self.keep(&steps_name(study), &serde_json::to_string(&steps).unwrap_or_default());
     }
 
@@ -227,13 +248,14 @@ impl Embedded {
             names.push(moves::name(study, task.number));
         }
         for name in names {
-            self.keep(&name, "");
+            self.forget(&name);
         }
     }
 }
 
 impl Assignment {
-    /// The state with only what the student has done since the embed was loaded.
+    /// The state without the restored tasks. One that was only begun before loses its new result
+    /// too, because the restored moves may be another student's.
     fn without_restored(&self, session: &Session) -> Session {
         if self.restored_tasks.is_empty() && !self.has_restored_step {
             return session.clone();
@@ -279,7 +301,7 @@ impl Workspace {
     }
 
     /// Whether the browser refuses to keep an embedded lesson.
-    pub fn loses_homework(&self) -> bool {
+    pub fn is_storage_refused(&self) -> bool {
         self.embedded.as_ref().is_some_and(|embedded| embedded.is_refused.get())
     }
 
