@@ -37,13 +37,13 @@ pub struct ProblemFormProps {
     pub practice: Rc<Practice>,
     /// The problem's step, from 0.
     pub step: usize,
-    /// What the problem is worth.
+    /// The line that says what the problem is worth.
     pub rule: Html,
     /// What precedes the statement.
     pub head: Html,
     /// What follows Submit.
     pub exit: Html,
-    /// Further buttons.
+    /// The buttons that precede Submit.
     pub children: Html,
 }
 
@@ -54,20 +54,21 @@ pub fn ProblemForm(props: &ProblemFormProps) -> Html {
     let dispatch = use_dispatch();
     let render = use_force_update();
     let draft = use_mut_ref(|| Draft::load(&dispatch.workspace(), &props.practice, props.step));
-    let refusals = use_state_eq(|| 0_u32);
-    // Submit is always in view, but the part that is missing may not be.
-    use_effect_with(*refusals, |_| {
+    let incomplete_submits = use_state_eq(|| 0_u32);
+    // Errors appear from the first incomplete Submit on. Each one moves the focus to the first
+    // error, which may be out of view, so a flag would not do.
+    use_effect_with(*incomplete_submits, |_| {
         focus_first(".problem fieldset:has(.error) input");
     });
     let onsubmit = on_submit({
         let parts = problem.parts.clone();
         let task = props.step + 1;
         let draft = draft.clone();
-        let refusals = refusals.clone();
+        let incomplete_submits = incomplete_submits.clone();
         let dispatch = dispatch.clone();
         move || {
             let Some(answer) = complete_answer(&parts, &draft.borrow()) else {
-                return refusals.set(*refusals + 1);
+                return incomplete_submits.set(*incomplete_submits + 1);
             };
             draft.borrow().forget(&dispatch.workspace());
             dispatch.dispatch(Action::Read(Reader::Answers(task, answer)));
@@ -82,7 +83,7 @@ pub fn ProblemForm(props: &ProblemFormProps) -> Html {
             draft.borrow_mut().set(&dispatch.workspace(), index, response);
             render.force_update();
         });
-        field(part, index, &responses[index], *refusals > 0, set)
+        field(part, index, &responses[index], *incomplete_submits > 0, set)
     });
     let is_untouched = responses.iter().all(String::is_empty);
     html! {
@@ -113,18 +114,18 @@ fn complete_answer(parts: &[Part], draft: &Draft) -> Option<String> {
     Some(read.collect::<Option<Vec<_>>>()?.join(SEPARATOR))
 }
 
-/// One part of the answer. It says what is wrong with it only once it `is_checked`.
+/// One part of the answer. It says what is wrong with it only if it `shows_error`.
 fn field(
     part: &Part,
     index: usize,
     response: &str,
-    is_checked: bool,
+    shows_error: bool,
     set: Callback<String>,
 ) -> Html {
     /// A choice among words of up to this many letters shares one row with its label.
     const SHORT: usize = 8;
     let is_row = part.input == Input::One && part.options.iter().all(|word| word.len() <= SHORT);
-    let error = if is_checked { part.read(response).err() } else { None };
+    let error = if shows_error { part.read(response).err() } else { None };
     html! {
         <fieldset class={classes!("choices", is_row.then_some("is-one-row"))}>
             <legend>{ &part.label }</legend>
@@ -146,16 +147,16 @@ fn control(part: &Part, index: usize, response: &str, set: Callback<String>) -> 
     }
     let selected: Vec<&str> = response.split_terminator(',').collect();
     let option = |option: &String| {
-        let rank = selected.iter().position(|it| it == option);
-        let next = match (part.input, rank) {
+        let position = selected.iter().position(|it| it == option);
+        let response_after_click = match (part.input, position) {
             (Input::One, _) => option.clone(),
             (_, Some(_)) => selected.iter().filter(|it| *it != option).join(","),
             (_, None) => selected.iter().chain([&option.as_str()]).join(","),
         };
         html! {
-            <label class={classes!("choice", rank.map(|_| "is-chosen"))}>
+            <label class={classes!("choice", position.map(|_| "is-chosen"))}>
                 <input type={if part.input == Input::One { "radio" } else { "checkbox" }} name={format!("part-{index}")}
-                    checked={rank.is_some()} onchange={set.reform(move |_| next.clone())} />
+                    checked={position.is_some()} onchange={set.reform(move |_| response_after_click.clone())} />
                 { option }
             </label>
         }
@@ -174,14 +175,17 @@ fn control(part: &Part, index: usize, response: &str, set: Callback<String>) -> 
 
 /// The verdict, the right answer beside the student's, and the explanation.
 pub fn result(problem: &Problem, response: &str, is_right: bool, points: Html) -> Html {
-    let rows = problem.parts.iter().zip(response.split(SEPARATOR)).map(|(part, given)| html! {
-        <>
-            <dt>{ &part.label }</dt>
-            <dd>
-                <b>{ &part.answer }</b>
-                if given == part.answer { { " ✓" } } else { <span class="error">{ format!(" (you answered: {given})") }</span> }
-            </dd>
-        </>
+    // Stored results may lack the response.
+    let given: Vec<&str> = response.split_terminator(SEPARATOR).collect();
+    let rows = problem.parts.iter().enumerate().map(|(index, part)| {
+        let remark = match given.get(index) {
+            None => Html::default(),
+            Some(given) if *given == part.answer => " ✓".into(),
+            Some(given) => {
+                html! { <span class="error">{ format!(" (you answered: {given})") }</span> }
+            }
+        };
+        html! { <><dt>{ &part.label }</dt><dd><b>{ &part.answer }</b>{ remark }</dd></> }
     });
     html! {
         <>

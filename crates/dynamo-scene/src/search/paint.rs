@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 use dynamo_core::{Hash, Versioning, Versions};
 use dynamo_sim::{Trace, View};
 
-use super::spacing::{Cards, Spacing};
+use super::spacing::{CardDetail, Demand, Spacing};
 use super::{Level, Search, count, is_past};
 use crate::canvas::{Canvas, TEXT, cut, label_width};
 use crate::excerpt;
@@ -55,7 +55,13 @@ impl Search {
     ) -> (Picture, String) {
         let (width, height) = size;
         let (left, large) = if width < 560.0 { (MARGIN, 14.0) } else { (160.0, 21.0) };
-        let spacing = Spacing::of(self.levels.len(), height, left > MARGIN);
+        let demand = Demand {
+            levels: self.levels.len(),
+            values: self.most_values(),
+            height,
+            is_wide: left > MARGIN,
+        };
+        let spacing = demand.spacing();
         let mut it = Painter {
             search: self,
             view,
@@ -72,7 +78,7 @@ impl Search {
         }
         let headline = fitted(&headline, large * 0.86, room);
         it.canvas.text("heading", Point::new(MARGIN, large), &headline, large, Anchor::Start);
-        let mut y = spacing.root;
+        let mut y = spacing.root_gap;
 
         let differs = self.differs();
         let pairs = [Some(self.roots), self.other_roots];
@@ -117,12 +123,12 @@ impl Search {
         };
         it.heading(y, None, heading, &range);
         for level in &self.levels {
-            y += spacing.level;
+            y += spacing.level_gap;
             let Some(next) = it.level(level, from.shifted(0.0, CELL / 2.0), y) else { break };
             from = next;
         }
         if let Some((_, had)) = self.had.as_ref().filter(|it| is_past(Some(it.0), events)) {
-            y = it.replicas(trace, had, y + spacing.replicas);
+            y = it.replicas(trace, had, y + spacing.card_gap);
         } else {
             y += 30.0;
         }
@@ -130,6 +136,15 @@ impl Search {
             it.canvas.items.iter().enumerate().filter(|(index, _)| !it.unspoken.contains(index));
         let text = spoken.filter_map(|(_, item)| item.shape.text()).collect::<Vec<_>>().join(". ");
         (Picture { items: it.canvas.items, width, height: height.max(y + 4.0) }, text)
+    }
+
+    /// The most values that a card has before or after the repair, so that no row moves then.
+    fn most_values(&self) -> usize {
+        let Some((_, [one, other])) = &self.had else { return 1 };
+        let mut merged = one.clone();
+        merged.merge(other);
+        let counts = [one, other, &merged].map(|versions| versions.siblings().len());
+        counts.into_iter().fold(1, usize::max).min(SIBLINGS)
     }
 }
 
@@ -269,10 +284,10 @@ impl Painter<'_> {
         let is_repaired = is_past(self.search.repaired, self.events);
         let shown = [0, 1].map(|side| if is_repaired { &merged } else { &had[side] });
         let rows = shown[0].siblings().len().max(shown[1].siblings().len()).clamp(1, SIBLINGS);
-        let cards = self.spacing.cards;
-        let is_one_line = cards == Cards::OneLine;
-        let height = cards.height(rows);
-        let first_value = y + cards.first_value();
+        let detail = self.spacing.detail;
+        let is_one_line = detail == CardDetail::OneLine;
+        let height = detail.height(rows);
+        let first_value = y + detail.first_value();
         for (side, sign) in [(0, -1.0), (1, 1.0)] {
             let centre = Point::new(middle + sign * (room - width) / 2.0, y - 12.0 + height / 2.0);
             let card = Area::new(centre, (width, height));
@@ -314,7 +329,7 @@ impl Painter<'_> {
                     self.canvas.plate(&format!("data {}", hue(number)), area, 5.0, &text);
                 }
             }
-            if cards != Cards::Full {
+            if detail != CardDetail::Full {
                 continue;
             }
             let mut before = list(&letters.versions(&had[side]));

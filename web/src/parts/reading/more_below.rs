@@ -53,10 +53,12 @@ pub fn MoreBelow(MoreBelowProps { last, place }: &MoreBelowProps) -> Html {
 /// scrolling, a turn of the device or a text that grows.
 fn watch_lower_edge(part: &Element, then: &Closure<dyn FnMut()>) -> Option<IntersectionObserver> {
     let body = part.closest(".pane-body").ok()??;
-    // The other three edges are moved out of reach.
+    // The margins are top, sides and bottom. With the first two out of reach, the part is fully
+    // visible exactly when its end is above the lower edge.
     let margin = format!("100000px 1000px {SLACK}px");
     let options =
         object(&[("root", body.into()), ("rootMargin", margin.into()), ("threshold", 1.into())]);
+    // The constructor of `web-sys` takes options only with a feature that nothing else needs.
     let class: Function = field(&window(), "IntersectionObserver").unchecked_into();
     let observer = Reflect::construct(&class, &Array::of2(then.as_ref(), &options)).ok()?;
     let observer: IntersectionObserver = observer.unchecked_into();
