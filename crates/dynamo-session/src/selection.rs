@@ -74,11 +74,20 @@ pub struct Selection {
 }
 
 /// What was shown before the explanation was opened.
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct BeforeWhy {
     pub moment: Moment,
     pub mode: Mode,
     pub was_live: bool,
+    /// Only an explanation of a workload's request changes the key in focus.
+    pub focus: Option<FocusChange>,
+}
+
+/// The user's key, and the one that an explanation shows in its place.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct FocusChange {
+    pub own: Option<Key>,
+    pub explained: Key,
 }
 
 impl Selection {

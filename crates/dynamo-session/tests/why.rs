@@ -218,7 +218,7 @@ fn a_forwarder_that_gives_up_last_has_not_rejected_the_put() {
     let put = "c1 put cat tabby";
     let session = clicked(&["set mode=strict", put, "crash n2", "crash n1", put]);
     let text = explanation(&session, "c1.2");
-    assert_says(&text, "The put also reached n3, which tried to complete it too");
+    assert_says(&text, "n3 heard of no success, so it finally tried the put itself");
     assert!(!text.contains("rejected"), "{text}");
 }
 

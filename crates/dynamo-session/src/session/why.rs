@@ -6,8 +6,8 @@ use dynamo_sim::explain::Question;
 use dynamo_sim::{EventId, Moment};
 
 use super::{Playback, Session};
-use crate::selection::BeforeWhy;
 use crate::selection::why::{self, Answer, Asked, Side, Subject};
+use crate::selection::{BeforeWhy, FocusChange};
 use crate::trace::order::Way;
 use crate::trace::stops;
 
@@ -70,10 +70,12 @@ impl Session {
         if self.awaits_prediction() {
             moment = moment.min(self.playhead());
         }
-        if let Some(key) = why::workload_key(&run, &question) {
-            self.selection_mut().focus = Some(key);
-        }
+        let focus = why::workload_key(&run, &question).map(|explained| {
+            let own = self.selection_mut().focus.replace(explained.clone());
+            FocusChange { own, explained }
+        });
         self.open_why(side, Subject::of(&run, question), moment);
+        self.selection_mut().before_why.focus = focus;
         self.show_ending(moment);
     }
 
@@ -107,7 +109,7 @@ impl Session {
     fn open_why(&mut self, side: Side, subject: Subject, moment: Moment) {
         let now = self.playhead();
         let was_live = self.player.is_playing() && self.is_live();
-        let before = BeforeWhy { moment: now, mode: self.mode(), was_live };
+        let before = BeforeWhy { moment: now, mode: self.mode(), was_live, focus: None };
         let asked = Asked { subject, side, until: now.max(moment), step: None, moment };
         self.selection_mut().ask_why(asked, before);
         self.show_explained(None, moment);
@@ -149,11 +151,17 @@ impl Session {
     /// Closes the explanation. Unless the user has moved the playhead, it returns to where it was,
     /// and an interrupted action runs on to its result.
     pub(super) fn close_why(&mut self) {
-        let BeforeWhy { moment, mode, was_live } = self.selection.before_why;
+        let BeforeWhy { moment, mode, was_live, focus } = self.selection.before_why.clone();
         if self.selection_mut().why.take().is_some_and(|asked| asked.moment == self.playhead()) {
             self.player.move_to(moment);
             self.player.set_playing(was_live || self.player.stop().is_some());
             self.selection_mut().show_mode(mode);
+            // A key that the user has chosen meanwhile stays.
+            if let Some(FocusChange { own, explained }) = focus
+                && self.selection.focus == Some(explained)
+            {
+                self.selection_mut().focus = own;
+            }
         }
     }
 

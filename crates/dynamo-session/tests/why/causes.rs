@@ -7,7 +7,7 @@ use dynamo_scene::steps::explanation::delay;
 use dynamo_session::commands::premise::Premise;
 use dynamo_session::commands::premise::choices::{Choice, menu};
 use dynamo_session::selection::why::{self, Answer, Story};
-use dynamo_session::session::{Explain, Playback, Replaying, Session};
+use dynamo_session::session::{Explain, Playback, Replaying, Select, Session};
 use dynamo_session::shown::health::Report;
 use dynamo_session::shown::replay::Comparison;
 use dynamo_session::shown::sight::{Frame, Sight};
@@ -384,6 +384,8 @@ fn the_counts_of_traffic_explain_their_latest_request_and_its_client_shows_that(
         _ => None,
     });
     assert_eq!(steps.result, failures.max());
+
+    assert_eq!(reading.reduce(Select::Close).selection.focus, session.selection.focus);
 
     // By the end of the run, the client has sent requests for other keys.
     let card = |pick| {

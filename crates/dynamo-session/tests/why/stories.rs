@@ -61,7 +61,7 @@ fn crashes_keep_their_places_around_the_put() {
 c1 puts version 2: 2 [A:1, C:1] on C ✓ D for A E for B ✓ / A fallback counts toward W = 2
 D and E crash: They keep 2 [A:1, C:1]
 A and B restart: They have 1 [A:1]
-c1’s get uses A and B: 1 [A:1] from A B / The quorums do not overlap, although R + W > N"
+c1’s get uses A and B: 1 [A:1] from A B / C also had version 2, but was down / The quorums do not overlap, although R + W > N"
     );
 }
 

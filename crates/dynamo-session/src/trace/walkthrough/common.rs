@@ -48,14 +48,22 @@ impl Writer<'_> {
             let state = if self.result().is_some() { State::Failed } else { State::Open };
             return Step { state, record: self.result(), ..step };
         };
-        let (mut earlier, mut others) = (Line::default(), Line::default());
+        let mut earlier = Line::default();
+        let mut forwarders = Line::default();
+        let mut others = Line::default();
         let (attempts, mut seen) = (&self.account.attempts, vec![attempt.coordinator]);
         for rival in attempts.iter().map(|other| other.coordinator) {
             if !seen.contains(&rival) {
                 seen.push(rival);
                 let mut own = attempts.iter().filter(|other| other.coordinator == rival);
                 let was_earlier = own.all(|own| own.began < attempt.began && has_rejected(own));
-                let line = if was_earlier { &mut earlier } else { &mut others };
+                let line = if was_earlier {
+                    &mut earlier
+                } else if self.has_forwarded(rival) {
+                    &mut forwarders
+                } else {
+                    &mut others
+                };
                 line.push(self.endpoint(rival));
             }
         }
@@ -92,14 +100,26 @@ impl Writer<'_> {
                 step.say("It is a future primary, on the new ring", &[]);
             }
         }
+        let verb = self.verb();
+        if !forwarders.is_empty() {
+            let template =
+                format!("{{}} heard of no success, so it finally tried the {verb} itself");
+            step.say(&template, &[forwarders]);
+        }
         if !others.is_empty() {
-            let verb = self.verb();
             step.say(
                 &format!("The {verb} also reached {{}}, which tried to complete it too"),
                 &[others],
             );
         }
         step
+    }
+
+    fn has_forwarded(&self, endpoint: Endpoint) -> bool {
+        let statements = self.account.approach(self.trace, self.view);
+        statements
+            .iter()
+            .any(|it| matches!(it.claim, Claim::Forwarded { by, .. } if endpoint == by.into()))
     }
 
     /// The forwards and retries in one line, followed by what else made them necessary.

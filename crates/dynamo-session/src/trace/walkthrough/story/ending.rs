@@ -87,7 +87,10 @@ impl Author<'_> {
         step.picture.moment = replied.or(Some(self.view.moment));
         step.picture.quorums.read = Counted::of(self.run.trace(), self.view, get);
         match self.flag {
-            Some(flag) => self.judge(&mut step, flag, attempt),
+            Some(flag) => {
+                step.lines.extend(self.silent_holders(flag));
+                self.judge(&mut step, flag, attempt);
+            }
             None if self.found.len() > 1 => {
                 let caption = "The versions are concurrent, so the get returns them as siblings.";
                 step.picture.caption = Some(caption.into());

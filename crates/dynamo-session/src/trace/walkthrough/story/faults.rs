@@ -1,5 +1,6 @@
 //! The steps of a story that are no request: faults, their ends, and what the cluster does by itself.
 
+use dynamo_check::audit::Flag;
 use dynamo_core::collections::sorted;
 use dynamo_core::{Endpoint, NodeId, RequestId, Subject, TaskKind};
 use dynamo_scene::steps::writes::{Fate, Write};
@@ -112,6 +113,24 @@ impl Author<'_> {
             lines.push(Line::text("Possible cause: the run is too long to confirm it"));
         }
         lines
+    }
+
+    /// The replicas that had a missed write and were down, if no step tells their crash. A replay
+    /// without it has the same result, but the reader will wonder why they did not reply.
+    pub(super) fn silent_holders(&self, flag: &Flag) -> Option<Line> {
+        let mut nodes = Vec::new();
+        for (node, hint_owner) in holders(self.view, &flag.key, flag.write) {
+            if hint_owner.is_none() && !is_up(self.view, node) && !self.names_crash_of(node) {
+                nodes.push(node);
+            }
+        }
+        let was = match nodes.len() {
+            0 => return None,
+            1 => "was",
+            _ => "were",
+        };
+        let version = self.name(flag.write);
+        Some(Line::text(&format!("{} also had {version}, but {was} down", self.names(&nodes))))
     }
 
     fn names_crash_of(&self, node: NodeId) -> bool {
