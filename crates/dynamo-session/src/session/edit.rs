@@ -100,7 +100,9 @@ impl Session {
     pub fn with_title(&self, title: &str, description: &str, continues: bool) -> Session {
         let about = outline::about(title, description);
         let script = Script { about, ..self.document.run.get().script().clone() };
-        self.changed(|next| next.annotate(script, continues))
+        // The edit replaces the run by a copy, which closes "Why?" and the replay. A title changes
+        // no event, and Share's link has to keep them.
+        self.changed(|next| next.annotate(script, continues)).with_layers_of(self)
     }
 
     fn annotate(&mut self, script: Script, continues: bool) {

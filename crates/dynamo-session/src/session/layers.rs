@@ -152,6 +152,18 @@ impl Session {
         }
     }
 
+    /// The state in which the layers that have closed since `before` are open again.
+    pub(super) fn with_layers_of(self, before: &Session) -> Session {
+        let open = self.layers();
+        let mut closed = before.layers();
+        closed.retain(|layer| !open.contains(layer));
+        if closed.is_empty() {
+            return self;
+        }
+        let layers = Layers::of(before).only(&closed);
+        self.reduce(Action::Reopen(Box::new(layers), Some(before.playhead())))
+    }
+
     /// Opens layers again, and leaves the playhead at `end_at`, or else where it is or is heading.
     /// A notice names an explanation or a replay that this run cannot have.
     pub(super) fn reopen(&mut self, layers: Box<Layers>, end_at: Option<Moment>) {

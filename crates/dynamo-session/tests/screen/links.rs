@@ -44,6 +44,16 @@ fn a_replay_without_a_fault_has_a_link_and_survives_a_reload() {
 }
 
 #[test]
+fn typing_a_title_keeps_the_explanation_and_the_replay_open_and_in_the_link() {
+    let replay = without_crash();
+    let titled = replay.with_title("A", "", false).with_title("A", "Look at n3.", true);
+    assert!(script(&titled).contains("Look at n3."));
+    assert_eq!(titled.layers(), [Layer::Why, Layer::Replay]);
+    assert_same_picture(&replay, &titled, "a title");
+    assert_same_picture(&replay, &followed(&link(&titled)), "the link");
+}
+
+#[test]
 #[ignore = "slow"]
 fn an_explanation_of_a_large_run_opens_once_that_is_loaded() {
     let busy =
