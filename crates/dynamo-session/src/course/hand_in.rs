@@ -1,8 +1,9 @@
 //! The text that a student gives to a teacher, if no learning platform records the score.
 
-use dynamo_core::wire;
+use dynamo_core::{RequestId, wire};
 use dynamo_lessons::practice::Problem;
 use dynamo_lessons::{Block, Question, plain};
+use dynamo_sim::Command;
 use itertools::Itertools;
 
 use super::moves::Moves;
@@ -156,8 +157,12 @@ impl HandIn<'_> {
         for (number, command) in (1..).zip(&moves.commands) {
             lines.push(format!("  {number}. {command}"));
         }
+        if let Some(request) = moves.commands.iter().find_map(|command| request_of(command)) {
+            let RequestId { client, operation } = request;
+            lines.push(format!("  ({request} is request {operation} of client {client}.)"));
+        }
         if let Some(link) = moves.fragment.and_then(|fragment| self.link(&fragment)) {
-            lines.push(format!("Watch: {link}"));
+            lines.push(format!("Watch from where the student took over: {link}"));
         }
         lines
     }
@@ -165,6 +170,11 @@ impl HandIn<'_> {
     fn link(&self, fragment: &str) -> Option<String> {
         self.page.map(|page| format!("{page}#{fragment}"))
     }
+}
+
+/// The request that a command sends. A teacher who only clicks has never seen its notation.
+fn request_of(command: &str) -> Option<RequestId> {
+    command.parse::<Command>().ok()?.request()
 }
 
 /// The paragraphs of a question, as one line.

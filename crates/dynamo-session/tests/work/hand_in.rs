@@ -12,6 +12,7 @@ use super::browser::{Fake, Tab};
 use crate::integration::driver::script;
 
 const PAGE: &str = "https://example.org/";
+const WATCH: &str = "Watch from where the student took over: ";
 const STALE_GET: &str = "c1 get basket via n3";
 
 fn student(hash: &str) -> Tab {
@@ -52,6 +53,7 @@ Exercise: R = 1 and W = 2. Make a client read an old basket.
 Solved after 1 tip, with these moves:
   1. crash n5
   2. c1.3 get basket via n3
+  (c1.3 is request 3 of client c1.)
 Points: 0.75 of 1
 
 Question 1: With N = 3, W = 2 and a strict quorum, what is the smallest R that prevents this stale read?
@@ -70,7 +72,7 @@ fn its_link_plays_the_students_run_and_earns_its_viewer_nothing() {
     let mut tab = at_exercise();
     tab.command("crash n5").command(STALE_GET);
     let text = text(&tab, Some(PAGE));
-    let link = text.lines().find_map(|line| line.strip_prefix("Watch: ")).expect("a link");
+    let link = text.lines().find_map(|line| line.strip_prefix(WATCH)).expect("a link");
 
     let mut teacher = at_exercise();
     let study = teacher.session.document.study().expect("a lesson").clone();
