@@ -91,10 +91,12 @@ pub fn judge_reasons(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) 
             let hint = if is_local { format!("{by} stores ") } else { "Sloppy quorum: ".into() };
             let then = shown.run.get().view_at(record.moment);
             let (state, cuts) = (&then.nodes[node], &then.links.cuts);
-            let is_cut = cuts.holds_back(by, (*node).into()) || cuts.holds_back((*node).into(), by);
+            let is_cut_there = cuts.holds_back(by, (*node).into());
+            let is_cut_back = cuts.holds_back((*node).into(), by);
             let lead = match () {
                 () if !state.is_up() => "is down",
-                () if is_cut => "is beyond the partition",
+                () if is_cut_there && is_cut_back => "is beyond the partition",
+                () if is_cut_there || is_cut_back => "is behind a one-way link",
                 () if state.machine.paused => "is paused",
                 () if state.machine.slow > 1 => "is slow",
                 () => "does not respond",

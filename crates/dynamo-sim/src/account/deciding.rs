@@ -54,6 +54,8 @@ fn is_only_late(claim: &Claim) -> bool {
             claim,
             Claim::Faulty { why: Fault::Slow, .. }
                 | Claim::Undelivered { why: Obstacle::Late { .. }, .. }
+                // A paused node goes on with its request when it resumes.
+                | Claim::Halted { why: Halt::Paused, .. }
         )
 }
 
