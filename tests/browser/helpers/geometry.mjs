@@ -44,10 +44,7 @@ export function layoutFaults(together) {
   // A line that ends in an ellipsis is reported twice, so a text is not compared with itself.
   const beside = (line, other) => frames(line.element).filter((it) => !frames(other.element).includes(it)).map(restingBox).reduce(shared, line);
   // A long status, a notice and a long caption are opaque, and grow over the picture.
-  // "More" is opaque too, and lies over its pane only while that can be scrolled from under it.
-  const isBelowMore = (more, element) => more?.matches(".more-below") && more.parentElement.previousElementSibling.contains(element);
   const liesOver = (line, other) => line.element.closest(".status-bar") && other.element.closest(".stage-room")
-    || isBelowMore(line.element.closest("button"), other.element)
     || line.element.closest(".has-fixed-room, .stage-notes > :is(.notice, .aside)") && other.element.closest(".stage");
   for (const [index, a] of lines.entries()) {
     for (const b of lines.slice(0, index)) {
@@ -81,7 +78,7 @@ export function layoutFaults(together) {
   const centre = (rect, axis) => (rect[axis.start] + rect[axis.end]) / 2;
   for (const control of controls) {
     const at = (axis) => centre(control.getClientRects()[0], axis);
-    const top = () => document.elementsFromPoint(...AXES.map(at)).find((it) => !isBelowMore(it.closest("button"), control));
+    const top = () => document.elementFromPoint(...AXES.map(at));
     const isHit = () => (control.closest("label") ?? control).contains(top());
     if (isHit()) continue;
     // Not `scrollIntoView`, which also scrolls what a user cannot.

@@ -35,13 +35,13 @@ pub fn hidden_below(element: &web_sys::Element) -> f64 {
 
 /// Scrolls toward the end of an element, but never past a line that could not be read yet.
 pub fn page_down_to(element: &web_sys::Element) {
-    /// The lines at the edge, which are cut or lie behind the button "More"; in pixels.
-    const COVERED: i32 = 48;
+    /// The line at the edge, which may be cut; in pixels.
+    const LAST_LINE: i32 = 24;
     /// The space that is left below the end.
     const GAP: i32 = 8;
     let Ok(Some(body)) = element.closest(".pane-body") else { return };
     let height = body.client_height();
-    let page = (height - COVERED).max(height / 2);
+    let page = (height - LAST_LINE).max(height / 2);
     let rest = hidden_below(element).ceil() as i32 + GAP;
     body.set_scroll_top(body.scroll_top() + rest.min(page));
 }

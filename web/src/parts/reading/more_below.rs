@@ -33,7 +33,7 @@ pub fn MoreBelow(MoreBelowProps { last, place }: &MoreBelowProps) -> Html {
     let set_cut_off = is_cut_off.setter();
     use_effect_with((last, place.clone()), move |_| {
         let measure = Closure::<dyn FnMut()>::new(move || {
-            set_cut_off.set(find(last).is_some_and(|part| hidden_below(&part) > SLACK));
+            set_cut_off.set(needs_scrolling(last));
         });
         let observer = find(last).and_then(|part| watch_lower_edge(&part, &measure));
         move || {
@@ -41,12 +41,22 @@ pub fn MoreBelow(MoreBelowProps { last, place }: &MoreBelowProps) -> Html {
             drop(measure);
         }
     });
-    let onclick = move |_| _ = find(last).inspect(page_down_to);
+    let set_cut_off = is_cut_off.setter();
+    let onclick = move |_| {
+        find(last).inspect(page_down_to);
+        set_cut_off.set(needs_scrolling(last));
+    };
     html! {
         if *is_cut_off {
             <button type="button" class="more-below" aria-label="More below" {onclick}><span>{ "More" }{ Icon::Down.html() }</span></button>
         }
     }
+}
+
+/// Whether the selected part would be cut off even without the button, which takes room from it.
+fn needs_scrolling(selector: &str) -> bool {
+    let button_height = find(".more-below > span").map_or(0, |strip| strip.client_height());
+    find(selector).is_some_and(|part| hidden_below(&part) > SLACK + f64::from(button_height))
 }
 
 /// Calls back at once, and whenever the end of `part` crosses the lower edge of its pane, be it by
