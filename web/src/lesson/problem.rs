@@ -38,7 +38,7 @@ pub struct ProblemFormProps {
     /// The problem's step, from 0.
     pub step: usize,
     /// The line that says what the problem is worth.
-    pub rule: Html,
+    pub points: Html,
     /// What precedes the statement.
     pub head: Html,
     /// What follows Submit.
@@ -90,14 +90,14 @@ pub fn ProblemForm(props: &ProblemFormProps) -> Html {
         <form class="pane" {onsubmit}>
             <div class="pane-body lesson-body">
                 { props.head.clone() }
-                { props.rule.clone() }
+                { props.points.clone() }
                 <div class="problem">
                     <div class="problem-statement"><Text blocks={problem.statement_blocks()} /></div>
                     <div class="form" data-say="off" data-next={is_untouched.then_some("answer each part, and submit")}>{ for fields }</div>
                 </div>
             </div>
             <div class="pane-foot">
-                <MoreBelow last=".problem" />
+                <MoreBelow last_selector=".problem" />
                 <div class="actions lesson-actions">
                     { props.children.clone() }
                     <button type="submit" class="button is-main">{ "Submit" }</button>

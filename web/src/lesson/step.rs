@@ -140,7 +140,7 @@ impl Drawing<'_> {
         if !results.is_graded(task) {
             let head = html! { <>{ self.head() }{ title }</> };
             return Some(self.article(html! {
-                <ProblemForm key={self.place.as_str()} {practice} step={study.step} rule={self.points()} {head} exit={self.exit()}>{ self.back().unwrap_or_default() }</ProblemForm>
+                <ProblemForm key={self.place.as_str()} {practice} step={study.step} points={self.points()} {head} exit={self.exit()}>{ self.back().unwrap_or_default() }</ProblemForm>
             }));
         }
         let response = results.responses.get(&task).map_or("", String::as_str);
@@ -204,15 +204,15 @@ impl Drawing<'_> {
         let body = html! { <>{ self.head() }{ body }<div class="lesson-end" />{ exit.clone() }{ self.props.after.clone() }</> };
         let foot = html! {
             <>
-                <MoreBelow last={self.last_to_read()} place={&self.place} />
+                <MoreBelow last_selector={self.last_to_read()} text_key={&self.place} />
                 <div class="actions lesson-actions">{ buttons }{ exit }</div>
             </>
         };
         self.article(pane("lesson-body", body, foot))
     }
 
-    /// Selects the end of the text. An open exercise ends in its controls, which "More" must not
-    /// cover for the sake of the help below them.
+    /// Selects the end of the text. An open exercise ends in its controls, and the help below
+    /// them is no reason for "More" to take their room.
     fn last_to_read(&self) -> &'static str {
         let is_open_exercise = self.props.study.is_at_exercise() && !self.is_over;
         if is_open_exercise { ".lesson-controls" } else { ".lesson-end" }

@@ -140,7 +140,7 @@ pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html
     };
     html! {
         <article ref={node} class={classes!("tour", is_opening.then_some("is-opening"), insight.has_quorums.then_some("has-drawing"), answers.map(|_| "is-asking"))}>
-            { pane("tour-body", body, html! { <><MoreBelow last=".tour-text" />{ footer }</> }) }{ exit.or(links).unwrap_or_default() }
+            { pane("tour-body", body, html! { <><MoreBelow last_selector=".tour-text" />{ footer }</> }) }{ exit.or(links).unwrap_or_default() }
         </article>
     }
 }

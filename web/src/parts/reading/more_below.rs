@@ -19,23 +19,23 @@ const SLACK: f64 = 3.0;
 #[derive(PartialEq, Properties)]
 pub struct MoreBelowProps {
     /// Selects the last part that has to be read. Views or links may follow it.
-    pub last: &'static str,
+    pub last_selector: &'static str,
     /// Tells this text from the previous one, whose elements it may have replaced.
     #[prop_or_default]
-    pub place: AttrValue,
+    pub text_key: AttrValue,
 }
 
 /// It belongs in the footer of the text's pane, and is there only while the text is cut off.
 #[component]
-pub fn MoreBelow(MoreBelowProps { last, place }: &MoreBelowProps) -> Html {
-    let last = *last;
+pub fn MoreBelow(MoreBelowProps { last_selector, text_key }: &MoreBelowProps) -> Html {
+    let last_selector = *last_selector;
     let is_cut_off = use_state_eq(|| false);
     let set_cut_off = is_cut_off.setter();
-    use_effect_with((last, place.clone()), move |_| {
+    use_effect_with((last_selector, text_key.clone()), move |_| {
         let measure = Closure::<dyn FnMut()>::new(move || {
-            set_cut_off.set(needs_scrolling(last));
+            set_cut_off.set(needs_scrolling(last_selector));
         });
-        let observer = find(last).and_then(|part| watch_lower_edge(&part, &measure));
+        let observer = find(last_selector).and_then(|part| watch_lower_edge(&part, &measure));
         move || {
             observer.inspect(IntersectionObserver::disconnect);
             drop(measure);
@@ -43,8 +43,8 @@ pub fn MoreBelow(MoreBelowProps { last, place }: &MoreBelowProps) -> Html {
     });
     let set_cut_off = is_cut_off.setter();
     let onclick = move |_| {
-        find(last).inspect(page_down_to);
-        set_cut_off.set(needs_scrolling(last));
+        find(last_selector).inspect(page_down_to);
+        set_cut_off.set(needs_scrolling(last_selector));
     };
     html! {
         if *is_cut_off {
