@@ -203,6 +203,8 @@ journey("Share exports the picture on screen, and a link to the first step", WOR
   await expect(page.locator("#share-link")).toHaveValue(/&step=1$/);
   await page.getByLabel("Start at").selectOption("This step");
   await expect(page.locator("#share-embed")).toHaveValue(/step=6/);
+  // The document remembers this choice.
+  await page.getByLabel("Start at").selectOption("First step");
   await page.keyboard.press("Escape");
   await button(page, "Try as a student").click();
   await button(page, "See what happens").click();
