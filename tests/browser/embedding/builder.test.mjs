@@ -10,6 +10,14 @@ const code = (page) => field(page, "Embed code").inputValue();
 const url = async (page) => (await code(page)).match(/src="(.*?)"/)[1].replaceAll("&amp;", "&");
 const showsMode = (page, name) => page.getByRole("radio", { name, checked: true, includeHidden: true }).waitFor({ state: "attached" });
 
+// Chromium's `history.length` misses the entry of Share, which is pushed while the preview loads.
+async function countEntries(page) {
+  const browser = await page.context().newCDPSession(page);
+  const { entries } = await browser.send("Page.getNavigationHistory");
+  await browser.detach();
+  return entries.length;
+}
+
 // The preview, once it shows the URL of the code.
 async function preview(page) {
   const iframe = page.getByTitle("Preview of the embed");
@@ -30,7 +38,7 @@ journey("Share embeds a run at its beginning with its description, and previews 
     const { y, height } = await action.boundingBox();
     assert.ok(y + height < page.viewportSize().height * 0.8, "each way to share is in view at once");
   }
-  const entries = await page.evaluate(() => history.length);
+  const entries = await countEntries(page);
 
   const [title, description] = ['Week 3: "hints" & <b>more</b> #1', "Größe 100%\n&open=figure-2"];
   await field(page, "Title").fill(title);
@@ -46,7 +54,7 @@ journey("Share embeds a run at its beginning with its description, and previews 
     assert.equal((await moment(frame)).micros, 4_000_000);
   };
   await isChosen(await preview(page));
-  assert.equal(await page.evaluate(() => history.length), entries);
+  assert.equal(await countEntries(page), entries);
   await hosted(visit, { html: `<meta charset="utf-8">${await code(page)}` }, async (host, frame) => {
     await isChosen(frame);
     assert.equal(await host.locator("iframe").getAttribute("title"), title);
