@@ -147,7 +147,7 @@ fn an_abbreviation_or_another_systems_word_finds_its_term() {
 
 #[test]
 fn the_site_has_each_phrase_that_a_synonym_stands_for() {
-    let lines = include_str!("../src/course/search/synonyms.txt").lines();
+    let lines = include_str!("../../crates/dynamo-session/src/course/search/synonyms.txt").lines();
     for line in lines.filter(|line| !line.is_empty() && !line.starts_with('#')) {
         let (_, written) = line.split_once('=').expect(line);
         for phrase in written.split(',') {

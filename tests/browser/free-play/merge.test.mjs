@@ -131,8 +131,7 @@ journey("records are matched as the user says, and a low window shows three rows
   await clean(page, "the matching of records", { part: ".merge" });
   await button(page, "Edit as text").tap();
   await expect(page.getByLabel("Merged value")).toHaveValue("");
-  // A tap so soon and on the same spot would be the second of a double tap.
-  await button(page, "Show the table").press("Enter");
+  await button(page, "Show the table").tap();
   await button(page, "Add up the changes").tap();
   const { balance, log } = JSON.parse(await submit(page));
   assert.deepEqual([balance, log.toSorted((a, b) => a.amount - b.amount)], [50, [entries[1], entries[2], entries[0]]]);

@@ -7,6 +7,7 @@ import { expect } from "../helpers/expect.mjs";
 import { holdFrames, playFor } from "../helpers/frame-clock.mjs";
 import { journey } from "../helpers/journey.mjs";
 import { ask, button, go, moment, rested, tool, trafficView } from "../helpers/page.mjs";
+import { solveClocks } from "../helpers/problems.mjs";
 import { field, row } from "../helpers/step-list.mjs";
 import { mode, openAt, perform, rendered, view } from "../helpers/views.mjs";
 import { test } from "../suite.mjs";
@@ -67,7 +68,15 @@ const AT_REST = [
   { file: "page/gallery/search.rs", selector: "#search", open: (page) => page.keyboard.press("Escape").then(() => tool(page, "Lessons")) },
   { file: "panels/exercise.rs", selector: ".exercise textarea", open: (page) => go(page, "lesson=two-writers-two-values&step=5") },
   { file: "lesson/problem.rs", selector: ".problem input.input", open: (page) => go(page, "practice=clocks:1&seed=7") },
-  { file: "panels/laboratory/tune/form.rs", selector: ".tune input.input:not([readonly])", open: (page) => go(page, "tune&nodes=3") },
+  {
+    file: "lesson/hand_in.rs", selector: "#hand-in input", isProse: true,
+    async open(page) {
+      await solveClocks(page);
+      await page.locator(".lesson-actions > .is-main").click();
+      await button(page, "Hand in").click();
+    },
+  },
+  { file: "panels/laboratory/tune/form.rs", selector: ".tune input.input:not([readonly])", open: (page) => page.keyboard.press("Escape").then(() => go(page, "tune&nodes=3")) },
   { file: "panels/laboratory.rs", selector: "#lab-vary", open: (page) => page.locator("#lab-question").selectOption("this-run") },
 ];
 

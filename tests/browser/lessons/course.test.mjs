@@ -52,7 +52,7 @@ journey("the contents remember chapters and scores, and lead to drills", { hash:
   await expect(page.locator(".problem-ring")).toBeInViewport(WHOLE);
 });
 
-journey("no answer comes before its run or its prediction, and an embed stores no progress", { hash: "?embed#chapter=handoff" }, async ({ page }) => {
+journey("no answer comes before its run or its prediction, and an embed stores only its lessons, in the tab", { hash: "?embed#chapter=handoff" }, async ({ page }) => {
   await finishFirstChapter(page);
   await go(page, "lesson=n-r-and-w&step=5");
   await button(page, "Get").click();
@@ -72,7 +72,8 @@ journey("no answer comes before its run or its prediction, and an embed stores n
   await expect(page.locator(".lesson-answer b")).toHaveCount(0);
   await seek(page, END);
   await expect(page.locator(".lesson-answer b")).toHaveText(["Incorrect", "Correct"]);
-  assert.equal(await page.evaluate(() => localStorage.length + sessionStorage.length), 0);
+  assert.equal(await page.evaluate(() => localStorage.length), 0);
+  assert.deepEqual(await page.evaluate(() => Object.keys(sessionStorage).filter((key) => !key.startsWith("dynamo.embedded."))), []);
 });
 
 journey("a phone shows a task with its controls, both shares of a chart, and the review alone", { hash: "#free", ...PHONE }, async ({ page }) => {

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect } from "../helpers/expect.mjs";
 import { hostJourney, journey } from "../helpers/journey.mjs";
-import { button, clean, tool } from "../helpers/page.mjs";
+import { button, clean, settled, tool } from "../helpers/page.mjs";
 import { begun, DIST, opened, openTab } from "../helpers/support.mjs";
 
 const read = (name) => readFileSync(new URL(`../../../${name}`, import.meta.url), "utf8");
@@ -22,6 +22,7 @@ async function linksFromThePage(page, url) {
     await page.getByRole("dialog").waitFor();
     await collect();
     await page.keyboard.press("Escape");
+    await settled(page);
   }
   await page.goto(`${url}?print`);
   await page.locator(".paper-page h1").waitFor();
