@@ -82,6 +82,7 @@ export async function checkHomework(page, handedIn, code) {
   await opened(page, handedIn.match(/^Watch.*: (\S+#run=\S+)$/m)[1]);
   assert.match(await text(page), /set r=1\n.* get basket via n1\n.* get basket via n3\n/);
   await button(page, "Play").click();
-  await page.getByText(/stale read/i).filter({ visible: true }).first().waitFor();
+  // A caption passes, but the client keeps its result.
+  await expect(page.locator(".stage-field")).toContainText("stale");
   await expect(page.locator(".lesson")).toHaveCount(0);
 }
