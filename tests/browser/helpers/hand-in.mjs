@@ -79,6 +79,7 @@ export async function checkHomework(page, handedIn, code) {
   assert.ok(handedIn.includes(`${QUESTION} Choose one.\nAnswer: (c) R = 3\nPoints: 0 of 1\n`), handedIn);
   assert.match(handedIn, /1\. set r=1\n {2}2\. c\d\.\d get basket via n1\n {2}3\. c1\.\d get basket via n3\n.*self-reported/s);
   await page.goto("about:blank");
+  await page.setViewportSize({ width: 1440, height: 900 });
   await opened(page, handedIn.match(/^Watch.*: (\S+#run=\S+)$/m)[1]);
   assert.match(await text(page), /set r=1\n.* get basket via n1\n.* get basket via n3\n/);
   await button(page, "Play").click();
