@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect } from "../helpers/expect.mjs";
 import { hostJourney, journey } from "../helpers/journey.mjs";
-import { button, clean, settled, tool } from "../helpers/page.mjs";
+import { button, clean, tool } from "../helpers/page.mjs";
 import { begun, DIST, opened, openTab } from "../helpers/support.mjs";
 
 const read = (name) => readFileSync(new URL(`../../../${name}`, import.meta.url), "utf8");
@@ -14,7 +14,7 @@ const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile:
 // The links to the manual in Help, Share, Share for a practice set, and the page for teachers.
 async function linksFromThePage(page, url) {
   const found = [];
-  const collect = async () => found.push(...await page.locator(".manual-link a").evaluateAll((all) => all.map((it) => it.href)));
+  const collect = async () => found.push(...await page.locator(".manual-link a, .help-reading a[href*=manual]").evaluateAll((all) => all.map((it) => it.href)));
   for (const [fragment, name] of [["#free", "Help and shortcuts"], ["#free", "Share"], ["#practice=all", "Share"]]) {
     await opened(page, url + fragment);
     if (fragment !== "#free") await page.locator(".problem-statement").waitFor();
@@ -22,7 +22,6 @@ async function linksFromThePage(page, url) {
     await page.getByRole("dialog").waitFor();
     await collect();
     await page.keyboard.press("Escape");
-    await settled(page);
   }
   await page.goto(`${url}?print`);
   await page.locator(".paper-page h1").waitFor();

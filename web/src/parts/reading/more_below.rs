@@ -35,9 +35,13 @@ pub fn MoreBelow(MoreBelowProps { last_selector, text_key }: &MoreBelowProps) ->
         let measure = Closure::<dyn FnMut()>::new(move || {
             set_cut_off.set(needs_scrolling(last_selector));
         });
-        let observer = find(last_selector).and_then(|part| watch_lower_edge(&part, &measure));
+        // The button appears when the end passes the edge. It takes room from the text, so it can go
+        // again as soon as the end is no further below the edge than the button is high.
+        let observers = [SLACK, SLACK + strip_height()].map(|margin| {
+            find(last_selector).and_then(|part| watch_lower_edge(&part, margin, &measure))
+        });
         move || {
-            observer.inspect(IntersectionObserver::disconnect);
+            observers.iter().flatten().for_each(IntersectionObserver::disconnect);
             drop(measure);
         }
     });
@@ -55,17 +59,28 @@ pub fn MoreBelow(MoreBelowProps { last_selector, text_key }: &MoreBelowProps) ->
 
 /// Whether the selected part would be cut off even without the button, which takes room from it.
 fn needs_scrolling(selector: &str) -> bool {
-    let button_height = find(".more-below > span").map_or(0, |strip| strip.client_height());
-    find(selector).is_some_and(|part| hidden_below(&part) > SLACK + f64::from(button_height))
+    let taken = if find(".more-below").is_some() { strip_height() } else { 0.0 };
+    find(selector).is_some_and(|part| hidden_below(&part) > SLACK + taken)
 }
 
-/// Calls back at once, and whenever the end of `part` crosses the lower edge of its pane, be it by
-/// scrolling, a turn of the device or a text that grows.
-fn watch_lower_edge(part: &Element, then: &Closure<dyn FnMut()>) -> Option<IntersectionObserver> {
+/// The room that the button takes, in pixels. `pane.css` gives it 1.75rem.
+fn strip_height() -> f64 {
+    let style = window().get_computed_style(&gloo_utils::document_element()).ok().flatten();
+    let font_size = style.and_then(|style| style.get_property_value("font-size").ok());
+    1.75 * font_size.map_or(16.0, |size| js_sys::parse_float(&size))
+}
+
+/// Calls back at once, and whenever the end of `part` crosses a line so many pixels below its pane,
+/// be it by scrolling, a turn of the device or a text that grows.
+fn watch_lower_edge(
+    part: &Element,
+    below: f64,
+    then: &Closure<dyn FnMut()>,
+) -> Option<IntersectionObserver> {
     let body = part.closest(".pane-body").ok()??;
     // The margins are top, sides and bottom. With the first two out of reach, the part is fully
-    // visible exactly when its end is above the lower edge.
-    let margin = format!("100000px 1000px {SLACK}px");
+    // visible exactly when its end is above that line.
+    let margin = format!("100000px 1000px {below}px");
     let options =
         object(&[("root", body.into()), ("rootMargin", margin.into()), ("threshold", 1.into())]);
     // The constructor of `web-sys` takes options only with a feature that nothing else needs.
