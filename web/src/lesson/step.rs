@@ -211,11 +211,13 @@ impl Drawing<'_> {
         self.article(pane("lesson-body", body, foot))
     }
 
-    /// Selects the end of the text. An open exercise ends in its controls, and the help below
-    /// them is no reason for "More" to take their room.
+    /// Selects the end of the text. An open exercise ends in its controls, and the result and the
+    /// help below them are no reason for "More" to take their room.
     fn last_to_read(&self) -> &'static str {
+        // In an embed, the controls are elsewhere.
+        const CONTROLS: &str = ".lesson-controls .exercise, .lesson-controls:not(:has(.exercise))";
         let is_open_exercise = self.props.study.is_at_exercise() && !self.is_over;
-        if is_open_exercise { ".lesson-controls" } else { ".lesson-end" }
+        if is_open_exercise { CONTROLS } else { ".lesson-end" }
     }
 
     fn article(&self, content: Html) -> Html {
