@@ -112,8 +112,6 @@ export async function serveText(text, files = {}) {
 
 // Resolves once the program has drawn the page; before, its first picture stands in the document.
 export async function opened(page, url) {
-  // After a layer has closed, the page goes back in the history, which would undo this navigation.
-  await page.locator("html[data-late]").waitFor({ state: "detached" });
   await page.goto(url);
   await begun(page);
 }

@@ -47,7 +47,8 @@ standIn("canvas", "Canvas plays a run and gives its frame the height that it ask
 standIn("jupyter-book-2", "Jupyter Book 2 on a phone shows the whole picture and Open", async ({ page }) => {
   const frame = await inside(page.locator("iframe"));
   await expect(frame.getByRole("link", { name: /^Open/ })).toBeInViewport({ ratio: 1 });
-  for (const name of ["n1", "n2", "n3", "n4", "n5"]) await expect(onRing(frame, name)).toBeInViewport({ ratio: 1 });
+  // The ratio of a scaled shape has a rounding error.
+  for (const name of ["n1", "n2", "n3", "n4", "n5"]) await expect(onRing(frame, name)).toBeInViewport({ ratio: 0.9999 });
 });
 
 // Canvas with a lesson at its exercise. `window.asked` counts the embed's requests for its state.

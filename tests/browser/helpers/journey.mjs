@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { after } from "node:test";
 import { FAST, fixFrames } from "./frame-clock.mjs";
 import { test } from "../suite.mjs";
-import { keepTapsSingle } from "./single-taps.mjs";
+import { keepHumanPace } from "./human-pace.mjs";
 import { launch, opened, openTab, serve } from "./support.mjs";
 import { FONTS } from "./windows.mjs";
 
@@ -55,7 +55,7 @@ function withWideFont(browser) {
   const newContext = browser.newContext.bind(browser);
   browser.newContext = async (options) => {
     const context = await newContext(options);
-    context.on("page", keepTapsSingle);
+    context.on("page", keepHumanPace);
     await context.addInitScript((font) => {
       const sheet = new CSSStyleSheet();
       sheet.replaceSync(`html:root { --font: ${font}; }`);
