@@ -217,7 +217,8 @@ impl Message {
 
 /// The name of one message of a run. The simulator draws the fate of a message from its name, and
 /// commands refer to it. It depends on nothing else that happens, so a change elsewhere in the run
-/// renames no message.
+/// renames no message. It needs no attempt counter, because a request or background task sends
+/// each kind of message to a node at most once.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct MessageName {
     /// The request or task that it belongs to.

@@ -86,6 +86,7 @@ pub struct Engine {
     rules: Rules,
 }
 
+/// An enum, because a generic simulator would be compiled again for every consumer.
 #[derive(Clone, Debug)]
 enum Backend {
     Memory(Memory),

@@ -9,7 +9,11 @@
 //!
 //! While a membership change is in progress the node waits for all members, because any of them may
 //! know of a stage that the node had confirmed before. If every contact has lost its disk too, no
-//! history is left, and the initial ring applies.
+//! history is left, and the initial ring applies. A change that only wiped nodes knew is lost, and
+//! data that was written to its future primaries returns to the current ones.
+//!
+//! A removed node may have an outdated ring, so it is not a contact. It can still supply that ring
+//! if every contact was wiped, or if it is removed after this node has started.
 
 use crate::collections::Set;
 use crate::effect::{Effects, Fact, Input, Timer};

@@ -10,6 +10,10 @@
 //! n5  ?      disk: remove   it discards every replica and hint
 //! n5  !      fence lifted   after `tombstone_life`, when its last messages are gone; it may rejoin
 //! ```
+//!
+//! Until it is fenced, the node can still hand over the last replica of a write. If a member
+//! acknowledges its join before hearing of the fence, it counts as a future primary that is down,
+//! so a strict put with W = N fails until the fence is lifted.
 
 use crate::effect::{Effects, Fact, Timer};
 use crate::id::{Endpoint, Key, NodeId, Slot};

@@ -12,6 +12,9 @@
 //!
 //! A node that is not in the list forwards the write, see `forward.rs`. What replicas do is in
 //! `replica.rs`.
+//!
+//! During a membership change, a future primary can be the fallback for a current one. It stores a
+//! replica instead of a hint, so reads can miss the write until the change takes effect.
 
 use alloc::vec::Vec;
 

@@ -71,7 +71,8 @@ impl Words {
         Ok(Words { line, tokens, comment, end, names: Vec::new(), levels: None })
     }
 
-    /// Splits a line that may refer to the display names and the N of a setup.
+    /// Splits a line that may refer to the display names and the N of a setup. Single commands and
+    /// the lines of a branch use that N even after a `replicas` line, which they cannot see.
     pub(super) fn in_setup(setup: &Setup, line: usize, source: &str) -> Result<Self, ParseError> {
         let (names, levels) = (setup.layout.names.clone(), Some(Levels::of(setup)));
         Ok(Words { names, levels, ..Words::read(line, source)? })
