@@ -206,6 +206,8 @@ jobs:
       # No cache, so that the tools are installed as on a new machine.
       - run: cargo xtask test
       - run: cargo xtask test --from smoke
+      # The job `test` can only imitate how npm is installed on Windows.
+      - run: node --test tests/browser/publishing/npm.test.mjs
 
   release:
     if: startsWith(github.ref, 'refs/tags/v')

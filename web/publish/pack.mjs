@@ -3,6 +3,7 @@
 import { execFileSync } from "node:child_process";
 import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { npm } from "./npm.mjs";
 
 /**
  * @param {string} message
@@ -30,4 +31,4 @@ writeFileSync(join(output, "notes.md"), section.slice(version.length).trim());
 const archive = execFileSync("tar", ["-czf", "-", version], { cwd: "dist", maxBuffer: Infinity });
 writeFileSync(join(files, "site.tar.gz"), archive);
 copyFileSync(join("dist", "playground.html"), join(files, "playground.html"));
-execFileSync("npm", ["pack", "--ignore-scripts", "--loglevel=error", "--pack-destination", files]);
+execFileSync(...npm("pack", "--ignore-scripts", "--loglevel=error", "--pack-destination", files));

@@ -2,7 +2,7 @@
 import { grow, host, NODE, playFrames } from "../helpers/hosts.mjs";
 
 host("docusaurus", {
-  build: [NODE, "./node_modules/.bin/docusaurus build"],
+  build: [NODE, "npm exec --no -- docusaurus build"],
   made: "build",
   page: "",
 }, async ({ page }) => {

@@ -4,6 +4,7 @@ import { execFile } from "node:child_process";
 import { cpSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { npm } from "../../../web/publish/npm.mjs";
 import { journey } from "./journey.mjs";
 import { openTab, serve } from "./support.mjs";
 
@@ -68,8 +69,10 @@ const run = promisify(execFile);
 // One command in the folder of an example; what is missing on this machine is named.
 async function tell(folder, line) {
   const [program, ...args] = line.split(" ");
+  const path = program.startsWith(".") ? join(folder, program) : program;
+  const command = program === "npm" ? npm(...args) : [path, args];
   try {
-    await run(program.startsWith(".") ? join(folder, program) : program, args, { cwd: folder, maxBuffer: 1e8 });
+    await run(...command, { cwd: folder, maxBuffer: 1e8 });
   } catch (error) {
     if (error.code === "ENOENT") throw new Error(`${program} is not installed, and ${folder} needs it.`);
     throw new Error(`${line}\n${error.stdout}\n${error.stderr}`);

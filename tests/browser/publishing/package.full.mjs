@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
+import { npm } from "../../../web/publish/npm.mjs";
 import { playFrames } from "../helpers/hosts.mjs";
 import { DIST, launch, openTab, serve } from "../helpers/support.mjs";
 
@@ -25,18 +26,27 @@ function emptyFolder() {
 }
 
 async function install(folder, ...packages) {
-  await run("npm", ["install", "--no-audit", "--no-fund", ...packages], {
+  await run(...npm("install", "--no-audit", "--no-fund", ...packages), {
     cwd: folder,
     env: { ...process.env, DYNAMO_PAGE: DIST },
     maxBuffer: 1e8,
   });
 }
 
-const program = (folder) => join(folder, "node_modules", ".bin", "dynamo-playground");
+// The installed program and its arguments. Windows has a batch file for it, and killing that would
+// leave the server running.
+function program(folder, args) {
+  if (process.platform !== "win32") return [join(folder, "node_modules", ".bin", "dynamo-playground"), args];
+  const installed = join(folder, "node_modules", "dynamo-playground");
+  const { bin } = JSON.parse(readFileSync(join(installed, "package.json"), "utf8"));
+  return [process.execPath, [join(installed, bin["dynamo-playground"]), ...args]];
+}
+
+const runInstalled = (folder, ...command) => run(...npm("exec", "--no", "--", ...command), { cwd: folder });
 
 // Starts the program, and plays a run on the page that it serves.
 async function plays(folder) {
-  const server = spawn(program(folder), ["--no-open", "--port", "0"]);
+  const server = spawn(...program(folder, ["--no-open", "--port", "0"]));
   const browser = await launch();
   try {
     const [said] = await once(server.stdout, "data");
@@ -57,7 +67,7 @@ let folder;
 
 before(async () => {
   folder = emptyFolder();
-  await run("npm", ["pack", "--ignore-scripts", "--pack-destination", folder], { cwd: ROOT, maxBuffer: 1e8 });
+  await run(...npm("pack", "--ignore-scripts", "--pack-destination", folder), { cwd: ROOT, maxBuffer: 1e8 });
   await install(folder, `./${readdirSync(folder)[0]}`, "typescript", "vite@6.4.1", "@types/reveal.js@5");
 }, LIMIT);
 
@@ -97,8 +107,7 @@ test("embed.js and slides.js can be imported, and the types hold", LIMIT, async 
     document.body.append(document.createElement("dynamo-playground"));
   `);
   const flags = ["--noEmit", "--strict", "--module", "nodenext", "--target", "es2022", "--lib", "es2022,dom", "--types", ""];
-  await run(join(folder, "node_modules", ".bin", "tsc"), [...flags, "page.ts"], { cwd: folder })
-    .catch((error) => assert.fail(error.stdout));
+  await runInstalled(folder, "tsc", ...flags, "page.ts").catch((error) => assert.fail(error.stdout));
 });
 
 const IMPORT = `<script type="module">${documented("embedding.md", /import ".*?"/)}</script>`;
@@ -128,7 +137,7 @@ test("the documented page plays its code block when Vite has built it", LIMIT, a
   const [home, site, browser] = await Promise.all([serve(), serve({ folder }), launch()]);
   try {
     writeFileSync(join(folder, "index.html"), `<!doctype html><link rel="icon" href="data:,">${html.replace("https://HOST/", home.url)}`);
-    await run(join(folder, "node_modules", ".bin", "vite"), ["build", "--base=./"], { cwd: folder });
+    await runInstalled(folder, "vite", "build", "--base=./");
     const { page, problems } = await openTab(browser, [home.origin, site.origin]);
     await page.goto(`${site.url}dist/`);
     await playFrames(page, 1);
@@ -143,7 +152,7 @@ test("the documented page plays its code block when Vite has built it", LIMIT, a
 test("the program says what it does, and what is wrong with its options", async () => {
   const said = async (...options) => {
     try {
-      return { code: 0, text: (await run(program(folder), options)).stdout };
+      return { code: 0, text: (await run(...program(folder, options))).stdout };
     } catch (error) {
       return { code: error.code, text: error.stderr };
     }

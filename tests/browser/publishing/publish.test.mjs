@@ -5,6 +5,7 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, 
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { test } from "node:test";
+import { npm } from "../../../web/publish/npm.mjs";
 
 const ROOT = join(import.meta.dirname, "..", "..", "..");
 const POSIX = { skip: process.platform === "win32" && "the mock gh is a shell script" };
@@ -113,7 +114,7 @@ test("a fresh clone packs an existing build, from elsewhere or from its own dist
   const { path } = repository(context);
   for (const name of ["package.json", ".npmrc", "web/publish"]) cpSync(join(ROOT, name), path(`clone/${name}`), { recursive: true });
   for (const page of ["dist", "clone/dist"]) {
-    const { status, stderr } = spawnSync("npm", ["pack", "--loglevel=notice"], { cwd: path("clone"), encoding: "utf8", env: { ...process.env, DYNAMO_PAGE: path(page) } });
+    const { status, stderr } = spawnSync(...npm("pack", "--loglevel=notice"), { cwd: path("clone"), encoding: "utf8", env: { ...process.env, DYNAMO_PAGE: path(page) } });
     assert.equal(status, 0, stderr);
     assert.match(stderr, /dist\/playground\.html/);
   }
@@ -124,7 +125,7 @@ test("npm pack builds the page again, although dist/ has one", POSIX, (context) 
   for (const name of ["package.json", ".npmrc", "web/publish"]) cpSync(join(ROOT, name), path(name), { recursive: true });
   write("bin/cargo", "#!/bin/sh\necho edited > dist/edited.html\n");
   const env = { ...process.env, DYNAMO_PAGE: "", PATH: `${path("bin")}${delimiter}${process.env.PATH}` };
-  const { stderr } = spawnSync("npm", ["pack", "--loglevel=notice"], { cwd: path("."), encoding: "utf8", env });
+  const { stderr } = spawnSync(...npm("pack", "--loglevel=notice"), { cwd: path("."), encoding: "utf8", env });
   assert.match(stderr, /dist\/edited\.html/);
 });
 
