@@ -224,7 +224,22 @@ jobs:
       - uses: actions/download-artifact@v7
         with:
           name: release
-      - run: gh release create "$GITHUB_REF_NAME" files/* --notes-file notes.md
+      - name: Create the release, or complete an existing one
+        run: |
+          tag=$GITHUB_REF_NAME
+          if ! is_draft=$(gh release view "$tag" --json isDraft --jq .isDraft); then
+            gh release create "$tag" files/* --notes-file notes.md
+          elif [ "$is_draft" = true ]; then
+            # An interrupted `create` leaves a draft, which the site would leave out.
+            gh release upload "$tag" --clobber files/*
+            gh release edit "$tag" --draft=false
+          else
+            # Published files are never replaced, because a version's directory is permanent.
+            published=$(gh release view "$tag" --json assets --jq '.assets[].name')
+            for file in files/*; do
+              grep -qxF "${file#files/}" <<< "$published" || gh release upload "$tag" "$file"
+            done
+          fi
       # The github-pages environment rejects deployments from tags, so a run on main publishes it.
       - run: gh workflow run ci.yml --ref main
 

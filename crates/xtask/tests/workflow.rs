@@ -1,5 +1,5 @@
-//! The commands of the jobs in `ci.yml` that make the site. Git, tar and Node.js are real, and a
-//! script stands in for the build of each earlier version.
+//! The commands of the jobs in `ci.yml` that make the site and a release. Git, tar and Node.js are
+//! real, and scripts stand in for `gh` and for the build of each earlier version.
 #![cfg(unix)]
 
 use std::fs;
@@ -175,5 +175,73 @@ fn a_job_fails_with_its_command_and_passes_nothing_on() {
         let (success, output) = bash(&machine, &format!("export {variables}; {}", commands(job)));
         assert!(!success && output.contains(message), "{output}");
         succeed(&machine, "test ! -e outputs; test ! -e target/versions");
+    }
+}
+
+/// Keeps one release in the folder `release`, which is a draft while the file `draft` exists.
+const RELEASING_GH: &str = r#"[ "$2" != "$GH_FAILS" ] || exit 1
+case "$*" in
+  "workflow run ci.yml --ref main") echo deployed >> deployments ;;
+  "release create v9.0.0 "*) mkdir release && cp files/* release ;;
+  "release view v9.0.0 --json isDraft "*) [ -d release ] || exit 1
+    [ -e draft ] && echo true || echo false ;;
+  "release view v9.0.0 --json assets "*) ls release ;;
+  "release upload v9.0.0 --clobber "*) shift 4; cp "$@" release ;;
+  "release upload v9.0.0 "*) [ ! -e "release/${4#files/}" ] && cp "$4" release ;;
+  "release edit v9.0.0 --draft=false") rm draft ;;
+  *) exit 1 ;;
+esac"#;
+
+/// Runs the job `release` on an artifact of two files, which both contain the text `build`.
+fn release(machine: &Machine, build: &str, failing_command: &str) -> (bool, String) {
+    succeed(machine, &format!("mkdir -p files; echo {build} | tee files/page files/site"));
+    let variables = format!("GITHUB_REF_NAME=v9.0.0 GH_FAILS={failing_command}");
+    bash(machine, &format!("export {variables}\n{}", commands("release")))
+}
+
+#[test]
+fn a_second_run_keeps_the_release_and_deploys() {
+    let machine = Machine::new("release-twice", &[("gh", RELEASING_GH)]);
+    for build in ["first", "second"] {
+        let (success, output) = release(&machine, build, "");
+        assert!(success, "{build}: {output}");
+    }
+    let result = succeed(&machine, "cat release/* deployments");
+    assert_eq!(result, "first\nfirst\ndeployed\ndeployed\n");
+}
+
+#[test]
+fn the_draft_of_an_interrupted_run_gets_the_new_files_and_is_published() {
+    let machine = Machine::new("release-draft", &[("gh", RELEASING_GH)]);
+    succeed(&machine, "mkdir release; echo old > release/page; touch draft");
+    let (success, output) = release(&machine, "new", "");
+    assert!(success, "{output}");
+    let result = succeed(&machine, "test ! -e draft; cat release/* deployments");
+    assert_eq!(result, "new\nnew\ndeployed\n");
+}
+
+#[test]
+fn a_published_release_gets_only_the_files_that_it_lacks() {
+    let machine = Machine::new("release-incomplete", &[("gh", RELEASING_GH)]);
+    succeed(&machine, "mkdir release; echo old > release/page");
+    let (success, output) = release(&machine, "new", "");
+    assert!(success, "{output}");
+    assert_eq!(succeed(&machine, "cat release/* deployments"), "old\nnew\ndeployed\n");
+}
+
+#[test]
+fn a_release_that_fails_is_not_deployed() {
+    for (before, failing_command) in [
+        ("true", "create"),
+        ("mkdir release", "view"),
+        ("mkdir release", "upload"),
+        ("mkdir release; touch draft", "upload"),
+        ("mkdir release; touch draft", "edit"),
+    ] {
+        let machine = Machine::new("release-failures", &[("gh", RELEASING_GH)]);
+        succeed(&machine, before);
+        let (success, output) = release(&machine, "new", failing_command);
+        assert!(!success, "{failing_command}: {output}");
+        succeed(&machine, "test ! -e deployments");
     }
 }
