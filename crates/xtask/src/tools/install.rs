@@ -58,18 +58,28 @@ pub fn compile(package: &str, program: &str, version: &str, features: &str) -> O
 
 /// What to do after a tool has failed to compile.
 fn advice(package: &str, version: &str) -> String {
-    let compiler = match env::consts::OS {
-        "windows" => "It may need the C compiler of the Visual Studio Build Tools. ",
-        _ if locate("CC", &["cc"]).is_some() => "",
-        "macos" => "It needs a C compiler: run `xcode-select --install`. ",
-        _ => "It needs a C compiler: install gcc or clang. ",
-    };
+    let compiler = compiler_advice(env::consts::OS, env::consts::ARCH);
     format!(
         "Cannot install {package} {version}. {compiler}Fix the error above, or put a prebuilt \
          binary of that version into {} (for example with `cargo binstall {package}@{version}`). \
          Then repeat this command.",
         shell::cargo_home().join("bin").display()
     )
+}
+
+/// The C compiler that this platform may lack, and how to get it.
+fn compiler_advice(os: &str, arch: &str) -> &'static str {
+    match (os, arch) {
+        // It has no prebuilt Trunk, and Trunk's TLS library, ring, does not compile with MSVC there.
+        ("windows", "aarch64") => {
+            "Windows on ARM needs Clang for Trunk and other tools: add \"C++ Clang Compiler for \
+             Windows\" in the Visual Studio Installer, and put `clang` on PATH. "
+        }
+        ("windows", _) => "It may need the C compiler of the Visual Studio Build Tools. ",
+        _ if locate("CC", &["cc"]).is_some() => "",
+        ("macos", _) => "It needs a C compiler: run `xcode-select --install`. ",
+        _ => "It needs a C compiler: install gcc or clang. ",
+    }
 }
 
 /// An empty folder for one attempt.
@@ -104,4 +114,15 @@ fn place(program: &str, file: &Path) -> Outcome {
     copy(&own).map_err(|error| format!("Cannot write to {}: {error}.", own.display()))?;
     eprintln!("{program} is in {}, where only `cargo xtask` looks for it.", own.display());
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::compiler_advice;
+
+    #[test]
+    fn windows_is_told_to_install_clang_only_on_arm() {
+        assert!(compiler_advice("windows", "aarch64").contains("Clang"));
+        assert!(!compiler_advice("windows", "x86_64").contains("Clang"));
+    }
 }
