@@ -77,6 +77,19 @@ fn the_users_own_version_of_a_tool_is_kept() {
 }
 
 #[test]
+fn an_outdated_tool_is_replaced_by_a_new_file() {
+    let machine = Machine::new("outdated", &[("cargo", WORKING_CARGO), ("old", "echo 0.21.13")]);
+    let old = machine.0.join("bin/old");
+    let tools = machine.0.join("target/tools/bin");
+    fs::create_dir_all(&tools).expect("a folder");
+    // The second name shows whether the old file is written to.
+    fs::hard_link(&old, tools.join("trunk")).expect("a link");
+    let (success, output) = machine.run("serve");
+    assert!(success && output.contains("trunk 0.21.14 serve"), "{output}");
+    assert!(fs::read_to_string(old).expect("it").contains("0.21.13"), "overwritten in place");
+}
+
+#[test]
 fn without_rustup_only_the_lint_needs_its_target() {
     let rustc = ("rustc", r#"[ "$4" = wasm32-unknown-unknown ] && echo / || echo /missing"#);
     let trunk = ("trunk", r#"echo trunk 0.21.14 "$1""#);

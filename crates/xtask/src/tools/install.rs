@@ -1,7 +1,7 @@
 //! The sources of a program, from the fastest to the slowest, and where it is put.
 
 use std::path::{Path, PathBuf};
-use std::{env, fs};
+use std::{env, fs, io};
 
 use super::{locate, prebuilt};
 use crate::Outcome;
@@ -105,7 +105,7 @@ fn place_if_it_runs(program: &str, folders: impl IntoIterator<Item = PathBuf>) -
 /// replace or hide the user's own.
 fn place(program: &str, file: &Path) -> Outcome {
     let name = file_name(program);
-    let copy = |bin: &Path| fs::create_dir_all(bin).and_then(|()| fs::copy(file, bin.join(&name)));
+    let copy = |bin: &Path| fs::create_dir_all(bin).and_then(|()| replace(file, &bin.join(&name)));
     let shared = shell::cargo_home().join("bin");
     if find(program).is_none() && !shared.join(&name).is_symlink() && copy(&shared).is_ok() {
         return Ok(());
@@ -114,6 +114,14 @@ fn place(program: &str, file: &Path) -> Outcome {
     copy(&own).map_err(|error| format!("Cannot write to {}: {error}.", own.display()))?;
     eprintln!("{program} is in {}, where only `cargo xtask` looks for it.", own.display());
     Ok(())
+}
+
+/// Removes the old file first, because macOS on ARM kills a program that was overwritten in place.
+fn replace(file: &Path, destination: &Path) -> io::Result<()> {
+    match fs::remove_file(destination) {
+        Err(error) if error.kind() != io::ErrorKind::NotFound => Err(error),
+        _ => fs::copy(file, destination).map(drop),
+    }
 }
 
 #[cfg(test)]
