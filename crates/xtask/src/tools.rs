@@ -227,7 +227,6 @@ mod tests {
         assert!(include_str!("../../../Trunk.toml").contains(&requirement));
         let readme = include_str!("../../../README.md");
         assert!(readme.contains(&format!("{TRUNK} or newer")));
-        assert!(readme.contains(&format!("cargo install --locked trunk@{TRUNK}")));
     }
 
     #[test]

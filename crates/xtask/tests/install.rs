@@ -90,6 +90,16 @@ fn an_outdated_tool_is_replaced_by_a_new_file() {
 }
 
 #[test]
+fn the_readmes_command_for_another_port_passes_it_to_trunk() {
+    let mut spans = include_str!("../../../README.md").split('`');
+    let command = spans.find(|span| span.contains("--port")).expect("a command with a port");
+    let subcommand = command.strip_prefix("cargo xtask ").expect("a subcommand");
+    let trunk = ("trunk", r#"echo trunk 0.21.14 "$@""#);
+    let (success, output) = Machine::new("port", &[trunk, ("cargo", "")]).run(subcommand);
+    assert!(success && output.contains("trunk 0.21.14 serve --port 8081\n"), "{output}");
+}
+
+#[test]
 fn without_rustup_only_the_lint_needs_its_target() {
     let rustc = ("rustc", r#"[ "$4" = wasm32-unknown-unknown ] && echo / || echo /missing"#);
     let trunk = ("trunk", r#"echo trunk 0.21.14 "$1""#);
