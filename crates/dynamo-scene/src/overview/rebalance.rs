@@ -91,9 +91,19 @@ impl Rebalance {
         copies.dedup_by_key(|it| (it.0, it.1));
         // A replica that has left a node and returned, or the reverse, has not moved.
         let (mut flows, mut dropped) = (Map::new(), Map::new());
+        let n = rings[1].replicas(view.founding.n());
+        let began = chronicle.steps(stamp, events).next().map(|(id, _)| id);
+        let copied: Vec<&Key> = sorted(copies.iter().map(|it| it.1).collect());
+        // A put during the change goes to the new owner too, so its key needs no copy. That owner has
+        // no gain from it, and so the old one has no loss.
+        let has_come_by_put = |key: &Key| {
+            let last_put = view.dot_events.get(key).and_then(|puts| puts.last()).copied();
+            last_put > began && copied.binary_search(&key).is_err() && has_new_owner(&rings, key, n)
+        };
         for (node, key) in drops {
             match copies.binary_search_by(|it| (it.0, it.1).cmp(&(node, key))) {
                 Ok(at) => _ = copies.remove(at),
+                Err(_) if has_come_by_put(key) => {}
                 Err(_) => *dropped.entry(node).or_default() += 1,
             }
         }
@@ -108,7 +118,6 @@ impl Rebalance {
             agreed.is_none_or(|agreed| first.is_some_and(|it| *it < agreed))
         };
         let spokes: Vec<&Spoke> = inventory.spokes.iter().filter(existed).collect();
-        let n = rings[1].replicas(view.founding.n());
         let is_rejoin = leave.is_some() && matches!(entry.change, Change::Join(_));
         let resizes = !is_rejoin && rings[0].members().len() != rings[1].members().len();
         let is_orphan = |spoke: &&&Spoke| {
@@ -156,6 +165,15 @@ impl Rebalance {
         let received: u32 = self.flows.iter().filter(|it| it.0.1 == node).map(|it| *it.1).sum();
         i64::from(received) - i64::from(self.dropped.get(&node).copied().unwrap_or_default())
     }
+}
+
+/// Whether the second ring gives a key to a node that the first does not.
+fn has_new_owner(rings: &[Shared<Ring>; 2], key: &Key, n: u8) -> bool {
+    let [old, new] = rings.each_ref().map(|ring| {
+        let list = ring.preference_of(ring.partition_of(ring.position(key)), n);
+        list.primaries().to_vec()
+    });
+    new.iter().any(|node| !old.contains(node))
 }
 
 /// Whether a node that has just left joins with another weight, and no other command came between.

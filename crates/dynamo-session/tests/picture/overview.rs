@@ -20,7 +20,7 @@ use dynamo_sim::{Moment, Time, TraceEvent, View};
 
 use super::shapes::{Bounds, Picture, has};
 use super::{SIZES, check_node_reach, check_room};
-use crate::integration::driver::{Case, Dice, after, command, view, with_setup};
+use crate::integration::driver::{Case, Dice, after, command, opened, view, with_setup};
 
 fn picture(session: &Session, mode: Mode, size: Size) -> Picture {
     let sight = Sight { mode, ..Sight::of(session, session.playhead()) };
@@ -496,6 +496,24 @@ fn a_new_weight_or_new_tokens_are_compared_with_the_state_before_the_click() {
             let [old, new] = [&before, &now].map(|it| replicas(it, node).len() as i64);
             assert_eq!(change.gain(node), new - old, "{node}");
         }
+    }
+}
+
+#[test]
+fn what_the_donors_of_a_join_lose_under_traffic_is_what_the_newcomer_gains() {
+    for seed in 1..=5 {
+        let session = opened(&format!(
+            "setup nodes=5 positions=even seed={seed}\n\
+             at 0s workload clients=2 rate=200 reads=0 keys=60 skew=0 length=6s\n\
+             at 200ms join n6\nuntil 20s"
+        ));
+        let end = Moment::at(Time(20_000_000));
+        let session = session.paused_at(end);
+        let now = view(&session);
+        let change = session.document.run.placement(&now, None).rebalance.clone().expect("a join");
+        let gains = Vec::from_iter(now.nodes.keys().map(|node| change.gain(*node)));
+        assert!(change.is_done && change.gain(NodeId(6)) > 0, "{gains:?}");
+        assert_eq!(gains.iter().sum::<i64>(), 0, "seed {seed}: {gains:?}");
     }
 }
 
