@@ -177,7 +177,8 @@ impl Tuning {
     fn conclusion(&self, picks: &[Pick], trial: &Trial) -> (String, String) {
         let inputs = &self.inputs;
         let target = inputs.text(Input::Target);
-        let (during, in_time) = (inputs.scenario.circumstance(), format!("the {target} ms target"));
+        let during = inputs.scenario.circumstance();
+        let in_time = format!("the {target} ms target {during}");
         let mut unmet = Requirements(picks[0].unmet.0 | picks.last().map_or(0, |it| it.unmet.0));
         if unmet.has(Requirement::Available) && inputs.scenario == Scenario::OneDown {
             unmet = unmet.with(Requirement::Failure, false);
@@ -212,6 +213,7 @@ impl Tuning {
                     let (share, kinds) = (inputs.text(Input::Percentile), list(&kinds, "and"));
                     reason +=
                         &format!(". {share}% of {kinds} succeed within {target}\u{a0}ms {during}");
+                    reason += ". Latency under other failures did not affect the choice";
                 }
                 (format!("Choose {}", picks[0].configuration), reason + ".")
             }
@@ -272,8 +274,9 @@ impl Tuning {
             }
             _ => "",
         };
+        let late = format!("Misses the latency target {}.", inputs.scenario.circumstance());
         let slow = match it.crosses_wan(it.r.max(it.w), inputs) {
-            _ if unmet.has(Requirement::Target) => "Misses the latency target.",
+            _ if unmet.has(Requirement::Target) => late.as_str(),
             true if it.uses_racks(inputs) => "Requests wait for another rack.",
             true => "Requests wait for another data centre.",
             false => "",

@@ -94,7 +94,11 @@ fn conflicting_requirements_give_two_sides_and_no_winner() {
         ),
         ("failure=partition", "N=3 R=2 W=2 sloppy", "fresh reads and availability in a partition"),
         ("nodes=3&failure=two-down", "N=3 R=1 W=1 strict", "with two nodes down"),
-        ("nodes=3&data-centres=3&target=30", "N=3 R=1 W=1 strict", "the 30 ms target"),
+        (
+            "nodes=3&data-centres=3&target=30",
+            "N=3 R=1 W=1 strict",
+            "the 30 ms target while healthy",
+        ),
     ] {
         let tuning = tuned(&format!("{text}&percentile=95"), 1, Depth::Advice);
         let advice = tuning.advice().expect(text);
