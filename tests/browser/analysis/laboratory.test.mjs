@@ -88,7 +88,8 @@ journey("the inputs of the advice are checked, and travel in a link", { hash: "#
   await page.getByLabel("The latencies below are of").selectOption("Measured requests");
   await page.getByLabel("At N/R/W").fill("2/2/2");
   await page.getByLabel("Read p50").fill("20,5");
-  await press(page, "Update");
+  await page.locator(".advice-reason").getByText("The inputs have changed.").waitFor();
+  await press(page, "Simulate the new inputs");
   await page.getByRole("alert").getByText("cannot be below the median").waitFor();
   await page.locator("#tune-p99:focus").fill("80000.00us");
   await page.getByLabel("Failure", { exact: true }).selectOption("Network partition");

@@ -230,9 +230,7 @@ pub fn Tune(props: &TuneProps) -> Html {
         .as_ref()
         .map_or(0, |it| it.borrow().trials().iter().map(|it| it.result.runs()).sum());
     let (label, progress) = match &state.stage {
-        _ if !is_current => {
-            ("Update", Phase::Ready.progress("The answer is for the previous inputs."))
-        }
+        _ if !is_current => ("Update", Phase::Ready.progress("")),
         Some((study, end)) if state.is_going => (lab::STOP, Phase::Going(study, *end).progress("")),
         Some(_) => (lab::GO_ON, Phase::Ready.progress(lab::PAUSED)),
         None => (lab::MORE, Phase::Ready.progress(&lab::ended(thousands(runs as u32)))),
@@ -261,6 +259,7 @@ pub fn Tune(props: &TuneProps) -> Html {
             if let Some(tuning) = &state.tuning {
                 <div class={classes!("advice", (!is_current).then_some("is-outdated"))}>
                     <Answer {tuning} trials={tuning.borrow().trials().len()} has_all={state.has_all}
+                        on_update={(!is_current).then(|| store.callback(State::submit))}
                         on_all={store.callback(State::toggle_all)} on_open={store.callback(|it| it.is_pinned = true)} />
                 </div>
             }

@@ -28,6 +28,8 @@ pub struct AnswerProps {
     pub has_all: bool,
     /// Called to open or close it.
     pub on_all: Callback<MouseEvent>,
+    /// While the form has other inputs than the answer: called to answer those.
+    pub on_update: Option<Callback<MouseEvent>>,
     /// Called before an example run is opened.
     pub on_open: Callback<()>,
 }
@@ -37,6 +39,7 @@ impl PartialEq for AnswerProps {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.tuning, &other.tuning)
             && (self.trials, self.has_all) == (other.trials, other.has_all)
+            && self.on_update.is_some() == other.on_update.is_some()
     }
 }
 
@@ -57,7 +60,7 @@ pub fn Answer(props: &AnswerProps) -> Html {
     let advice = tuning.advice();
     html! {
         <>
-            { verdict(advice.as_ref()) }
+            { props.on_update.clone().map_or_else(|| verdict(advice.as_ref()), outdated) }
             <div class="advice-details">
                 <div class="advice-picks">{ advice.as_ref().map(picks) }</div>
                 if let Some(advice) = &advice { { grid(advice, &props.tuning, &opener) } }
@@ -89,6 +92,16 @@ fn verdict(advice: Option<&Advice>) -> Html {
             } else {
                 { "Simulating the candidates…" }
             }
+        </p>
+    }
+}
+
+/// It replaces the verdict, because the form's own button may be out of view.
+fn outdated(on_update: Callback<MouseEvent>) -> Html {
+    html! {
+        <p class="advice-reason is-open">
+            <b>{ "The inputs have changed. " }</b>{ "The figures below are for the previous ones. " }
+            { tag::button("link", "Simulate the new inputs", on_update) }
         </p>
     }
 }
