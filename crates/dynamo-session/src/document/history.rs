@@ -62,14 +62,10 @@ pub struct History {
 }
 
 impl History {
-    /// Whether there is a state in this direction.
-    pub fn has(&self, way: Way) -> bool {
-        !if way == Way::Back { &self.undo } else { &self.redo }.is_empty()
-    }
-
-    /// The document that Undo leads to.
-    pub fn previous(&self) -> Option<Handle> {
-        self.undo.last().map(|snapshot| snapshot.handle())
+    /// The state that Undo or Redo leads to.
+    pub fn nearest(&self, way: Way) -> Option<&Snapshot> {
+        let stack = if way == Way::Back { &self.undo } else { &self.redo };
+        stack.last().map(Rc::as_ref)
     }
 
     /// Records the state before a change.
@@ -92,8 +88,7 @@ impl History {
 
     /// The name of the nearest change in this direction, if it has one.
     pub fn action(&self, way: Way) -> Option<String> {
-        let stack = if way == Way::Back { &self.undo } else { &self.redo };
-        stack.last()?.action.map(String::from)
+        self.nearest(way)?.action.map(String::from)
     }
 
     /// Trades the current state for the nearest one in this direction.

@@ -17,14 +17,25 @@ impl Session {
     /// Whether there is something to undo.
     pub fn can_undo(&self) -> bool {
         // One press too many would show the hall where the author last was, such as a solution.
-        let leads_to_source =
-            self.is_slide_copy() && self.trail.history.previous() == self.presentation.source();
-        self.trail.history.has(Way::Back) && !leads_to_source
+        self.trail.history.nearest(Way::Back).is_some_and(|earlier| {
+            let leads_to_source =
+                self.is_slide_copy() && Some(earlier.handle()) == self.presentation.source();
+            !leads_to_source && !self.is_on_other_page(earlier)
+        })
     }
 
     /// Whether there is something to redo.
     pub fn can_redo(&self) -> bool {
-        self.trail.history.has(Way::Forward)
+        self.trail.history.nearest(Way::Forward).is_some_and(|later| !self.is_on_other_page(later))
+    }
+
+    /// Whether a state is of the open lesson at another step. Undo takes back what the reader sees,
+    /// and turning a page would look like taking back an answer.
+    fn is_on_other_page(&self, state: &Snapshot) -> bool {
+        match (&state.document.activity, self.document.lesson()) {
+            (Activity::Lesson(other), Some(open)) => other.id == open.id && other.step != open.step,
+            _ => false,
+        }
     }
 
     /// Records the state before a change of the document.
@@ -61,7 +72,7 @@ impl Session {
 
     pub(super) fn redo(&mut self) {
         let earlier = self.document.clone();
-        if !self.travel(Way::Forward) {
+        if !(self.can_redo() && self.travel(Way::Forward)) {
             return self.say_briefly(say::controls::NOTHING_TO_REDO.into());
         }
         let change =

@@ -194,7 +194,9 @@ impl Session {
                 self.switch(Place::Trunk);
                 self.pause_at(start);
             }
-            Reader::Leaves if self.can_undo() => self.return_to_own(),
+            Reader::Leaves if self.trail.history.nearest(Way::Back).is_some() => {
+                self.return_to_own()
+            }
             // A newcomer who skips the first lesson has nothing to undo.
             Reader::Leaves => self.without_undo(Session::return_to_own),
             Reader::PlaysFreely(true) => self.document_mut().set_activity(Activity::Sandbox(study)),
