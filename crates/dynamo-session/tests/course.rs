@@ -3,6 +3,7 @@
 use dynamo_core::NodeId;
 use dynamo_lessons::practice::Kind;
 use dynamo_scene::layout::Size;
+use dynamo_session::address::practice_link;
 use dynamo_session::course::drill;
 use dynamo_session::course::progress::{Next, Progress, lessons};
 use dynamo_session::course::results::Results;
@@ -228,4 +229,31 @@ fn a_cached_ring_that_can_no_longer_be_outdated_is_a_dead_end() {
     };
     assert!(is_spoiled(&["leave n1", "c1 get basket", "leave n2", "c1 get basket"]));
     assert!(!is_spoiled(&["leave n1", "leave n2"]));
+}
+
+#[test]
+fn undo_takes_back_a_move_but_turns_no_page() {
+    let moved = after_all(&at("a-busy-friday", 6), &["crash n1"]);
+    assert_ne!(script(&moved.reduce(Action::Undo)), script(&moved));
+    let next_page = moved.reduce(Action::Read(Reader::Turns(6)));
+    assert!(!next_page.can_undo());
+}
+
+#[test]
+fn a_practice_set_continues_at_its_first_open_problem_until_it_is_complete() {
+    let set = "clocks:2".parse().expect("a set");
+    let mut results = Results { step: 1, ..Results::default() };
+    let resumed = |results: &Results| {
+        let study = practice_link::fresh(set, 7, 0);
+        let stored = [("gossip", "{}"), (&*study.id, &*results.written(&study))];
+        let (resumed, step) = drill::unfinished(Some(set), stored)?;
+        assert!(drill::unfinished(None, stored).is_some());
+        assert!(drill::unfinished("clocks:3".parse().ok(), stored).is_none());
+        assert_eq!(resumed.id, study.id);
+        Some(step)
+    };
+    results.note(1, true, None);
+    assert_eq!(resumed(&results), Some(1));
+    results.note(2, false, None);
+    assert_eq!(resumed(&results), None);
 }

@@ -190,3 +190,21 @@ hostJourney("a SPLICE host without student IDs restores the same problems from i
     assert.equal(await frame.locator(".problem-statement").innerText(), shown);
   });
 });
+
+journey("Lessons leads back to a set that was left half done, also after a reload", { hash: "#page=lessons" }, async ({ page }) => {
+  const practice = page.getByRole("link", { name: /^Practice Comparing vector clocks/ });
+  await practice.click();
+  await solveClocks(page);
+  await readAndGoOn(page);
+  await page.getByText(/^2 of \d$/).waitFor();
+  const problem = await statement(page);
+  await button(page, "Lessons").click();
+  await page.reload();
+  await practice.click();
+  await page.getByText(/^2 of \d$/).waitFor();
+  assert.equal(await statement(page), problem);
+  await button(page, "Lessons").click();
+  await page.getByRole("tab", { name: "Practice" }).click();
+  await page.getByRole("button", { name: /^Continue: problem 2 of/ }).click();
+  assert.equal(await statement(page), problem);
+});

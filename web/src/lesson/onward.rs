@@ -44,16 +44,24 @@ pub fn open(dispatch: &Dispatch, next: Next) -> Callback<MouseEvent> {
     })
 }
 
-/// A link to new problems of a set.
+/// A link to the problems of a set. Like a lesson, a set that was left half done continues there.
 pub fn link_to_practice(dispatch: &Dispatch, set: Set) -> Link {
-    Link { fragment: format!("practice={set}"), on_open: practise(dispatch, set) }
+    let dispatch = dispatch.clone();
+    let on_open = Callback::from(move |_| {
+        dispatch.dispatch(match progress::unfinished_practice(Some(set)) {
+            Some((study, step)) => Navigate::Study(Box::new(study), step),
+            None => new_problems(set),
+        });
+    });
+    Link { fragment: format!("practice={set}"), on_open }
 }
 
 /// Opens new problems of a set.
 pub fn practise(dispatch: &Dispatch, set: Set) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
-    Callback::from(move |_| {
-        dispatch
-            .dispatch(Navigate::Study(Box::new(practice_link::fresh(set, random::seed(), 0)), 0));
-    })
+    Callback::from(move |_| dispatch.dispatch(new_problems(set)))
+}
+
+fn new_problems(set: Set) -> Navigate {
+    Navigate::Study(Box::new(practice_link::fresh(set, random::seed(), 0)), 0)
 }

@@ -7,8 +7,8 @@ use dynamo_session::session::Navigate;
 use crate::kit::fields::on_choose;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::platform::random;
-use crate::state::store::use_dispatch;
+use crate::platform::{progress, random};
+use crate::state::store::{Dispatch, use_dispatch};
 
 /// The props of [`PracticeForm`].
 #[derive(PartialEq, Properties)]
@@ -43,13 +43,16 @@ pub fn PracticeForm(props: &PracticeFormProps) -> Html {
         };
         html! { <button type="button" {class} disabled={set.entries().next().is_none()} {onclick}>{ name }</button> }
     };
+    let continuation = continue_button(&dispatch);
+    let start_class = if continuation.is_some() { "button" } else { "button is-main" };
     html! {
         <div class="practice-form">
             <div class="practice-lead">
                 { tag::heading("Exam-style problems") }
                 <p>{ "They are newly generated each time, and a run explains each answer." }</p>
                 <p class="actions">
-                    { button("Start", "button is-main", Callback::noop()) }
+                    { continuation.unwrap_or_default() }
+                    { button("Start", start_class, Callback::noop()) }
                     { button("Assign to a class", "button", props.on_share.clone()) }
                 </p>
             </div>
@@ -59,6 +62,14 @@ pub fn PracticeForm(props: &PracticeFormProps) -> Html {
             </fieldset>
         </div>
     }
+}
+
+/// The way back to a set that was left half done.
+fn continue_button(dispatch: &Dispatch) -> Option<Html> {
+    let (study, step) = progress::unfinished_practice(None)?;
+    let label = format!("Continue: problem {} of {}", step + 1, study.tasks.len());
+    let onclick = dispatch.callback::<MouseEvent>(Navigate::Study(Box::new(study), step));
+    Some(tag::button("button is-main", label, onclick))
 }
 
 fn question(kind: Kind) -> &'static str {

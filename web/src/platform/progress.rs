@@ -1,6 +1,9 @@
 //! Stores the student's progress and results on the device, if the browser allows it.
 
+use dynamo_lessons::practice::Set;
+use dynamo_session::course::drill;
 use dynamo_session::course::progress::Progress;
+use dynamo_session::course::study::Study;
 
 use crate::platform::storage;
 
@@ -43,6 +46,12 @@ pub fn leave() {
 pub fn results(id: &str) -> Option<String> {
     let all = storage::read(RESULTS)?;
     all.lines().find_map(|line| line.strip_prefix(id)?.strip_prefix(' ')).map(String::from)
+}
+
+/// The problems of one set, or of any, that were left half done, and the step of the first open one.
+pub fn unfinished_practice(set: Option<Set>) -> Option<(Study, usize)> {
+    let all = storage::read(RESULTS)?;
+    drill::unfinished(set, all.lines().filter_map(|line| line.split_once(' ')))
 }
 
 /// Stores a lesson's results.

@@ -1,10 +1,12 @@
-//! The practice problems that belong to built-in lessons, and the lesson to reread after mistakes.
+//! The practice problems that belong to built-in lessons: their sets, where a student continues,
+//! and the lesson to reread after mistakes.
 
 use dynamo_lessons::Entry;
 use dynamo_lessons::practice::{Kind, Set};
 
 use super::progress::lessons;
 use super::results::Results;
+use super::study::Study;
 use super::task::Practice;
 
 /// The number of problems of each kind in a drill.
@@ -27,6 +29,23 @@ pub fn of(lessons: &[&str]) -> Option<Set> {
     let empty = Kind::ALL.iter().fold(Set::default(), |set, kind| set.with(*kind, 0));
     let kinds = lessons.iter().filter_map(|lesson| kind(lesson));
     Some(kinds.fold(empty, |set, kind| set.with(kind, PROBLEMS))).filter(|set| *set != empty)
+}
+
+/// The problems that were answered last, if they are half done, and the step of the first open one.
+/// `stored` has the ID and the results of each lesson, the latest first. With `wanted`, only that
+/// set counts.
+pub fn unfinished<'a>(
+    wanted: Option<Set>,
+    stored: impl IntoIterator<Item = (&'a str, &'a str)>,
+) -> Option<(Study, usize)> {
+    let (set, seed, json) = stored.into_iter().find_map(|(id, json)| {
+        let (set, seed) = id.strip_prefix("practice=")?.split_once("&seed=")?;
+        let set = set.parse().ok().filter(|set| wanted.is_none_or(|wanted| wanted == *set))?;
+        Some((set, seed.parse().ok()?, json))
+    })?;
+    let study = Study::of_practice(Practice::new(set, seed, None));
+    let step = Results::read(json, &study)?.open_step(&study)?;
+    Some((study, step))
 }
 
 /// The lesson on the kind with the most mistakes, or on the earlier one of two such kinds.
