@@ -53,19 +53,20 @@ pub fn use_answered(session: &Session) -> Option<Html> {
     Some(html! { <div {class}>{ ring }</div> })
 }
 
-/// Whether the student replays the run. It first plays by itself, and goes back only on request.
+/// Whether the student has taken over the run. It first plays by itself, and pauses or goes back only
+/// on request.
 #[hook]
 fn use_replay(session: &Session) -> bool {
     let step = session.document.lesson().map(|study| study.step);
     let now = session.playhead().time;
     let before = use_mut_ref(|| now).replace(now);
-    let has_gone_back = use_memo(step, |_| Cell::new(false));
+    let is_taken_over = use_memo(step, |_| Cell::new(false));
     if now >= session.document.run.horizon() {
-        has_gone_back.set(false);
-    } else if now < before {
-        has_gone_back.set(true);
+        is_taken_over.set(false);
+    } else if now < before || !session.player.is_playing() {
+        is_taken_over.set(true);
     }
-    has_gone_back.get()
+    is_taken_over.get()
 }
 
 fn answered(study: &Study) -> Option<Html> {
