@@ -1,7 +1,8 @@
 //! What is wrong with the cluster, and the way back.
 //!
 //! Faults are cheap to find. The sentences take them from the picture, and the buttons from where
-//! the next click applies. What is wrong with the data takes a survey of all disks, which `shown/watch.rs` repeats only between actions.
+//! the next click applies. What is wrong with the data takes a survey of all disks, which
+//! `shown/watch.rs` repeats only between actions.
 
 mod faults;
 mod leftovers;
@@ -134,6 +135,8 @@ pub struct Situation<'a> {
     pub on_screen: &'a View,
     /// Whether time passes.
     pub is_playing: bool,
+    /// Whether the picture is still catching up with the last click.
+    pub is_lagging: bool,
     /// Whether repairs may be offered. They could solve an exercise.
     pub has_shortcuts: bool,
 }
@@ -142,12 +145,19 @@ impl Status {
     /// Combines the faults of a situation with the last known damage.
     pub fn of(situation: Situation<'_>, damage: &Damage) -> Status {
         let Situation { in_turn, on_screen, is_playing, has_shortcuts, .. } = situation;
-        let problems = problems_in(in_turn, situation, damage);
+        let mut problems = problems_in(in_turn, situation, damage);
         let pictured = if in_turn.moment == on_screen.moment {
             problems.clone()
         } else {
             problems_in(on_screen, situation, damage)
         };
+        // A fault that the user has clicked can be ended at once. One that a demonstration brings
+        // later would be a button without a reason.
+        if !situation.is_lagging
+            && !pictured.iter().any(|problem| problem.concern == Concern::Fault)
+        {
+            problems.retain(|problem| problem.concern != Concern::Fault);
+        }
         let faults = problems.iter().filter(|problem| problem.concern == Concern::Fault);
         let clicks = damage.repairs + faults.map(|fault| fault.remedies.len()).sum::<usize>();
         let needs_time = problems.first().is_some_and(|first| {

@@ -8,6 +8,7 @@ pub mod walks;
 
 use std::rc::Rc;
 
+use dynamo_lab::risks::Risk;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::course::study::Reader;
 use dynamo_session::selection::Mode;
@@ -20,6 +21,7 @@ use crate::integration::driver::{
     after, after_all, animated, asked, clicked, command, script, submitted, view, waited,
     with_setup,
 };
+use crate::integration::work::browser::show_me;
 
 const PUT: &str = "c1 put basket milk";
 const RECOVER: Action = Action::InTurn(Input::Recover);
@@ -73,6 +75,28 @@ fn every_fault_has_its_remedy_at_once_and_is_named_when_the_picture_shows_it() {
     let held = clicked(&["delay write c1.1 n1 n3 by 3600s", "c1 put basket milk via n1"]);
     assert_eq!(status(&held).sentences()[0], "A message is held.");
     assert_eq!(summary(&after(&held, RECOVER)), HEALTHY);
+}
+
+#[test]
+fn during_a_demonstration_the_status_is_true_of_the_picture() {
+    let start = clicked(&[PUT, "set mode=strict"]);
+    let mut session = start.reduce(show_me(&start, Risk::ReadGoesBack).expect("a demonstration"));
+    let mut watch = Watch::default();
+    let mut frames_with_difference = 0;
+    while session.player.is_playing() {
+        let now = view(&session);
+        let status = watch.status(&session, &now).expect("a status");
+        let is_between_requests = now.under_way.is_empty();
+        let differs = summary(&session) != HEALTHY;
+        if is_between_requests && differs {
+            frames_with_difference += 1;
+            assert_ne!(status.sentences(), [HEALTHY], "{:?}", now.moment);
+        }
+        let has_fault = status.problems.iter().any(|problem| problem.concern == Concern::Fault);
+        assert!(!has_fault || now.nodes.values().any(|node| !node.is_up()), "{:?}", now.moment);
+        session = session.reduce(Clock::Tick(100.0));
+    }
+    assert!(frames_with_difference > 0);
 }
 
 #[test]

@@ -5,7 +5,7 @@ mod adding;
 mod attempts;
 mod authored;
 mod belongings;
-mod browser;
+pub mod browser;
 mod edits;
 mod embedded;
 mod hand_in;

@@ -20,6 +20,7 @@ struct Inputs {
     focus: Option<Key>,
     client: Option<ClientId>,
     is_playing: bool,
+    is_lagging: bool,
     has_traffic: bool,
     has_shortcuts: bool,
 }
@@ -55,6 +56,7 @@ impl Watch {
             focus: session.selection.focus.clone(),
             client: session.selection.client,
             is_playing: session.player.is_playing(),
+            is_lagging: session.player.is_lagging(),
             has_traffic: run.index().loads.at(now).is_some(),
             has_shortcuts: session.offers().shortcuts,
         };
@@ -62,8 +64,9 @@ impl Watch {
             self.follow_damage(session, on_screen, &inputs);
             let (run, in_turn) =
                 session.rest().map_or((run, on_screen), |rest| (&rest.document.run, rest.view()));
-            let Inputs { is_playing, has_shortcuts, .. } = inputs;
-            let situation = Situation { run, in_turn, on_screen, is_playing, has_shortcuts };
+            let Inputs { is_playing, is_lagging, has_shortcuts, .. } = inputs;
+            let situation =
+                Situation { run, in_turn, on_screen, is_playing, is_lagging, has_shortcuts };
             self.status = Some(Rc::new(Status::of(situation, &self.damage)));
             self.inputs = Some(inputs);
         }
@@ -87,9 +90,9 @@ impl Watch {
         let is_action = session.player.stop().is_some();
         let last =
             self.surveyed.as_ref().filter(|last| last.opened == opened && last.moment <= now);
+        let steps_over = |moment: Moment| run.index().steps.over(moment);
         // While time runs freely, it follows the ends of steps and the seconds.
-        let period =
-            |moment: Moment| (run.index().steps.over(moment), moment.time.as_micros() / 1_000_000);
+        let period = |moment: Moment| (steps_over(moment), moment.time.as_micros() / 1_000_000);
         let holds = |last: &Surveyed| {
             is_action
                 || period(last.moment) == period(now)
@@ -99,6 +102,9 @@ impl Watch {
             let client = inputs.client.unwrap_or(ClientId(1));
             self.damage = Damage::of(run, view, inputs.focus.as_ref(), client);
             self.surveyed = Some(Surveyed { opened, moment: now });
+        } else if last.is_some_and(|last| steps_over(last.moment) < steps_over(now)) {
+            // An action of several steps may have left a replica behind since the survey.
+            self.damage.forget_convergence();
         }
     }
 }
