@@ -37,6 +37,7 @@ journey("a teacher's exercise has controls for the clicks of its solution", { ha
     await follow(page, clicks);
     await more?.(page);
     await page.getByText("Goal reached.").waitFor();
+    if (!controls.includes("Value")) assert.equal(await button(page, "Copy to form").count(), 0, controls);
     await readAndGoOn(page);
   }
 });

@@ -50,8 +50,10 @@ pub struct AnswerProps {
     pub shown: Shown,
     /// The selected client.
     pub client: ClientId,
-    /// Called with a client and the value that it has read, to change it and put it back.
-    pub on_edit: Callback<(ClientId, String)>,
+    /// Called with a client and the value that it has read, to change it and put it back. A form
+    /// without a field for the value has none.
+    #[prop_or_default]
+    pub on_edit: Option<Callback<(ClientId, String)>>,
     /// Whether it has a single line, with "Why?" at its end and no other button.
     #[prop_or_default]
     pub is_brief: bool,
@@ -88,6 +90,7 @@ pub fn Answer(props: &AnswerProps) -> Html {
         Control::Why(event, about) => why(&dispatch, Question::Event(event), about),
         Control::StaleRead => stale_read_offer(&dispatch, shown, last).unwrap_or_default(),
         Control::Edit(client, value) => {
+            let Some(on_edit) = on_edit else { return Html::default() };
             let onclick = on_edit.reform(move |_: MouseEvent| (client, value.clone()));
             tag::button("link", "Copy to form", onclick)
         }

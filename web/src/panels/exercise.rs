@@ -14,7 +14,6 @@ use super::answer::Answer;
 use super::merge;
 use crate::kit::fields::{on_type, switch, use_select};
 use crate::kit::prelude::*;
-use crate::platform::storage;
 use crate::state::store::use_dispatch;
 
 /// The controls that the open exercise needs, and the result of the student's last request.
@@ -43,8 +42,9 @@ const FIELDS: &str = "exercise-fields";
 /// What the student has chosen or typed, which survives a reload.
 #[hook]
 fn use_entries(homework: &Option<String>) -> UseStateHandle<Entries> {
+    let dispatch = use_dispatch();
     let entries = use_state_eq(|| {
-        let stored = storage::read_here(FIELDS).unwrap_or_default();
+        let stored = dispatch.workspace().entered(FIELDS);
         let (mut parts, mut entries) = (stored.split('\0'), Entries::new());
         if parts.next() == homework.as_deref() {
             while let Some((label, text)) = parts.next().zip(parts.next()) {
@@ -55,9 +55,18 @@ fn use_entries(homework: &Option<String>) -> UseStateHandle<Entries> {
     });
     let print =
         |name| entries.iter().fold(name, |all, (label, text)| format!("{all}\0{label}\0{text}"));
-    use_effect_with(homework.clone().map(print).unwrap_or_default(), |text: &String| {
-        storage::keep_here(FIELDS, text);
-        || storage::Area::tab().remove(FIELDS)
+    // An exercise without entries leaves those of another embed in this tab alone.
+    let text = homework.clone().filter(|_| !entries.is_empty()).map(print);
+    use_effect_with(text, move |text| {
+        let is_stored = text.is_some();
+        if let Some(text) = text {
+            dispatch.workspace().keep_entered(FIELDS, text);
+        }
+        move || {
+            if is_stored {
+                dispatch.workspace().keep_entered(FIELDS, "");
+            }
+        }
     });
     entries
 }
@@ -89,6 +98,7 @@ fn Exercise(ExerciseProps { lesson, step, homework, shown }: &ExerciseProps) -> 
     let can_merge = controls.iter().any(|(_, control)| {
         matches!(control, Control::Merge(client) if merge::offer(shown, &dispatch, *client, Callback::noop()).is_some())
     });
+    let has_value = controls.iter().any(|(label, _)| label == say::play::VALUE);
     let on_client = |it: ClientId| (say::play::CLIENT.to_string(), it.to_string());
     let control = |(label, control): (String, Control)| {
         let name = label.clone();
@@ -145,8 +155,9 @@ fn Exercise(ExerciseProps { lesson, step, homework, shown }: &ExerciseProps) -> 
         let key = if label == say::faults::RESTART { say::faults::CRASH.into() } else { label };
         html! { <key={key}>{ html }</> }
     };
-    let on_edit = enter
-        .reform(move |(client, text)| vec![on_client(client), (say::play::VALUE.into(), text)]);
+    let on_edit = has_value.then(|| {
+        enter.reform(move |(client, text)| vec![on_client(client), (say::play::VALUE.into(), text)])
+    });
     let has_acted = shown.place != Place::Trunk && dispatch.session().player.request().is_some();
     html! {
         <>

@@ -12,6 +12,7 @@ pub mod file;
 mod homework;
 mod labels;
 mod moves;
+mod open_merge;
 mod reminders;
 mod start;
 
@@ -79,6 +80,7 @@ pub struct Workspace {
     warning: Option<(Handle, Option<Notice>)>,
     draft: Option<Draft>,
     exercise: Option<attempts::OpenExercise>,
+    open_merge: Option<open_merge::OpenMerge>,
     recorder: moves::Recorder,
     /// Where an embed keeps its lesson.
     embedded: Option<embedded::Embedded>,
@@ -99,6 +101,7 @@ impl Workspace {
             warning: None,
             draft: None,
             exercise: None,
+            open_merge: None,
             recorder: Default::default(),
             embedded: None,
             reminders: Default::default(),
@@ -149,6 +152,7 @@ impl Workspace {
             session = embedded.restore_and_store(session);
         }
         let session = self.follow_attempt(session);
+        let session = self.follow_merge(session);
         self.follow_moves(&session);
         if !self.is_started() {
             return session;

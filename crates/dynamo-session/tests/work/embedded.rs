@@ -2,15 +2,17 @@
 
 use std::rc::Rc;
 
+use dynamo_core::ClientId;
 use dynamo_session::address;
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::{Reader, Study};
-use dynamo_session::session::{Action, Session};
+use dynamo_session::merge::Draft;
+use dynamo_session::session::{Action, Merge, Session};
 use dynamo_session::storage::library::{Library, Scope, Storage};
 use dynamo_session::storage::workspace::{Address, Workspace};
 
 use super::browser::{Fake, Tab};
-use crate::integration::driver::script;
+use crate::integration::driver::{script, view};
 
 const LESSON: &str = "#lesson=the-item-that-comes-back";
 const EXERCISE: usize = 4;
@@ -36,6 +38,10 @@ fn study(tab: &Tab) -> &Study {
 
 fn results(tab: &Tab) -> Rc<Results> {
     tab.session.results(study(tab))
+}
+
+fn merging(tab: &Tab) -> Option<Rc<Draft>> {
+    tab.session.selection.merging.as_ref().map(|merging| merging.draft.clone())
 }
 
 fn turn(step: usize) -> Action {
@@ -70,6 +76,22 @@ fn a_reload_keeps_the_page_the_moves_and_the_first_answer_in_this_tab_only() {
     assert_eq!(results(&tab).wrong, [QUESTION]);
     assert_eq!(tab.workspace.moves(study(&tab), EXERCISE + 1).expect("moves").commands.len(), 2);
     assert!(storage.shared().is_empty());
+}
+
+#[test]
+fn a_reload_keeps_the_open_merge_of_an_exercise_with_its_choices() {
+    let storage = Fake::default();
+    let mut tab = embed(&storage, LESSON);
+    tab.act(turn(EXERCISE)).command(GET);
+    let (read, _) = view(&tab.session).requests.last_of(ClientId(1)).expect("a get");
+    tab.act(Action::Merge(Merge::Open(read)));
+    let draft = Draft { is_text: true, ..Draft::clone(&merging(&tab).expect("a merge")) };
+    tab.act(Action::Merge(Merge::Choose(Rc::new(draft))));
+
+    let mut tab = embed(&storage, LESSON);
+    assert!(merging(&tab).is_some_and(|draft| draft.is_text));
+    tab.act(Action::Merge(Merge::Cancel));
+    assert_eq!(merging(&embed(&storage, LESSON)), None);
 }
 
 #[test]

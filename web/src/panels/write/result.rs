@@ -39,7 +39,7 @@ pub fn result_line(shown: &Shown, state: &RequestState, merge: Option<Html>) -> 
     } else if state.needs_read {
         html! { <p role="alert">{ format!("{} has not read this key, so it has nothing to delete. Press Get first.", *state.client) }</p> }
     } else {
-        html! { <Answer shown={shown.clone()} client={*state.client} on_edit={state.on_edit.clone()} is_brief=true /> }
+        html! { <Answer shown={shown.clone()} client={*state.client} is_brief=true /> }
     };
     html! { <div class="result-line">{ result }{ merge.unwrap_or_default() }</div> }
 }

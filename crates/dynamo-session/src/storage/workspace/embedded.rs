@@ -12,7 +12,7 @@ use std::rc::Rc;
 use dynamo_core::wire;
 
 use super::moves::{self, Recorder};
-use super::{Workspace, attempts};
+use super::{Workspace, attempts, open_merge};
 use crate::course::results::Results;
 use crate::course::study::{Reader, Study};
 use crate::course::task::Practice;
@@ -246,6 +246,7 @@ impl Embedded {
         for task in study.tasks.iter() {
             names.push(attempts::name(study, task.number));
             names.push(moves::name(study, task.number));
+            names.push(open_merge::name(&format!("{}.{}", study.id, task.number)));
         }
         for name in names {
             self.forget(&name);
@@ -325,6 +326,7 @@ impl Workspace {
         }
         // The next commit looks for the open exercise's attempt again.
         self.exercise = None;
+        self.open_merge = None;
         session.clone()
     }
 }
