@@ -208,6 +208,17 @@ fn the_presses_that_a_warning_names_earn_the_point_and_fewer_do_not() {
 }
 
 #[test]
+fn after_a_merge_that_fails_the_form_has_that_value_and_no_further_item() {
+    let clicks =
+        "c1 put basket milk; c2 put basket eggs; c1 get basket; c1 put basket \"milk, eggs\"";
+    let (list, _) = teach(clicks, "4 .. 4", "Merge them.");
+    let failed = attempt(&begin(&list), "Value=eggs; Put");
+    assert!(!failed.is_step_over());
+    let value = offered(&failed, &Entries::new()).into_iter().find(|(label, _)| label == "Value");
+    assert!(matches!(&value, Some((_, Control::Text(text))) if text == "eggs"));
+}
+
+#[test]
 fn starting_over_leaves_a_dead_end() {
     let start = begin(&teach(GUIDE, "get .. get", "Read milk.").0);
     // Time alone spoils it too: a fallback node hands the write off.

@@ -3,6 +3,7 @@
 use dynamo_core::{ClientId, Key, RequestId};
 use dynamo_scene::json::canonical;
 use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind, Setting};
+use dynamo_sim::trace::Access;
 use dynamo_sim::{Command, View};
 use dynamo_words as say;
 
@@ -44,6 +45,13 @@ fn document(view: &View, siblings: &[RequestId], solution: &[&OperationCommand])
         .filter(|it| it.starts_with(['{', '[']) && !is_answer(it))
         .min_by_key(|it| it.len())
         .map(String::from)
+}
+
+/// The value of the one version that a client holds, if that has replaced siblings.
+fn merged_value<'a>(view: &'a View, held: &[RequestId]) -> Option<&'a str> {
+    let [put] = held else { return None };
+    let Access::Put { replaces, .. } = &view.requests.get(put)?.started.access else { return None };
+    if replaces.len() > 1 { proposal::written(view, *put) } else { None }
 }
 
 impl Row<'_> {
@@ -107,6 +115,10 @@ impl Row<'_> {
                 is_merging = !form.forgets && held.len() > 1;
                 let new = || match is_merging {
                     true => document(view, &held, &solution),
+                    // A further item would look like the correction of a merge that has failed.
+                    false if asks_for_merge && let Some(merged) = merged_value(view, &held) => {
+                        Some(merged.into())
+                    }
                     false => Some(proposal::value(view, &key, client)),
                 };
                 proposal::retry(view, &key, client).or_else(new)
