@@ -250,6 +250,14 @@ fn a_hit_names_the_step_and_quotes_the_sentence() {
 }
 
 #[test]
+fn words_of_a_lessons_aim_lead_to_the_step_that_has_them() {
+    let hits = INDEX.find("vector clock truncation").hits;
+    let hit = hits.iter().find(|hit| matches!(hit.place, Place::Lesson { .. })).unwrap();
+    assert!(matches!(hit.place, Place::Lesson { step: 1.., .. }), "{hit:?}");
+    assert!(hit.passage().contains("runcat") || hit.is_in_conclusion, "{hit:?}");
+}
+
+#[test]
 fn a_conclusion_is_found_but_not_quoted() {
     let hits = INDEX.find("clock skew").hits;
     let hit = hits.iter().find(|hit| name(hit) == "lesson 11").unwrap();

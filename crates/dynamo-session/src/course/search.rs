@@ -83,7 +83,9 @@ struct Rank {
     score: u32,
     /// Whether the query is its title.
     is_named: bool,
-    /// In how many passages the words occur, or 0 if its headings have them all.
+    /// The weight of the words below its headings, or 0 if its title has them all.
+    text_weight: u32,
+    /// In how many passages the words occur, or 0 in that case too.
     mentions: usize,
     is_term: bool,
 }
@@ -151,13 +153,16 @@ fn rank(query: &Query, entry: &Entry) -> Option<Rank> {
         if is_term { entry_weight } else { sentence_weights.iter().copied().max().unwrap_or(0) };
     let is_named = is_title(query, &entry.headings[0]);
     // The steps of a lesson that is found by its title then tie, and the first one wins.
-    let is_found_by_title = heading_weight == entry_weight;
+    let is_found_by_title = weight_found(query, once(&entry.headings[0])) == entry_weight;
+    let text = entry.passages.iter().chain(&entry.conclusions);
+    let text_weight = if is_found_by_title { 0 } else { weight_found(query, text) };
     let mentioning = sentence_weights.iter().filter(|weight| **weight > 0);
     let mentions = if is_found_by_title { 0 } else { mentioning.count() };
     Some(Rank {
         is_definition: is_term && is_named,
         score: entry_weight + best_weight + heading_weight / 2,
         is_named,
+        text_weight,
         mentions,
         is_term,
     })
@@ -173,7 +178,13 @@ fn is_title(query: &Query, title: &Passage) -> bool {
 fn hit(query: &Query, entry: &Entry) -> Hit {
     let weight_of = |passage: &Passage| weight_found(query, once(passage));
     // The best passage. Of equal ones, `max_by_key` would take the last.
-    let quoted = entry.passages.iter().min_by_key(|passage| Reverse(weight_of(passage)));
+    let mut quoted = entry.passages.iter().min_by_key(|passage| Reverse(weight_of(passage)));
+    if let (Place::Lesson { .. }, [_, aim]) = (&entry.place, &entry.headings[..])
+        && quoted.is_none_or(|passage| weight_of(passage) == 0)
+        && weight_of(aim) > 0
+    {
+        quoted = Some(aim);
+    }
     let shown_weight = weight_found(query, entry.headings.iter().chain(quoted));
     Hit {
         place: entry.place.clone(),

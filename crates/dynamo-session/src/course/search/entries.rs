@@ -127,7 +127,7 @@ fn steps(listed: &dynamo_lessons::Entry, number: usize, lesson: &Lesson) -> Vec<
     let entry = |step: usize, text: &str, conclusions: &str| {
         let place = Place::Lesson { name: listed.name.clone(), number, step };
         let mut entry = Entry::new(place, &lesson.title, text);
-        entry.headings.push(Passage::new(&listed.aim));
+        entry.headings.push(Passage::new(&capital(&listed.aim)));
         entry.conclusions = sentences(conclusions);
         entry
     };
@@ -135,7 +135,7 @@ fn steps(listed: &dynamo_lessons::Entry, number: usize, lesson: &Lesson) -> Vec<
     for (index, step) in lesson.steps.iter().enumerate() {
         let mut text = paragraphs(&step.text) + &step.title;
         if index == 0 {
-            text = format!("{}{text}\n{}", paragraphs(&lesson.about), capital(&listed.aim));
+            text = paragraphs(&lesson.about) + &text;
         }
         entries.push(entry(index, &text, &paragraphs(&step.after)));
     }
