@@ -126,3 +126,12 @@ journey("Share keeps a typed title after Back, and says what its link leaves out
   await tool(page, "Share");
   await expect(dialog(page)).toContainText("This link opens without the merge.");
 });
+
+journey("a link that is pasted into the tab does not open inside the tool of the run before", FREE, async ({ page, url }) => {
+  await ask(page, "Put");
+  await tool(page, "Edit steps");
+  await expect(page.locator(".steps")).toBeVisible();
+  await page.goto(url.replace("#free", "#open=the-write-that-survives&t=end"));
+  await expect(button(page, "Put")).toBeVisible();
+  await expect(page.locator(".steps")).toBeHidden();
+});

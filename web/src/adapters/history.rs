@@ -174,8 +174,11 @@ impl History {
             Some(OWN_RUN) => Navigate::FreePlay,
             Some(run) if self.visits.has(run) && session.has(run) => Navigate::Revisit(run),
             _ if is_free && !is_embedded() => Navigate::FreePlay,
-            // A link, or an entry from before a reload.
-            _ => return address::with_address(reduce_if_some(session.clone(), asked)),
+            // A link, or an entry from before a reload. As in a new tab, no tool is open over it.
+            _ => {
+                let uncovered = session.reduce(Select::Tool(None));
+                return address::with_address(reduce_if_some(uncovered, asked));
+            }
         };
         let section = asked.filter(|action| matches!(action, Action::Select(Select::Tool(_))));
         let next = reduce_if_some(session.reduce(navigation), section);
