@@ -65,6 +65,7 @@ journey("a merge that was being typed is there again after a reload", { hash: "#
   const merge = page.locator("#merge-text");
   await page.getByRole("button", { name: "Merge siblings" }).click();
   await page.getByRole("button", { name: "Edit as text" }).click();
+  await expect(merge).toBeFocused();
   await merge.fill("milk, eggs,\nbread = 2 %");
   await reload(page);
   await page.waitForFunction((merge) => merge.value === "milk, eggs,\nbread = 2 %", await merge.elementHandle());

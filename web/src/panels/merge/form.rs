@@ -75,6 +75,7 @@ pub fn MergeTable(MergeTableProps { shown, merging, brief }: &MergeTableProps) -
             paused_at.and_then(|_| Outlook::of(&session, read.client, key, &puts))
         });
     let outlook = (*outlook).as_ref();
+    use_focus_on_text(draft.is_text);
     let (width, height) = use_size(&node);
     // A small embed scrolls as a whole, and the button that opened the merge was at its end.
     use_effect_with((node.clone(), width > 0.0), |(node, _)| rewind(node));
@@ -189,6 +190,17 @@ pub fn MergeTable(MergeTableProps { shown, merging, brief }: &MergeTableProps) -
             </div>
         </form>
     }
+}
+
+/// After "Edit as text", typed letters go into the field, and are not taken for shortcuts.
+#[hook]
+fn use_focus_on_text(is_text: bool) {
+    let was_text = use_mut_ref(|| is_text);
+    use_effect_with(is_text, move |&is_text| {
+        if !was_text.replace(is_text) && is_text {
+            focus_first("#merge-text");
+        }
+    });
 }
 
 /// The common ancestor with its switch, or why none is shown.
