@@ -79,9 +79,9 @@ impl Audited {
         for statement in absences.chain(account.approach(trace, view)) {
             self.check(raw, account, view, &statement);
         }
-        let journey = account
-            .success()
-            .map(|_| [account.faults(trace, view), account.journey(trace, view)].concat());
+        let journey = account.success().map(|_| {
+            [account.faults_of_absent_nodes(trace, view), account.journey(trace, view)].concat()
+        });
         let unhinted =
             account.unhinted(trace, view).map(|it| [it.faults, vec![it.reason]].concat());
         for statement in journey.iter().chain(&unhinted).flatten() {

@@ -69,21 +69,6 @@ pub(super) fn in_order(faults: Vec<Statement>) -> Vec<Statement> {
 }
 
 impl Account {
-    /// The faults that a successful request had to work around.
-    pub fn faults(&self, trace: &Trace, view: &View) -> Vec<Statement> {
-        let Some(attempt) = self.success() else { return Vec::new() };
-        let mut symptoms = self.journey(trace, view);
-        for detour in self.detours(trace, view, attempt) {
-            symptoms.push(detour.reason);
-            symptoms.extend(detour.setbacks);
-        }
-        let past = Past { trace, view };
-        let mut faults: Vec<Statement> =
-            symptoms.iter().filter_map(|symptom| past.root(symptom)).collect();
-        faults.extend(self.unhinted(trace, view).into_iter().flat_map(|unhinted| unhinted.faults));
-        self.completed(past, faults)
-    }
-
     /// Adds the faults of the other primaries to those that a request happened to run into, so that
     /// the list is the same on every path.
     fn completed(&self, past: Past<'_>, mut faults: Vec<Statement>) -> Vec<Statement> {
@@ -95,13 +80,7 @@ impl Account {
             let responders = attempt.responders();
             for node in &tally.eligible {
                 let has_responded = responders.iter().any(|contact| contact.replica.node == *node);
-                // A slow node has delayed a success only if its response was awaited.
-                let matters = |fault: &Statement| match fault.claim {
-                    Claim::Faulty { why: Fault::Slow, .. } => {
-                        has_responded && self.success().is_some()
-                    }
-                    _ => !has_responded && fault.claim.is_obvious(),
-                };
+                let matters = |fault: &Statement| !has_responded && fault.claim.is_obvious();
                 faults.extend(past.fault(attempt.coordinator, *node, end).filter(matters));
             }
         }
