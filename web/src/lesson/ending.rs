@@ -57,13 +57,15 @@ pub fn ending(
         };
         let prompt = AttrValue::from(format!("question-{index}"));
         let is_open = !options.is_empty() && submitted.is_none();
+        // Otherwise a wrong answer would get no reason.
+        let is_only_reason = submitted.is_some() && options.iter().all(|it| it.why.is_empty());
         let is_ungraded = has_points && options.is_empty();
         html! {
             <li key={format!("{} {index}", study.id)} data-say-id={index.to_string()}>
                 <div id={prompt.clone()}><Text blocks={question.prompt()} /></div>
                 if !options.is_empty() { <Options prompt={prompt.clone()} {options} {submitted} is_judged=true is_graded=true is_single_choice={question.is_single_choice()} {has_points} {on_submit} /> }
                 if !question.answer.is_empty() && !is_open {
-                    <details data-say="text"><summary data-say="off" aria-describedby={prompt}>{ say::lesson::ANSWER }{ is_ungraded.then_some(" (not graded)") }</summary><Text blocks={question.answer.clone()} /></details>
+                    <details data-say="text" open={is_only_reason}><summary data-say="off" aria-describedby={prompt}>{ say::lesson::ANSWER }{ is_ungraded.then_some(" (not graded)") }</summary><Text blocks={question.answer.clone()} /></details>
                 }
             </li>
         }

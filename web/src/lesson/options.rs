@@ -62,6 +62,8 @@ pub fn Options(props: &OptionsProps) -> Html {
         );
         let verdict = match option.is_right {
             true if is_multiple && !is_chosen => "Missed",
+            // Play goes on without a prediction, which is then neither right nor wrong.
+            true if chosen.is_empty() => "The answer",
             true => say::lesson::RIGHT,
             false => say::lesson::WRONG,
         };

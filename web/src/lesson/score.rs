@@ -112,6 +112,26 @@ pub fn help_cost(study: &Study, results: &Results, is_tip: bool) -> Option<Strin
     (cost > 0.0).then(|| format!("−{cost} {}", if cost < 1.0 { "points" } else { "point" }))
 }
 
+/// How a lesson is graded, as far as it has each kind of task.
+fn rules(study: &Study) -> String {
+    let has_task = |kind| study.tasks.iter().any(|task| task.kind == kind);
+    let steps = &study.lesson.steps;
+    let mut text = String::from("Each task is worth 1 point.");
+    if has_task(TaskKind::Question) {
+        text += " A question can be answered once.";
+    }
+    if steps.iter().any(|step| !step.hints.is_empty()) {
+        text += &format!(" Asking for a tip costs {HINT_COST}.");
+    }
+    if has_task(TaskKind::Exercise) {
+        text += " Seeing the solution of an exercise costs its whole point.";
+    }
+    if steps.iter().any(|step| !step.prediction.is_empty()) {
+        text += " Predictions are not graded.";
+    }
+    text
+}
+
 /// The score, the points of each task, and the rule. `hand_in` follows them.
 pub fn summary(
     study: &Study,
@@ -142,11 +162,7 @@ pub fn summary(
                 if study.practice.is_some() {
                     { "Each problem is worth 1 point if all its parts are right." }
                 } else {
-                    { format!(
-                        "Each exercise and graded question is worth 1 point. A question can be \
-                         answered once. In an exercise, asking for a tip costs {HINT_COST}, and \
-                         seeing the solution costs the whole point. Predictions are not graded."
-                    ) }
+                    { rules(study) }
                 }
                 if credit == Credit::Reported && standing.open > 0 { { format!(" Your course counts a task as 0 until you answer it, so it has {reported}% for now.") } }
                 if is_kept { { " Your higher score from an earlier visit is kept." } }

@@ -1,6 +1,7 @@
 //! "New cluster", which asks for the number of nodes.
 
 use dynamo_session::session::Navigate;
+use dynamo_session::tour::chapter::free_play;
 
 use crate::kit::dialog::Dialog;
 use crate::kit::prelude::*;
@@ -37,10 +38,15 @@ pub fn size_dialog(dispatch: &Dispatch, on_close: Callback<()>) -> Html {
             </button>
         }
     };
+    let (n, r, w) = free_play().quorum.into();
+    let about = format!(
+        "It starts empty, with the default settings and N = {n}, R = {r}, W = {w}. Undo brings your \
+         run back. Settings has any other size."
+    );
     html! {
         <Dialog id="new-cluster" title="New cluster" {on_close}>
             <div class="cluster-sizes">{ choice(USUAL) }{ for OTHERS.map(choice) }</div>
-            { tag::hint("It starts empty, and Undo brings your run back. Settings has any other size.") }
+            { tag::hint(about) }
         </Dialog>
     }
 }

@@ -7,7 +7,7 @@ use dynamo_sim::script::OperationKind;
 use dynamo_sim::{Command, Place, Saved};
 
 use super::{Content, Entry, Kind, revision};
-use crate::course::outline::Role;
+use crate::course::outline::{Role, graded};
 use crate::document::activity::Activity;
 use crate::session::Session;
 use crate::trace::shared::SharedRun;
@@ -62,17 +62,17 @@ impl Entry {
             if entry.text.contains(" part=") { session.outline().items } else { Vec::new() };
         let count = |role| items.iter().filter(|it| it.question.role == role).count();
         let (predictions, exercises) = (count(Role::Predict), count(Role::Exercise));
+        let questions = graded::read(document.tree.trunk()).len();
         let branches = document.tree.branches().len();
         let counts = [
             (steps.len(), "step"),
             (predictions, "prediction"),
             (exercises, "exercise"),
+            (questions, "graded question"),
             (branches, "branch"),
         ];
-        Entry {
-            details: details(if predictions + exercises > 0 { "Lesson" } else { "Run" }, &counts),
-            ..entry
-        }
+        let kind = if predictions + exercises + questions > 0 { "Lesson" } else { "Run" };
+        Entry { details: details(kind, &counts), ..entry }
     }
 
     /// The entry of a file, which is not simulated for it.

@@ -8,7 +8,7 @@ use dynamo_core::{Change, Endpoint, Strictness};
 
 use super::{Clause, Words};
 use crate::account::past::Past;
-use crate::account::{Cause, Claim, Failure, Fault, Halt, RingCount};
+use crate::account::{Cause, Claim, Failure, Fault, Halt, RingCount, Skip};
 use crate::script::FaultKind;
 use crate::trace::Trace;
 
@@ -32,8 +32,7 @@ impl Words<'_> {
     }
 
     fn cause(self, cause: &Cause, all: &[Cause]) -> Option<Clause> {
-        let is_down =
-            |node| all.iter().any(|it| it.claim == Claim::Faulty { node, why: Fault::Down });
+        let has = |node, why| all.iter().any(|it| it.claim == Claim::Faulty { node, why });
         let coordinator = self.account.decisive().map(|attempt| attempt.coordinator);
         let of_coordinator = |node, predicate: &str| {
             Clause::Text(format!("the coordinator {} {predicate}", self.name(node)))
@@ -47,11 +46,17 @@ impl Words<'_> {
             (&Claim::Faulty { node, why: Fault::Slow }, _) if coordinator == Some(node.into()) => {
                 of_coordinator(node, "was slow")
             }
-            (&Claim::Faulty { node, why: Fault::Slow }, _) if is_down(node) => {
+            (&Claim::Faulty { node, why: Fault::Slow }, _) if has(node, Fault::Down) => {
                 Clause::State(node, "slow even before that")
             }
             (&Claim::Skipped { node, .. }, Some(origin)) => {
                 Clause::State(node, lasting_suspicion(origin.kind))
+            }
+            // A slow node reads the responses of healthy ones only after its timeout.
+            (&Claim::Skipped { by: Endpoint::Node(by), node, why: Skip::Suspected }, None)
+                if has(by, Fault::Slow) =>
+            {
+                Clause::State(node, "wrongly suspected as a result")
             }
             (claim, _) => self.short(claim)?,
         })
