@@ -52,6 +52,18 @@ hostJourney("a choice applies although the script has no such field, unless its 
   });
 });
 
+hostJourney("the manual's choice of a fault restarts the figure with that fault", async (visit) => {
+  const [choice] = DOCS.match(/<select><option>healthy.*?<\/select>/);
+  const html = SNIPPET.replaceAll("https://HOST/", visit.url).replace("<small>", `${choice}<small>`);
+  await hosted(visit, { html }, async (page) => {
+    const crashed = page.frameLocator("iframe").getByRole("button", { name: /^n3\b.*\bdown\b/ });
+    await page.locator("select:not([name])").selectOption("n3 is down");
+    await expect(crashed).not.toHaveCount(0);
+    await page.locator("select:not([name])").selectOption("healthy");
+    await expect(crashed).toHaveCount(0);
+  });
+});
+
 journey("after a failed download, a figure says so, and a retry plays what was pressed", { hash: "chapter.html", blank: true }, async ({ page, url, problems }) => {
   await page.route("**/*.wasm", (route) => route.abort());
   await page.goto(url);
