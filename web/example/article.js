@@ -47,6 +47,7 @@
   const withChoices = (script, choices) => choices.reduce((text, { name, value, options }) => {
     const field = new RegExp(`^(\\s*setup(?: .*)? ${CSS.escape(name)}=)\\S+`, "m");
     if (field.test(text)) return text.replace(field, (_, start) => start + value);
+    // A choice whose options queue commands is not a setting, even if it has the name of one.
     if (!SETTINGS.includes(name) || [...options].some((option) => option.dataset.queue)) return text;
     if (/^\s*setup\b/m.test(text)) return text.replace(/^\s*setup\b[^#\n]*?(?=\s*(?:#|$))/m, (setup) => `${setup} ${name}=${value}`);
     return text.replace(/^\s*(?:(?:dynamo |#).*\n\s*)*/, (head) => `${head}setup ${name}=${value}\n`);

@@ -87,7 +87,9 @@ pub fn Log(props: &LogProps) -> Html {
         move |_| list.cast::<Element>().map_or((), |list| show_picked(&list))
     });
     use_effect_with(shown.pick.clone(), {
-        let (run, key, earlier) = (shown.run.clone(), key.cloned(), earlier.clone());
+        let run = shown.run.clone();
+        let key = key.cloned();
+        let earlier = earlier.clone();
         move |pick| {
             if let Some(page) =
                 pick.as_ref().and_then(|pick| page_of(&run, until, pick, key.as_ref()))
@@ -153,7 +155,8 @@ const SEARCHED: usize = 2_000;
 
 /// The page on which the newest row about this stands.
 fn page_of(run: &SharedRun, until: Moment, pick: &Pick, key: Option<&Key>) -> Option<usize> {
-    let (index, run) = (run.index(), run.get());
+    let index = run.index();
+    let run = run.get();
     let trace = run.trace();
     let wanted = |id: &&EventId| key.is_none_or(|key| index.concerns(trace, **id, key));
     let rows = index.rows_until(trace, until).iter().rev().filter(wanted);

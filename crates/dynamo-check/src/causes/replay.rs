@@ -72,7 +72,8 @@ impl Causes {
         (at, until): (Moment, Moment),
         observer: &mut dyn Observer,
     ) -> Self {
-        let (faults, length) = (&known.faults, run.trace().count_until(at));
+        let faults = &known.faults;
+        let length = run.trace().count_until(at);
         let is_suspect = |index: &usize| {
             let it = &faults.all[*index];
             it.origin == *index && (it.event.0 as usize) < length && is_active(it, &script.setup)

@@ -103,7 +103,8 @@ pub fn tell(run: &mut Run, keys: &[&Key]) -> Story {
         .filter_map(|(target, _)| target)
         .map(|(kind, _)| kind)
         .collect();
-    let (mut reading, mut audit) = (Reading::of(run, &own), Audit::new(&script.setup));
+    let mut reading = Reading::of(run, &own);
+    let mut audit = Audit::new(&script.setup);
     audit.follow(run.trace());
     let causes = flags::causes(run, &audit, &own);
 

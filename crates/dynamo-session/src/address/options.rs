@@ -94,8 +94,12 @@ impl Screen {
     /// What a link to a session says, without a mode and a view that the link implies.
     pub(super) fn of_link(session: &Session, mode: Mode, view: Option<Tab>) -> Screen {
         let mut screen = Screen::of(session);
-        screen.mode.take_if(|_| session.mode() == mode);
-        screen.view.take_if(|_| session.selection.view == view);
+        if session.mode() == mode {
+            screen.mode = None;
+        }
+        if session.selection.view == view {
+            screen.view = None;
+        }
         screen.layers = screen.layers.only(&LINKED);
         // The link has the explained variant as its run, so there is nothing to compare it with.
         if session.pictured_variant().is_some() {
@@ -125,7 +129,9 @@ impl Screen {
     fn of_address(hash: &str) -> Screen {
         let mut screen = Screen::parse(hash);
         // Without a run, the chapter is what the address opens, and not an option.
-        screen.chapter.take_if(|_| part(hash, "run").is_none());
+        if part(hash, "run").is_none() {
+            screen.chapter = None;
+        }
         screen.layers = screen.layers.only(&LINKED);
         screen
     }

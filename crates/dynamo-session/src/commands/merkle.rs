@@ -171,6 +171,7 @@ impl<'a> Experiment<'a> {
             },
             key: key.clone(),
             via: Some(*ahead),
+            // The put has to succeed without the replica that misses it.
             needed: (remaining < view.quorum().w()).then_some(remaining),
             // A fallback would keep a hint, and hand it off before any tree is compared.
             strictness: Some(Strictness::Strict),

@@ -214,6 +214,7 @@ impl Queue {
         let run = &session.document.run;
         let turn = match (&self.turn, session.player.stop()) {
             (Some((known, turn)), _) if known.is_same_run(run) => *turn,
+            // An endless workload has no end to wait for, so it does not hold up the queue.
             _ if !session.document.is_edited && !script::is_endless(run) => script::end(run),
             (_, Some(stop)) if stop.end >= last_command(run) => stop.end,
             _ => script::rest(run),

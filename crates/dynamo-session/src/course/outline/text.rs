@@ -13,7 +13,8 @@ pub(super) fn first_paragraph(blocks: &[Block]) -> String {
 
 /// Markdown that shows exactly this text.
 pub(super) fn escaped(text: &str) -> String {
-    let (mut all, mut previous) = (String::new(), ' ');
+    let mut all = String::new();
+    let mut previous = ' ';
     let marker = text.find(|it: char| !it.is_ascii_digit());
     for (index, letter) in text.char_indices() {
         let is_markup = "\\`*_[]<>#&|~\"'".contains(letter)
