@@ -37,7 +37,16 @@ journey("a teacher's exercise has controls for the clicks of its solution", { ha
     await follow(page, clicks);
     await more?.(page);
     await page.getByText("Goal reached.").waitFor();
-    if (!controls.includes("Value")) assert.equal(await button(page, "Copy to form").count(), 0, controls);
     await readAndGoOn(page);
   }
+});
+
+journey("an exercise without a field for the value does not offer to copy one", { hash: "#free" }, async ({ page }) => {
+  const task = "## Task\n```dynamo\ngoal result\nfrom 1s\nsolution at 1s c2 get basket\nsolution at 2s crash n1\n```\n```dynamo-require\nresult command crash n1\n```\n";
+  await tool(page, "Script");
+  await page.getByLabel("Script of this run").fill(`# Own\n\`\`\`dynamo\nat 0s c1 put basket milk\nuntil 20s\n\`\`\`\n${task}`);
+  await button(page, "Apply").click();
+  await follow(page, "Click Get.");
+  await page.locator(".exercise-result").getByText("milk").waitFor();
+  assert.equal(await button(page, "Copy to form").count(), 0);
 });

@@ -75,6 +75,15 @@ journey("on a phone the ring stays beside the answers, which survive a reload", 
   await expect(page.getByRole("radio", { checked: true })).toHaveCount(0);
 });
 
+journey("on a phone, Pause shows the run that plays behind the answer's ring", { frame: 0, hash: "#practice=all&seed=7&step=2", viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true }, async ({ page }) => {
+  for (const answer of await page.getByRole("radio", { name: "n2" }).all()) await answer.check();
+  await button(page, "Submit").tap();
+  await expect(page.locator(".problem-answered")).toBeVisible();
+  await button(page, "Pause").tap();
+  await expect(page.locator(".problem-answered")).toHaveCount(0);
+  await expect(page.locator(".stage-frame")).toBeVisible();
+});
+
 journey("a set with a mistake leads to the lesson on it", { hash: "#practice=clocks:1&seed=7" }, async ({ page }) => {
   await solveClocks(page, 1);
   await readAndGoOn(page);
@@ -196,12 +205,12 @@ journey("Lessons leads back to a set that was left half done, also after a reloa
   await practice.click();
   await solveClocks(page);
   await readAndGoOn(page);
-  await page.getByText(/^2 of \d$/).waitFor();
+  await page.getByText(/· 2 of \d/).waitFor();
   const problem = await statement(page);
   await button(page, "Lessons").click();
   await page.reload();
   await practice.click();
-  await page.getByText(/^2 of \d$/).waitFor();
+  await page.getByText(/· 2 of \d/).waitFor();
   assert.equal(await statement(page), problem);
   await button(page, "Lessons").click();
   await page.getByRole("tab", { name: "Practice" }).click();

@@ -174,11 +174,8 @@ impl History {
             Some(OWN_RUN) => Navigate::FreePlay,
             Some(run) if self.visits.has(run) && session.has(run) => Navigate::Revisit(run),
             _ if is_free && !is_embedded() => Navigate::FreePlay,
-            // A link, or an entry from before a reload. As in a new tab, no tool is open over it.
-            _ => {
-                let uncovered = session.reduce(Select::Tool(None));
-                return address::with_address(reduce_if_some(uncovered, asked));
-            }
+            // A link, or an entry from before a reload.
+            _ => return address::with_address(reduce_if_some(without_side_tool(session), asked)),
         };
         let section = asked.filter(|action| matches!(action, Action::Select(Select::Tool(_))));
         let next = reduce_if_some(session.reduce(navigation), section);
@@ -193,6 +190,14 @@ fn refreshed(stored: Option<Entry>, place: Place) -> Entry {
     entry.place.load = place.load;
     entry.place.run = place.run;
     entry
+}
+
+/// A link opens as it does in a new tab, and not in the list of steps of the run before.
+fn without_side_tool(session: &Session) -> Session {
+    match section_of(session) {
+        Some(_) => session.clone(),
+        None => session.reduce(Select::Tool(None)),
+    }
 }
 
 fn reduce_if_some(session: Session, action: Option<Action>) -> Session {
