@@ -81,3 +81,16 @@ journey("on a phone, nothing that costs points appears under the finger", { hash
   }
   assert.ok(!overlap({ ...tip, y: 0, height: 664 }, await button(page, "Show me").boundingBox()));
 });
+
+journey("the ticks of a graded question survive a reload", { hash: "#lesson=a-node-joins&step=7" }, async ({ page }) => {
+  const option = page.getByRole("checkbox").first();
+  await option.check();
+  await page.reload();
+  await expect(option).toBeChecked();
+});
+
+journey("a prediction that Play has skipped is not called correct", { hash: "#lesson=a-write-while-a-node-is-dead&step=3" }, async ({ page }) => {
+  await page.locator("button.lesson-answer").first().waitFor();
+  await button(page, "Play").click();
+  await expect(page.locator(".lesson-answer.is-right > b")).toHaveText("The answer");
+});

@@ -63,7 +63,7 @@ pub fn ending(
         html! {
             <li key={format!("{} {index}", study.id)} data-say-id={index.to_string()}>
                 <div id={prompt.clone()}><Text blocks={question.prompt()} /></div>
-                if !options.is_empty() { <Options prompt={prompt.clone()} {options} {submitted} is_judged=true is_graded=true is_single_choice={question.is_single_choice()} {has_points} {on_submit} /> }
+                if !options.is_empty() { <Options prompt={prompt.clone()} draft_name={format!("{}.{task}", study.id)} {options} {submitted} is_judged=true is_graded=true is_single_choice={question.is_single_choice()} {has_points} {on_submit} /> }
                 if !question.answer.is_empty() && !is_open {
                     <details data-say="text" open={is_only_reason}><summary data-say="off" aria-describedby={prompt}>{ say::lesson::ANSWER }{ is_ungraded.then_some(" (not graded)") }</summary><Text blocks={question.answer.clone()} /></details>
                 }

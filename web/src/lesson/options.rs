@@ -1,7 +1,7 @@
 //! The options of a prediction or a graded question.
 
 use dynamo_lessons::Answer;
-use dynamo_session::course::task::right_options;
+use dynamo_session::course::task::{letters, right_options, selected};
 use dynamo_words as say;
 
 use super::text::{Text, inlines};
@@ -27,7 +27,23 @@ pub struct OptionsProps {
     /// The ID of the question, where a page has several.
     #[prop_or_default]
     pub prompt: Option<AttrValue>,
+    /// The name under which the tab keeps ticks that are not submitted yet.
+    pub draft_name: AttrValue,
     pub on_submit: Callback<Vec<usize>>,
+}
+
+/// The ticked options, and the way to change them. They survive a reload or a turn of the page.
+#[hook]
+fn use_ticks(name: &AttrValue, count: usize) -> (Vec<usize>, Callback<Vec<usize>>) {
+    let dispatch = use_dispatch();
+    let name = format!("ticks.{name}");
+    let ticked = use_state_eq(|| selected(&dispatch.workspace().entered(&name), count));
+    let setter = ticked.setter();
+    let on_change = Callback::from(move |options: Vec<usize>| {
+        dispatch.workspace().keep_entered(&name, &letters(&options));
+        setter.set(options);
+    });
+    (Vec::clone(&ticked), on_change)
 }
 
 /// One click answers a prediction with one right option. Otherwise, all right options are needed.
@@ -44,7 +60,8 @@ pub fn Options(props: &OptionsProps) -> Html {
         ..
     } = props;
     let is_single_choice = props.is_single_choice;
-    let (dispatch, ticked) = (use_dispatch(), use_state_eq(Vec::<usize>::new));
+    let dispatch = use_dispatch();
+    let (ticked, on_tick) = use_ticks(&props.draft_name, options.len());
     let right = right_options(options);
     let needs_submit = *is_graded || right.len() > 1;
     let is_multiple = needs_submit && !is_single_choice;
@@ -71,11 +88,9 @@ pub fn Options(props: &OptionsProps) -> Html {
             <><span data-say={(is_told && !is_chosen && !chosen.is_empty()).then_some("text")} data-say-as="The answer:">{ inlines(&dispatch, &option.text) }</span>if is_told { <b data-say={(is_chosen && !needs_submit).then_some("result")}>{ verdict }</b> }</>
         };
         let toggle = {
-            let (ticked, all) = (ticked.clone(), 0..options.len());
-            move |_| {
-                let toggled = all.clone().filter(|it| ticked.contains(it) != (*it == index));
-                ticked.set(if is_single_choice { vec![index] } else { toggled.collect() });
-            }
+            let toggled = (0..options.len()).filter(|it| ticked.contains(it) != (*it == index));
+            let next = if is_single_choice { vec![index] } else { toggled.collect() };
+            on_tick.reform(move |_| next.clone())
         };
         html! {
             // The explanations need the room of the options that are out of the question.
@@ -113,7 +128,11 @@ pub fn Options(props: &OptionsProps) -> Html {
     // Not `disabled`, which would drop the keyboard focus.
     let submit = (!is_closed && !chosen.is_empty()).then(|| {
         let chosen = chosen.clone();
-        on_submit.reform(move |_: MouseEvent| chosen.clone())
+        let on_tick = on_tick.clone();
+        on_submit.reform(move |_: MouseEvent| {
+            on_tick.emit(Vec::new());
+            chosen.clone()
+        })
     });
     html! {
         <div class="lesson-options" role={prompt.as_ref().map(|_| "group")} aria-labelledby={prompt.clone()} data-say="off"

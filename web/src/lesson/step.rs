@@ -349,7 +349,7 @@ fn prediction(
     let dispatch = dispatch.clone();
     let on_submit = move |options| dispatch.dispatch(Action::Read(Reader::Predicts(options)));
     html! {
-        <><Options key={format!("{} {}", study.id, study.step)} options={step.prediction.clone()} {submitted} {is_judged} is_graded=false {has_points} {on_submit} /></>
+        <><Options key={format!("{} {}", study.id, study.step)} draft_name={format!("{}.{}", study.id, study.step + 1)} options={step.prediction.clone()} {submitted} {is_judged} is_graded=false {has_points} {on_submit} /></>
     }
 }
 
