@@ -382,3 +382,9 @@ journey("runs stop, go on, and leave the page usable", async ({ page }) => {
   await ask(page, "Put", { key: "basket", value: "tea" });
   await answer(page).getByText(/^Put succeeded in/).waitFor();
 });
+
+journey("after a reload, the advice is for the inputs that were typed", { hash: "#page=laboratory", ...SLOW }, async ({ page }) => {
+  await page.getByLabel("Target (ms)").fill("200");
+  await page.reload();
+  await room(page).getByText(/succeed within 200\sms/).waitFor(SLOW);
+});

@@ -100,7 +100,7 @@ fn verdict(advice: Option<&Advice>) -> Html {
 fn outdated(on_update: Callback<MouseEvent>) -> Html {
     html! {
         <p class="advice-reason is-open">
-            <b>{ "The inputs have changed. " }</b>{ "The figures below are for the previous ones. " }
+            <b>{ "The inputs have changed. " }</b>{ "Any figures below are for the previous ones. " }
             { tag::button("link", "Simulate the new inputs", on_update) }
         </p>
     }

@@ -4,7 +4,7 @@ use dynamo_lab::tune::{Input, Scenario, System};
 use yew::prelude::*;
 
 use super::{State, Store, id};
-use crate::kit::fields::{Choice, Field, on_type};
+use crate::kit::fields::{Choice, Field, typed};
 
 const PERCENTILES: [(&str, &str); 3] = [("95", "p95"), ("99", "p99"), ("99.9", "p99.9")];
 const LATENCIES: [(&str, &str); 2] = [("", "One message, one way"), ("3/2/2", "Measured requests")];
@@ -88,7 +88,21 @@ fn field(input: Input, state: &State, store: &Store) -> Html {
             <input id={id.clone()} class="input" inputmode={(input != Input::MeasuredAt).then_some("decimal")} autocomplete="off" autocapitalize="none" autocorrect="off" value={now}
                 placeholder={matches!(input, Input::WriteMedian | Input::WriteP99).then_some("optional")}
                 aria-invalid={is_wrong.then_some("true")} aria-describedby={is_wrong.then_some("tune-error")}
-                oninput={on_type(move |text| store.change(|it| it.edit(input, text)))} />
+                oninput={on_edit(input, store)} />
         },
+    })
+}
+
+/// Typing waits for Update. A text that a reload restores is no typing, and gets its answer at once.
+fn on_edit(input: Input, store: Store) -> Callback<InputEvent> {
+    Callback::from(move |event: InputEvent| {
+        store.change(|state| {
+            state.edit(input, typed(&event));
+            if !event.is_trusted()
+                && let Ok(inputs) = state.read()
+            {
+                state.start(&inputs);
+            }
+        });
     })
 }
