@@ -158,6 +158,10 @@ impl Tuning {
 
     fn latency(&self, trial: &Trial, percentile: u64) -> String {
         let mut text = format!("p{}", decimal(percentile as f64 / 10.0));
+        // The grid has other failures, whose latencies can be very different.
+        if trial.scenario != Scenario::None {
+            text += &format!(" {}", trial.scenario.circumstance());
+        }
         for ((kind, name), separator) in Tuning::kinds(trial).zip([": ", ", "]) {
             let measured = self.inputs.measured_p99(self.rows[trial.row], trial.scenario, kind);
             let source = if measured.is_some() && percentile == 990 { " (measured)" } else { "" };
