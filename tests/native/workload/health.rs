@@ -152,3 +152,14 @@ fn a_press_selects_a_request_of_the_spike_under_it() {
     assert_eq!(select(180.0), first.slowest.map(|(_, id)| (0, id)));
     assert_eq!(chart.select(Point::new(590.0, 70.0)), None);
 }
+
+#[test]
+fn a_long_outage_has_its_label_although_short_ones_precede_it() {
+    let run = play(
+        "at 0s workload rate=1 length=10s\nat 1s crash n1\nat 1s crash n2\nat 2s restart n1\n\
+         at 2s restart n2\nat 3s crash n3\nuntil 60s\n",
+    );
+    let runs = [(String::new(), timeline(&run))];
+    let chart = HealthChart { runs: &runs, end: Time(60_000_000), width: 600.0, lane: 40.0 };
+    assert!(chart.items().iter().any(|item| item.shape.text() == Some("n3 down")));
+}

@@ -142,7 +142,12 @@ impl HealthChart<'_> {
             let (left, right) = (self.x(*from), self.x(until.unwrap_or(run.total.end)));
             let text = fitted(label, MEASURE, 150.0);
             let length = text_width(&text, MEASURE) + 6.0;
-            let start = left.min(self.width - length);
+            let mut start = left.min(self.width - length);
+            // A long band has room for its label after those that cover its beginning.
+            let first_gap = taken.iter().map(|(_, label)| *label).fold(f64::MAX, f64::min);
+            if start < first_gap && first_gap + length <= right {
+                start = first_gap;
+            }
             let free = taken.iter().position(|(band, label)| band.max(*label) <= start);
             let row = free.or_else(|| taken.iter().rposition(|(_, label)| *label <= start));
             let top = row.unwrap_or(BAND_ROWS) as f64 * ROW;
