@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { controlNames, follow, row } from "../helpers/exercises.mjs";
 import { journey } from "../helpers/journey.mjs";
-import { button, clean, readAndGoOn, tool } from "../helpers/page.mjs";
+import { button, card, clean, onRing, readAndGoOn, tool } from "../helpers/page.mjs";
 
 // A teacher's clicks, the result that they produce, the controls, and a student's clicks.
 const OWN = [
@@ -41,7 +41,7 @@ journey("a teacher's exercise has controls for the clicks of its solution", { ha
   }
 });
 
-journey("an exercise without a field for the value does not offer to copy one", { hash: "#free" }, async ({ page }) => {
+journey("an exercise offers only its own controls and the power buttons", { hash: "#free" }, async ({ page }) => {
   const task = "## Task\n```dynamo\ngoal result\nfrom 1s\nsolution at 1s c2 get basket\nsolution at 2s crash n1\n```\n```dynamo-require\nresult command crash n1\n```\n";
   await tool(page, "Script");
   await page.getByLabel("Script of this run").fill(`# Own\n\`\`\`dynamo\nat 0s c1 put basket milk\nuntil 20s\n\`\`\`\n${task}`);
@@ -49,4 +49,6 @@ journey("an exercise without a field for the value does not offer to copy one", 
   await follow(page, "Click Get.");
   await page.locator(".exercise-result").getByText("milk").waitFor();
   assert.equal(await button(page, "Copy to form").count(), 0);
+  await onRing(page, "n2").click();
+  assert.deepEqual(await card(page).locator(".actions button").allInnerTexts(), ["Crash"]);
 });
