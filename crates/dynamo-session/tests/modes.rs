@@ -13,7 +13,7 @@ use dynamo_session::session::{Action, Input, Navigate, Playback, Select, Session
 use itertools::Itertools;
 
 use super::driver::shapes::Picture;
-use super::driver::{Case, caption, command, key, labels, opened, script, view, waited};
+use super::driver::{Case, asked, caption, command, key, labels, opened, script, view, waited};
 
 /// Free play before a mode is chosen.
 const PLAYED: [&[&str]; 7] = [
@@ -194,4 +194,10 @@ fn a_lost_disk_does_not_change_how_the_news_spread() {
         spread(&["join n6", "wipe n2", "restart n2", "gossip n1 with n2"]),
         spread(&["join n6"])
     );
+}
+
+#[test]
+fn another_run_does_not_open_in_the_merkle_mode_of_the_one_before() {
+    let example = asked("#open=two-carts-merged-by-hand").expect("an example");
+    assert_eq!(played(&[], Topic::Merkle).reduce(example).selection.topic(), Topic::OneKey);
 }

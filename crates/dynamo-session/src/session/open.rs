@@ -19,6 +19,7 @@ use crate::document::player::Player;
 use crate::document::reminders::Reminders;
 use crate::document::revision::Revised;
 use crate::document::{Document, Edit, Handle};
+use crate::selection::topic::Topic;
 use crate::selection::{Mode, Selection};
 use crate::tour::chapter::free_play;
 use crate::tour::famous::{Famous, Staging};
@@ -195,7 +196,12 @@ impl Session {
     /// Opens another document. Shows a notice if the run differs from its recording.
     pub(super) fn open(&mut self, saved: Saved, activity: Activity) {
         self.user.visits += 1;
+        let is_staged = activity.staging().is_some();
         self.open_in_place(saved, activity);
+        // Other views stay open beside the ring. This one would hide what the run is about.
+        if !is_staged && self.selection.topic() == Topic::Merkle {
+            self.selection_mut().view = None;
+        }
     }
 
     /// Changes whenever the user turns to another document, so that the request form starts afresh.
