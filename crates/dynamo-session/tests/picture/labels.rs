@@ -72,8 +72,8 @@ fn a_blind_write_has_no_context_and_a_merge_has_both_siblings() {
     let merging = after(&blind, command("c1 get basket")).reduce(command("c1 put basket both"));
     for size in PHONES {
         assert_eq!(contexts(&blind, size, "context.c2"), "no context");
-        assert_eq!(contexts(&merging, size, "context.c1"), "context A B");
-        assert_eq!(contexts(&merging.at_result(), size, "context.c1"), "context A B");
+        assert_eq!(contexts(&merging, size, "context.c1"), "replaces A B");
+        assert_eq!(contexts(&merging.at_result(), size, "context.c1"), "replaces A B");
     }
 }
 

@@ -48,7 +48,8 @@ pub(in crate::stage) fn footer(
             match context {
                 ContextChoice::Forged => ("sent", &["forged context", "forged"], chips),
                 _ if chips.is_empty() => ("sent", &["with no context", "no context"], chips),
-                _ => ("sent", &["with context", "context"], chips),
+                // "context" alone is the one that the client holds.
+                _ => ("sent", &["with context", "replaces"], chips),
             }
         }
         _ => ("held", &["context"], held(scene, client).filter(|it| !it.is_empty())?),
