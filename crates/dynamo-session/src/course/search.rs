@@ -83,11 +83,11 @@ struct Rank {
     score: u32,
     /// Whether the query is its title.
     is_named: bool,
-    /// The weight of the words below its headings, or 0 if its title has them all.
-    text_weight: u32,
-    /// In how many passages the words occur, or 0 in that case too.
+    /// In how many passages the words occur, or 0 if its headings have them all.
     mentions: usize,
     is_term: bool,
+    /// The weight of the words below its headings, or 0 if its title has them all.
+    text_weight: u32,
 }
 
 impl Index {
@@ -152,19 +152,20 @@ fn rank(query: &Query, entry: &Entry) -> Option<Rank> {
     let best_weight =
         if is_term { entry_weight } else { sentence_weights.iter().copied().max().unwrap_or(0) };
     let is_named = is_title(query, &entry.headings[0]);
-    // The steps of a lesson that is found by its title then tie, and the first one wins.
+    // The steps of a lesson that is found by its title then tie, and the first one wins. Words of
+    // its aim lead to the step that has them.
     let is_found_by_title = weight_found(query, once(&entry.headings[0])) == entry_weight;
     let text = entry.passages.iter().chain(&entry.conclusions);
     let text_weight = if is_found_by_title { 0 } else { weight_found(query, text) };
     let mentioning = sentence_weights.iter().filter(|weight| **weight > 0);
-    let mentions = if is_found_by_title { 0 } else { mentioning.count() };
+    let mentions = if heading_weight == entry_weight { 0 } else { mentioning.count() };
     Some(Rank {
         is_definition: is_term && is_named,
         score: entry_weight + best_weight + heading_weight / 2,
         is_named,
-        text_weight,
         mentions,
         is_term,
+        text_weight,
     })
 }
 
