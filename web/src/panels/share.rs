@@ -299,7 +299,7 @@ pub fn SharePractice(props: &SharePracticeProps) -> Html {
 /// Links up to this many characters open everywhere.
 const SAFE: usize = 2_000;
 const LINK: &str = "share-link";
-const NEW_LINK: &str = "Your edits have made a new link, to which students' results do not carry over. An earlier link still opens the lesson as it was.";
+const NEW_LINK: &str = "Your edits have made a new link. If students have an earlier one, it still opens the lesson as it was, and their results do not carry over.";
 const BEHIND_THE_LABORATORY: &str = "This shares your run, not the Laboratory. To share advice on N, R and W, choose Copy link below its form.";
 const SCORM_ADVICE: &str = "In Moodle, keep “Maximum grade” at 100, and weight the activity in the gradebook. After an edit, upload the package as a new activity.";
 const CONTAINS_ANSWERS: &str = "A lesson's links, embed code and files contain its answers. A determined student can look them up, so use paper for exams.";

@@ -32,7 +32,7 @@ impl Session {
     /// Whether a state is of the open lesson at another step. Undo takes back what the reader sees,
     /// and turning a page would look like taking back an answer.
     fn is_on_other_page(&self, state: &Snapshot) -> bool {
-        match (&state.document.activity, self.document.lesson()) {
+        match (&state.document.activity, self.document.followed_lesson()) {
             (Activity::Lesson(other), Some(open)) => other.id == open.id && other.step != open.step,
             _ => false,
         }

@@ -123,7 +123,8 @@ impl Session {
             return;
         }
         let has_acted = self.document.place != Place::Trunk;
-        if has_acted && exercise::replaces_attempt(&script, trunk, old.get().script()) {
+        let has_run = self.document.study().is_some_and(|study| !study.is_at_review());
+        if has_acted && has_run && exercise::replaces_attempt(&script, trunk, old.get().script()) {
             self.say_briefly("The lesson continues from its author's solution.".into());
         }
         self.change(Edit::Replace(Tree::new(script), Place::Trunk));

@@ -110,7 +110,9 @@ impl Author<'_> {
             }
         }
         if event.records.iter().any(|id| self.diagnosis.possible.contains(id)) {
-            lines.push(Line::text("Possible cause: the run is too long to confirm it"));
+            lines.push(Line::text(
+                "This may be a cause. The run is too long for a replay to confirm it",
+            ));
         }
         lines
     }
