@@ -11,6 +11,8 @@
   const LAYERS = "dialog, .card-room, .selection-bar, .tool, .hand, .notice, .replay";
   /** These are pressed again and again, so a new heading leaves the focus on them. */
   const REPEATED = ".timebar :not(.step-edit), [role=tab], dialog *";
+  /** Fields for a value, which grow with their text. */
+  const VALUES = "textarea[enterkeyhint], .exercise textarea";
   /** For a part of the page, what is next when one of its controls goes. Elsewhere, the nearest is. */
   const SUCCESSORS = {
     ".merge": ["#merge-put", ".next", "#merge-open", ".write [type=submit]"],
@@ -31,6 +33,7 @@
   let headings;
   let [isPointer, isScrolling, frame] = [false, false, 0];
   let isFinger = false;
+  let isTabbing = false;
 
   /** @type {(selector: string, within?: ParentNode) => Element[]} */
   const all = (selector, within = document) => [...within.querySelectorAll(selector)];
@@ -116,6 +119,11 @@
     all(":scope > .form textarea", dialog).some(take);
   });
 
+  // Tab selects the text of an input, and these fields look like one.
+  addEventListener("focusin", ({ target }) => {
+    if (isTabbing && target instanceof HTMLTextAreaElement && target.matches(VALUES)) target.select();
+  });
+
   // A control that is still there was left on purpose, as a screen reader's cursor does.
   addEventListener("focusout", ({ target }) => setTimeout(() => {
     if (path[0]?.part === target && document.activeElement !== target && isUsable(path[0].part)) path = [];
@@ -130,6 +138,7 @@
     }
     headings ??= readHeadings();
     isFinger = false;
+    isTabbing = event.key === "Tab";
     // The browser may still be scrolling for the previous key.
     if (isScrolling) addEventListener("scrollend", keep, { capture: true, signal: AbortSignal.timeout(1_000) });
     [isPointer, isScrolling] = [false, /^(Page.*|ArrowUp|ArrowDown|End)$/.test(event.key)];
@@ -142,6 +151,7 @@
     headings ??= readHeadings();
     // A screen reader's click has pointer events too, but no pointer over the control.
     isFinger = pointerType === "touch";
+    isTabbing = false;
     isPointer = isFinger || target instanceof Element && target.matches(":hover");
   }, true);
 

@@ -166,3 +166,16 @@ journey("a dialog starts in its text field, and a held Enter puts once", { hash:
   await button(page, "Create a conflict").click();
   await expect(page.getByLabel("One client puts")).toBeFocused();
 });
+
+journey("Tab selects a value as it selects a key, and a click places the caret", { hash: "#free" }, async ({ page }) => {
+  const value = page.locator("#put-value");
+  await page.locator("#put-key").click();
+  while (!await value.evaluate((it) => it === document.activeElement)) await page.keyboard.press("Tab");
+  await page.keyboard.type("tea");
+  await expect(value).toHaveValue("tea");
+
+  await page.locator("#put-key").click();
+  await value.click();
+  await page.keyboard.type("pot");
+  await expect(value).toHaveValue("teapot");
+});
