@@ -27,6 +27,8 @@ impl Document {
             "changing the setup"
         } else if self.tree.branches().len() < earlier.tree.branches().len() {
             "deleting a branch"
+        } else if new.lines.len() != old.lines.len() && !differ_by_a_block(&old.lines, &new.lines) {
+            "editing the script"
         } else if new.lines.len() > old.lines.len() {
             return self.steps_beyond(&old.lines);
         } else if new.lines.len() < old.lines.len() {
@@ -47,8 +49,7 @@ impl Document {
     fn steps_beyond(&self, fewer: &[Line]) -> Option<String> {
         let run = self.run.get();
         let lines = &run.script().lines;
-        let common =
-            lines.iter().zip(fewer).take_while(|(one, other)| one.command == other.command).count();
+        let common = common_commands(lines.iter().zip(fewer));
         let added = common..common + lines.len() - fewer.len();
         let steps = self.run.index().steps.all().iter();
         let mut own =
@@ -59,4 +60,16 @@ impl Document {
             more => Some(format!("{named} and {more} more")),
         }
     }
+}
+
+/// Whether one script is the other with consecutive commands added.
+fn differ_by_a_block(one: &[Line], other: &[Line]) -> bool {
+    let before = common_commands(one.iter().zip(other));
+    let after = common_commands(one.iter().rev().zip(other.iter().rev()));
+    before + after >= one.len().min(other.len())
+}
+
+/// How many pairs, from the first one on, have the same command.
+fn common_commands<'a>(pairs: impl Iterator<Item = (&'a Line, &'a Line)>) -> usize {
+    pairs.take_while(|(one, other)| one.command == other.command).count()
 }

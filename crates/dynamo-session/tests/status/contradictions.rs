@@ -4,7 +4,7 @@ use dynamo_core::NodeId;
 use dynamo_scene::replicas::merged;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
-use dynamo_session::session::{Action, Input, Playback, Select, Session};
+use dynamo_session::session::{Action, Input, Navigate, Playback, Select, Session};
 
 use super::agreement::{WIDE, assert_agrees};
 use super::at_rest::texts;
@@ -176,4 +176,18 @@ fn a_quorum_that_is_lowered_with_n_says_so() {
 fn several_hints_are_not_paired_with_the_wrong_fallbacks() {
     let text = summary(&clicked(&["crash n2", "crash n3", PUT]));
     assert!(text.contains("2 hints for n2 and n3 wait on 2 fallbacks."), "{text}");
+}
+
+#[test]
+fn undo_names_steps_only_if_nothing_else_was_edited() {
+    let session = clicked(&[PUT, "crash n3", "crash n4"]);
+    let undone = |text: String| {
+        let edited = session.reduce(Navigate::Edit(Box::new(text.parse().unwrap())));
+        edited.reduce(Action::Undo).notice.unwrap().text
+    };
+    let text = script(&session);
+    let shorter = text.lines().filter(|line| !line.ends_with("crash n3")).collect::<Vec<_>>();
+    let shorter = shorter.join("\n");
+    assert_eq!(undone(shorter.clone()), "Undone: deleting crash n3.");
+    assert_eq!(undone(shorter.replace("crash n4", "crash n5")), "Undone: editing the script.");
 }
