@@ -187,3 +187,15 @@ journey("an embed with all controls captions a step, also under traffic on a pho
   await rested(page);
   await expect(caption(page)).toHaveText("Watch the hints.");
 });
+
+journey("a press on the time bar leaves a graded question for that step", FREE, async ({ page }) => {
+  for (const name of ["Put", "Crash a replica", "Get"]) await perform(page, name);
+  await tool(page, "Edit steps");
+  await button(list(page), "Add a graded question").click();
+  await field(page, "Question").click();
+  await page.keyboard.type("Who merges?");
+  const { x, y, width, height } = await page.locator(".scrubber").getByText(/^crash/).first().boundingBox();
+  await page.mouse.click(x + width / 2, y + height / 2, { delay: 150 });
+  await expect(row(page, 2)).toHaveAttribute("aria-expanded", "true");
+  assert.match(await text(page), /Who merges\?/);
+});

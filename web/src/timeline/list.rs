@@ -28,7 +28,7 @@ use web_sys::{ScrollIntoViewOptions, ScrollLogicalPosition};
 
 use super::labels;
 use crate::kit::fields::is_within;
-use crate::kit::hooks::{find, focus_first};
+use crate::kit::hooks::{find, focus_first, use_window_event};
 use crate::kit::icons::Icon;
 use crate::kit::prelude::*;
 use crate::kit::tag;
@@ -233,7 +233,14 @@ fn use_open_question(
     count: usize,
 ) -> (Option<usize>, Callback<Option<usize>>) {
     let open = use_state_eq(|| None::<usize>);
-    // Choosing a step on the time bar opens that step, but playback takes no form from its user.
+    // A press on the time bar opens that step, even if the playhead is already there.
+    let setter = open.setter();
+    use_window_event("pointerdown", move |event| {
+        if is_within(event, ".scrubber") {
+            setter.set(None);
+        }
+    });
+    // Playback takes no form from its user.
     let setter = open.setter();
     use_effect_with(current_step, move |_| {
         if find(".graded:focus-within").is_none() {
