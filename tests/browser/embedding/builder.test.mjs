@@ -127,3 +127,8 @@ journey("a run with a caption is embedded for playback, with an invitation to st
   await frame.locator(".caption").getByText("Ada enrols.").waitFor();
   assert.equal(await button(frame, "Watch this run").count() + await button(frame, "Put").count(), 0);
 });
+
+journey("the embed of a comparison has no view that would replace its rings", { hash: "#open=sloppy-against-strict" }, async ({ page }) => {
+  await button(page, "Share").click();
+  assert.doesNotMatch(await url(page), /view=/);
+});

@@ -199,3 +199,8 @@ journey("a view takes the stage where both do not fit, and a switch leads back t
   await button(page, "Put").click();
   await expect(ring).toBeVisible();
 });
+
+journey("on a phone, a lesson opens on its ring and not on an empty view", { hash: "?embed#lesson=two-writers-two-values&step=1", viewport: { width: 360, height: 560 } }, async ({ page }) => {
+  await expect(button(page, "Show Versions")).toBeVisible();
+  await expect(page.locator(".stage-field")).toBeVisible();
+});

@@ -140,6 +140,10 @@ impl Embedding {
         if session.offers().controls {
             run.visible = Some(Visible { view, is_selected: session.selection.view.is_some() });
         }
+        // On a phone a view would take the place of the two rings.
+        if document.variant().is_some() && session.selection.view.is_none() {
+            run.defaults.shows_view = Some(false);
+        }
         if document.is_as_described() {
             run.defaults.description = outline::description(trunk);
         }

@@ -51,9 +51,11 @@ impl Fit {
         let is_subject = chosen.unwrap_or(shown.step_view.takes_stage || is_pinned && is_diagram);
         // The ring shows the replicas too, what is playing, and what a prediction is about.
         let needs_ring = session.player.is_playing() || session.awaits_prediction();
+        let is_unwritten = |key| !shown.view.minted.contains_key(key);
+        let is_empty = view == Tab::Versions && shown.focus.as_ref().is_none_or(is_unwritten);
         let is_wanted = chosen.is_none()
             && session.selection.view.is_some()
-            && !(session.document.is_lesson() && view == Tab::Replicas)
+            && !(session.document.is_lesson() && (view == Tab::Replicas || is_empty))
             && (is_high || is_pinned || !needs_ring);
         match (is_subject, is_wide) {
             (false, true) => Fit::RingAndView,
