@@ -141,7 +141,7 @@ fn score(
         <div class="twin-score">
             <h2>{ name }{ " " }<small>{ counted((ok + stale + failed) as u32, "request") }</small></h2>
             { count(Outcome::Failed, "failed", "is-failed") }
-            { count(Outcome::Stale, "stale", "is-stale") }
+            { count(Outcome::Stale, if stale == 1 { "stale read" } else { "stale reads" }, "is-stale") }
         </div>
     }
 }

@@ -152,7 +152,7 @@ fn working(view: &View, inventory: &Inventory, outage: &Outage, dispatch: &Dispa
                 <thead><tr><td />{ head(MODES[0]) }{ head(MODES[1]) }</tr></thead>
                 <tbody>
                     { row(format!("put, W = {w}"), all.puts.each_ref().map(cell)) }
-                    { row(format!("get, R = {r}"), all.gets.each_ref().map(cell)) }
+                    { row(format!("fresh get, R = {r}"), all.gets.each_ref().map(cell)) }
                 </tbody>
             </table>
             <div class="outage-controls" hidden={!is_free}>

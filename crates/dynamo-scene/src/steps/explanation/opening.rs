@@ -88,7 +88,7 @@ fn cause(ground: &Ground, all: &[Ground]) -> Option<&'static str> {
         Ground::Removed(_) | Ground::Resized(_) => REPLICAS_CHANGED,
         Ground::FormerMember(_) | Ground::Outsider(_) => "a former member took part",
         Ground::Unconfirmed(_) => "that write was not confirmed",
-        Ground::DiskLost { is_last: true, .. } => "no copy survived",
+        Ground::DiskLost { is_last: true, .. } => "no copy of the latest write survived",
         Ground::DiskLost { .. } | Ground::SuccessorLost { .. } => "a node lost data",
         Ground::Corrupted(_) => "a message was corrupted",
         Ground::Forged(_) => "a context was forged",

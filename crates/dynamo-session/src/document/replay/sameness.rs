@@ -28,7 +28,7 @@ impl Replayed {
         } else if changes_only("r", "w") && !accounts.iter().any(Account::is_get) {
             "R applies only to gets."
         } else if changes_only("w", "r") && accounts.iter().all(Account::is_get) {
-            "W applies only to puts."
+            "W decides only when a put is acknowledged, and not which nodes store it."
         } else if premise.changes("read-repair") {
             "Read repair acts only after a get whose replies differ."
         } else if premise.changes("versions") {
