@@ -1,4 +1,4 @@
-//! The sources of a program, from the fastest to the slowest, and where it is put.
+//! The ways to install a program, from the fastest to the slowest, and where it is put.
 
 use std::path::{Path, PathBuf};
 use std::{env, fs, io};
@@ -22,7 +22,7 @@ pub fn from_makers(program: &str, version: &str) -> bool {
     installed.map_err(|why| eprintln!("No prebuilt {program}: {}", why.trim())).is_ok()
 }
 
-/// Installs a program from conda-forge. False if this machine cannot.
+/// Installs a program from conda-forge. False if this machine has no conda, or if that fails.
 pub fn from_conda(program: &str, version: &str) -> bool {
     let names = ["micromamba", "mamba", "conda"];
     let Some(conda) = names.into_iter().find(|name| find(name).is_some()) else { return false };
@@ -31,9 +31,10 @@ pub fn from_conda(program: &str, version: &str) -> bool {
     let mut create = command(conda);
     create.args(["create", "--yes", "--override-channels", "--channel=conda-forge", "--prefix"]);
     create.arg(&folder).arg(format!("{program}={version}"));
-    capture(&mut create).and_then(shell::Finished::ok).is_ok()
-        && place_if_it_runs(program, [folder.join("bin"), folder.join("Library").join("bin")])
-            .is_ok()
+    let installed = capture(&mut create).and_then(shell::Finished::ok).and_then(|_| {
+        place_if_it_runs(program, [folder.join("bin"), folder.join("Library").join("bin")])
+    });
+    installed.map_err(|why| eprintln!("No {program} from conda-forge: {}", why.trim())).is_ok()
 }
 
 /// Compiles a program without optimization, because it runs for seconds but compiles for minutes.
@@ -82,7 +83,7 @@ fn compiler_advice(os: &str, arch: &str) -> &'static str {
     }
 }
 
-/// An empty folder for one attempt.
+/// The path of a folder for one attempt. What an earlier attempt has left there is deleted.
 fn staging(source: &str, program: &str) -> PathBuf {
     let folder = own_tools().with_file_name(format!("{source}-{program}"));
     let _ = fs::remove_dir_all(&folder);
@@ -93,11 +94,17 @@ fn file_name(program: &str) -> String {
     format!("{program}{}", env::consts::EXE_SUFFIX)
 }
 
-/// Installs the program in one of these folders if it runs here: it may need a newer C library.
+/// Finds the program in these folders, and installs it if it runs. It may need a newer C library, or
+/// a library beside it, so a copy is tried by itself.
 fn place_if_it_runs(program: &str, folders: impl IntoIterator<Item = PathBuf>) -> Outcome {
     let file = folders.into_iter().map(|it| it.join(file_name(program))).find(|it| it.is_file());
     let file = file.ok_or("the archive does not contain it")?;
-    capture(command(&file.to_string_lossy()).arg("--version"))?.ok()?;
+    let bin = staging("trial", program).join("bin");
+    let copy = bin.join(file_name(program));
+    fs::create_dir_all(&bin)
+        .and_then(|()| fs::copy(&file, &copy))
+        .map_err(|error| format!("Cannot write to {}: {error}.", bin.display()))?;
+    capture(command(&copy.to_string_lossy()).arg("--version"))?.ok()?;
     place(program, &file)
 }
 
