@@ -130,6 +130,30 @@ hostJourney("SCORM: a reload keeps the moves of an exercise, and there is nothin
   });
 });
 
+hostJourney("behind a host, what a student has entered survives a reload, and no other student sees it", async (visit) => {
+  const cases = [
+    [`lesson=${LESSON}&step=6`, (frame) => frame.getByRole("checkbox").first(), (box) => box.check(), (box) => box.isChecked()],
+    ["lesson=two-writers-two-values&step=5", (frame) => frame.locator(".exercise textarea"), (field) => field.fill("figs"), async (field) => await field.inputValue() === "figs"],
+    ["practice=clocks:1&seed=7", (frame) => frame.locator(".problem input.input").first(), (field) => field.fill("[n1:9]"), async (field) => await field.inputValue() === "[n1:9]"],
+  ];
+  for (const [fragment, control, enter, isEntered] of cases) {
+    await hosted(visit, { html: iframe(visit.url, fragment) }, async (page, frame) => {
+      const respond = async (student) => {
+        await control(frame).waitFor();
+        await page.evaluate((id) => frames[0].postMessage({ subject: "SPLICE.getState.response", user_id: id, state: {} }, "*"), student);
+        await expect(frame.getByRole("link", { name: /^Open/ })).toHaveCount(0);
+      };
+      await respond("ada");
+      await enter(control(frame));
+      for (const [student, isKept] of [["bob", false], ["ada", true]]) {
+        frame = await reloaded(page);
+        await respond(student);
+        await expect.poll(() => isEntered(control(frame)), { message: `${student}, ${fragment}` }).toBe(isKept);
+      }
+    });
+  }
+});
+
 journey("the page hands in moves from before a reload, and Share has its code and stores nothing", { hash: `#lesson=${LESSON}&step=5` }, async ({ page }) => {
   await useSecondFallback(page);
   await button(page, "Next").click();

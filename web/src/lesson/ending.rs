@@ -48,6 +48,7 @@ pub fn ending(
         (None, true) => say::lesson::DONE_TITLE,
         (None, false) => say::lesson::QUESTIONS,
     };
+    let owner = dispatch.workspace().owner();
     let question = |(index, question): (usize, &Question)| {
         let (task, options) = (Task::of_question(index), question.options());
         let submitted = results.responses.get(&task).map(|it| selected(it, options.len()));
@@ -61,9 +62,9 @@ pub fn ending(
         let is_only_reason = submitted.is_some() && options.iter().all(|it| it.why.is_empty());
         let is_ungraded = has_points && options.is_empty();
         html! {
-            <li key={format!("{} {index}", study.id)} data-say-id={index.to_string()}>
+            <li key={format!("{owner}{} {index}", study.id)} data-say-id={index.to_string()}>
                 <div id={prompt.clone()}><Text blocks={question.prompt()} /></div>
-                if !options.is_empty() { <Options prompt={prompt.clone()} draft_name={format!("{}.{task}", study.id)} {options} {submitted} is_judged=true is_graded=true is_single_choice={question.is_single_choice()} {has_points} {on_submit} /> }
+                if !options.is_empty() { <Options prompt={prompt.clone()} draft_name={study.task_id(task)} {options} {submitted} is_judged=true is_graded=true is_single_choice={question.is_single_choice()} {has_points} {on_submit} /> }
                 if !question.answer.is_empty() && !is_open {
                     <details data-say="text" open={is_only_reason}><summary data-say="off" aria-describedby={prompt}>{ say::lesson::ANSWER }{ is_ungraded.then_some(" (not graded)") }</summary><Text blocks={question.answer.clone()} /></details>
                 }

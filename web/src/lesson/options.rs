@@ -13,13 +13,13 @@ use crate::state::store::use_dispatch;
 #[derive(Clone, PartialEq, Properties)]
 pub struct OptionsProps {
     pub options: Vec<Answer>,
-    /// The submitted options. Empty if the answer was revealed before a choice.
+    /// The submitted options: `None` while it is open, and empty if the answer was revealed before a choice.
     pub submitted: Option<Vec<usize>>,
     /// Whether submitted options get their verdict. That of a prediction waits for the run.
     pub is_judged: bool,
-    /// A graded question does not reveal how many options are right.
+    /// Whether it is a graded question, which does not reveal how many options are right.
     pub is_graded: bool,
-    /// Whether its prompt does reveal that only one is.
+    /// Whether the prompt says "Choose one.", and exactly one option is right.
     #[prop_or_default]
     pub is_single_choice: bool,
     /// Whether the lesson shows points. If not, nothing mentions grading.
@@ -46,6 +46,16 @@ fn use_ticks(name: &AttrValue, count: usize) -> (Vec<usize>, Callback<Vec<usize>
     (Vec::clone(&ticked), on_change)
 }
 
+/// The ticks, in order, after a press on one option.
+fn toggled(ticked: &[usize], option: usize) -> Vec<usize> {
+    let mut ticked = ticked.to_vec();
+    match ticked.binary_search(&option) {
+        Ok(place) => _ = ticked.remove(place),
+        Err(place) => ticked.insert(place, option),
+    }
+    ticked
+}
+
 /// One click answers a prediction with one right option. Otherwise, all right options are needed.
 #[component]
 pub fn Options(props: &OptionsProps) -> Html {
@@ -70,12 +80,12 @@ pub fn Options(props: &OptionsProps) -> Html {
     let chosen = submitted.as_ref().unwrap_or(&ticked);
     let option = |(index, option): (usize, &Answer)| {
         let is_chosen = chosen.contains(&index);
-        let is_told = has_verdict && (is_chosen || option.is_right);
+        let has_feedback = has_verdict && (is_chosen || option.is_right);
         let class = classes!(
             "lesson-answer",
             is_chosen.then_some("is-chosen"),
-            is_told.then_some(if option.is_right { "is-right" } else { "is-wrong" }),
-            (is_told && is_multiple && !is_chosen).then_some("is-missed"),
+            has_feedback.then_some(if option.is_right { "is-right" } else { "is-wrong" }),
+            (has_feedback && is_multiple && !is_chosen).then_some("is-missed"),
         );
         let verdict = match option.is_right {
             true if is_multiple && !is_chosen => "Missed",
@@ -85,23 +95,22 @@ pub fn Options(props: &OptionsProps) -> Html {
             false => say::lesson::WRONG,
         };
         let content = html! {
-            <><span data-say={(is_told && !is_chosen && !chosen.is_empty()).then_some("text")} data-say-as="The answer:">{ inlines(&dispatch, &option.text) }</span>if is_told { <b data-say={(is_chosen && !needs_submit).then_some("result")}>{ verdict }</b> }</>
+            <><span data-say={(has_feedback && !is_chosen && !chosen.is_empty()).then_some("text")} data-say-as="The answer:">{ inlines(&dispatch, &option.text) }</span>if has_feedback { <b data-say={(is_chosen && !needs_submit).then_some("result")}>{ verdict }</b> }</>
         };
         let toggle = {
-            let toggled = (0..options.len()).filter(|it| ticked.contains(it) != (*it == index));
-            let next = if is_single_choice { vec![index] } else { toggled.collect() };
+            let next = if is_single_choice { vec![index] } else { toggled(&ticked, index) };
             on_tick.reform(move |_| next.clone())
         };
         html! {
-            // The explanations need the room of the options that are out of the question.
-            <li key={index} hidden={has_verdict && !is_told && !needs_submit}>
+            // Wrong options that were not chosen make room for the explanations.
+            <li key={index} hidden={has_verdict && !has_feedback && !needs_submit}>
                 if needs_submit {
                     <label {class}><input type={if is_single_choice { "radio" } else { "checkbox" }} name={prompt.clone()} checked={is_chosen} disabled={is_closed} onchange={toggle} />{ content }</label>
                 } else {
                     <button type="button" {class} disabled={is_closed} aria-pressed={is_chosen.to_string()}
                         onclick={on_submit.reform(move |_| vec![index])}>{ content }</button>
                 }
-                if is_told { <Text blocks={option.why.clone()} say={is_chosen.then_some(if needs_submit { "text" } else { "result" })} /> }
+                if has_feedback { <Text blocks={option.why.clone()} say={is_chosen.then_some(if needs_submit { "text" } else { "result" })} /> }
             </li>
         }
     };
@@ -116,7 +125,7 @@ pub fn Options(props: &OptionsProps) -> Html {
         (false, true) => "Select all that apply. Predictions are not graded.",
         (false, false) => "Predictions are not graded.",
     };
-    let verdict = match submitted {
+    let overall_verdict = match submitted {
         _ if !has_verdict => "",
         Some(chosen) if *chosen == right => "Correct.",
         Some(chosen) if !chosen.is_empty() && is_single_choice => "Incorrect.",
@@ -144,7 +153,7 @@ pub fn Options(props: &OptionsProps) -> Html {
             if needs_submit {
                 <p class="actions">
                     <button type="button" class={classes!("button", submit.is_some().then_some("is-main"))} aria-disabled={submit.is_none().then_some("true")} onclick={submit}>{ "Submit" }</button>
-                    <b data-say="result">{ verdict }</b>
+                    <b data-say="result">{ overall_verdict }</b>
                 </p>
             }
         </div>

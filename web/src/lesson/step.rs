@@ -139,8 +139,9 @@ impl Drawing<'_> {
         let task = study.step + 1;
         if !results.is_graded(task) {
             let head = html! { <>{ self.head() }{ title }</> };
+            let owner = self.dispatch.workspace().owner();
             return Some(self.article(html! {
-                <ProblemForm key={self.place.as_str()} {practice} step={study.step} points={self.points()} {head} exit={self.exit()}>{ self.back().unwrap_or_default() }</ProblemForm>
+                <ProblemForm key={format!("{owner}{}", self.place)} {practice} step={study.step} points={self.points()} {head} exit={self.exit()}>{ self.back().unwrap_or_default() }</ProblemForm>
             }));
         }
         let response = results.responses.get(&task).map_or("", String::as_str);
@@ -346,10 +347,12 @@ fn prediction(
     // Once the run has shown the answer, the options close even if none was chosen.
     let is_revealed = is_over && step.act != Act::Read;
     let submitted = study.prediction.clone().or(is_revealed.then(Vec::new));
+    let owner = dispatch.workspace().owner();
+    let task = study.task_id(study.step + 1);
     let dispatch = dispatch.clone();
     let on_submit = move |options| dispatch.dispatch(Action::Read(Reader::Predicts(options)));
     html! {
-        <><Options key={format!("{} {}", study.id, study.step)} draft_name={format!("{}.{}", study.id, study.step + 1)} options={step.prediction.clone()} {submitted} {is_judged} is_graded=false {has_points} {on_submit} /></>
+        <><Options key={format!("{owner}{task}")} draft_name={task.clone()} options={step.prediction.clone()} {submitted} {is_judged} is_graded=false {has_points} {on_submit} /></>
     }
 }
 

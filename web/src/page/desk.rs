@@ -45,7 +45,7 @@ pub fn desk(
             }
             if let Some(study) = session.document.study().cloned() {
                 <LessonStep results={session.results(&study)} {study} is_aside={!is_lesson} is_over={session.is_step_over()} {is_playing} credit={Credit::Private} after={after.clone()}>
-                    { exercise::controls(session, shown) }
+                    { exercise::controls(session, shown, dispatch) }
                 </LessonStep>
             }
             if let Some(chapter) = session.chapter() { <Tour shown={shown.clone()} {chapter} {is_playing} after={after.clone()} /> }

@@ -14,15 +14,16 @@ use super::answer::Answer;
 use super::merge;
 use crate::kit::fields::{on_type, switch, use_select};
 use crate::kit::prelude::*;
-use crate::state::store::use_dispatch;
+use crate::state::store::{Dispatch, use_dispatch};
 
 /// The controls that the open exercise needs, and the result of the student's last request.
-pub fn controls(session: &Session, shown: &Shown) -> Html {
+pub fn controls(session: &Session, shown: &Shown, dispatch: &Dispatch) -> Html {
     let Some(study) = session.document.study() else { return html! {} };
     let (lesson, step) = (study.lesson.clone(), study.step);
+    let owner = dispatch.workspace().owner();
     html! {
         if lesson.steps.get(step).is_some_and(|it| matches!(it.act, Act::Goal(_))) {
-            <Exercise key={format!("{} {step}", study.id)} {lesson} {step} homework={session.homework()} shown={shown.clone()} />
+            <Exercise key={format!("{owner}{} {step}", study.id)} {lesson} {step} homework={session.homework()} shown={shown.clone()} />
         }
     }
 }

@@ -221,6 +221,11 @@ impl Study {
         requested.or_else(|| Key::new(&*awaited.fields.iter().find(|it| it.0 == "key")?.1).ok())
     }
 
+    /// Names the task with this number among those of all lessons.
+    pub fn task_id(&self, number: usize) -> String {
+        format!("{}.{number}", self.id)
+    }
+
     /// The moment at which a step begins.
     pub fn begins(&self, step: usize) -> Moment {
         match self.lesson.steps.get(step).map(|step| &step.act) {

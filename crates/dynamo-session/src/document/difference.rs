@@ -30,13 +30,13 @@ impl Document {
         } else if new.lines.len() != old.lines.len() && !differ_by_a_block(&old.lines, &new.lines) {
             "editing the script"
         } else if new.lines.len() > old.lines.len() {
-            return self.steps_beyond(&old.lines);
+            return self.steps_missing_from(&old.lines);
         } else if new.lines.len() < old.lines.len() {
-            return Some(format!("deleting {}", earlier.steps_beyond(&new.lines)?));
+            return Some(format!("deleting {}", earlier.steps_missing_from(&new.lines)?));
         } else if new.lines != old.lines {
             "editing a step"
         } else if new.about != old.about {
-            "editing the title"
+            "editing the title or description"
         } else if new.closing != old.closing {
             "editing a question"
         } else {
@@ -45,8 +45,8 @@ impl Document {
         Some(name.into())
     }
 
-    /// The labels of the steps whose commands a shorter script lacks.
-    fn steps_beyond(&self, fewer: &[Line]) -> Option<String> {
+    /// The labels of the steps in the one block of commands that a shorter script lacks.
+    fn steps_missing_from(&self, fewer: &[Line]) -> Option<String> {
         let run = self.run.get();
         let lines = &run.script().lines;
         let common = common_commands(lines.iter().zip(fewer));

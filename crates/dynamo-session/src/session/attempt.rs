@@ -34,7 +34,7 @@ impl Session {
     /// Names the open exercise, unless it is being presented or tried by its author.
     pub fn homework(&self) -> Option<String> {
         let study = self.document.followed_lesson().filter(|study| study.is_at_exercise())?;
-        (!self.is_lecture() && !self.is_trial()).then(|| format!("{}.{}", study.id, study.step + 1))
+        (!self.is_lecture() && !self.is_trial()).then(|| study.task_id(study.step + 1))
     }
 
     /// The state with stored results merged in. Unlike the action, it lets playback go on.

@@ -72,7 +72,8 @@ pub fn actions(situation: Situation<'_>, layout: &Layout, row: Row, dispatch: &D
     if !is_exercise(session) {
         return Html::default();
     }
-    let controls = html! { <div class="action-row">{ exercise::controls(session, shown) }</div> };
+    let controls =
+        html! { <div class="action-row">{ exercise::controls(session, shown, dispatch) }</div> };
     region(region_of_row(layout), controls)
 }
 

@@ -1,9 +1,9 @@
 //! Keeps an embedded lesson's problems, page and results for the life of the tab. The browser's own
 //! storage would pass them to the next student at a shared computer.
 //!
-//! They are restored at once, because most hosts never respond. If the host responds, its state
-//! replaces what was restored. The tab then keeps only what no host stores, such as an unfinished
-//! attempt, under the student's ID.
+//! The work is restored without waiting for the host, because most hosts never respond. If the host
+//! responds, its state replaces what was restored. The tab then keeps only what no host stores, such
+//! as an unfinished attempt, under the student's ID.
 
 use std::cell::Cell;
 use std::collections::BTreeMap;
@@ -62,7 +62,7 @@ struct Assignment {
 pub(super) struct Embedded {
     storage: Box<dyn Storage>,
     owner: Owner,
-    is_refused: Cell<bool>,
+    has_write_failed: Cell<bool>,
     /// Taken by the first commit.
     loaded_from: Option<Address>,
     open: Option<OpenLesson>,
@@ -84,7 +84,7 @@ fn seed_name(practice: &Practice) -> Option<String> {
 
 /// The step in the address that the host gave to an embed. A rewritten address has the `current`
 /// step instead, so this looks for the embed that the student has left there.
-fn original_step(steps: &BTreeMap<usize, usize>, current: usize) -> usize {
+fn infer_given_step(steps: &BTreeMap<usize, usize>, current: usize) -> usize {
     let left_there = steps.iter().find(|(_, step)| **step == current);
     left_there.map_or(current, |(given, _)| *given)
 }
@@ -108,7 +108,7 @@ impl Embedded {
         if text.is_empty() {
             self.forget(name);
         } else if !self.storage.write(Scope::Tab, &key, text) {
-            self.is_refused.set(true);
+            self.has_write_failed.set(true);
             self.forget(name);
         }
     }
@@ -164,7 +164,7 @@ impl Embedded {
         }
         let steps = self.steps(&study);
         let given_step = match loaded_from {
-            Some(Address::Rewritten) => original_step(&steps, study.step),
+            Some(Address::Rewritten) => infer_given_step(&steps, study.step),
             _ => study.step,
         };
         let step = steps.get(&given_step).copied().unwrap_or(given_step);
@@ -189,6 +189,7 @@ impl Embedded {
             results.is_graded(*task)
                 || results.hints.contains_key(task)
                 || self.read(&attempts::name(&study, *task)).is_some()
+                || self.read(&open_merge::name(&study.task_id(*task))).is_some()
         };
         let restored_tasks =
             study.tasks.iter().map(|task| task.number).filter(is_restored).collect();
@@ -240,13 +241,13 @@ impl Embedded {
         session
     }
 
-    fn remove(&self, study: &Study) {
+    fn forget_lesson(&self, study: &Study) {
         let mut names = vec![results_name(study), steps_name(study)];
         names.extend(study.practice.as_deref().and_then(seed_name));
         for task in study.tasks.iter() {
             names.push(attempts::name(study, task.number));
             names.push(moves::name(study, task.number));
-            names.push(open_merge::name(&format!("{}.{}", study.id, task.number)));
+            names.push(open_merge::name(&study.task_id(task.number)));
         }
         for name in names {
             self.forget(&name);
@@ -255,8 +256,8 @@ impl Embedded {
 }
 
 impl Assignment {
-    /// The state without the restored tasks. One that was only begun before loses its new result
-    /// too, because the restored moves may be another student's.
+    /// The state without the restored tasks. A task with a restored attempt also loses any result
+    /// earned since, because those moves may be another student's.
     fn without_restored(&self, session: &Session) -> Session {
         if self.restored_tasks.is_empty() && !self.has_restored_step {
             return session.clone();
@@ -279,7 +280,7 @@ impl Workspace {
         let embedded = Embedded {
             storage,
             owner: Owner::Tab,
-            is_refused: Cell::new(false),
+            has_write_failed: Cell::new(false),
             loaded_from: Some(address),
             open: None,
             assignment: None,
@@ -303,15 +304,22 @@ impl Workspace {
 
     /// Whether the browser refuses to keep an embedded lesson.
     pub fn is_storage_refused(&self) -> bool {
-        self.embedded.as_ref().is_some_and(|embedded| embedded.is_refused.get())
+        self.embedded.as_ref().is_some_and(|embedded| embedded.has_write_failed.get())
     }
 
-    /// The state before a host's own is applied. Nothing is stored until [`Self::name_student`].
+    /// Names whose entries are stored. A form that has read some has to read them again when this
+    /// changes, which is when the host responds.
+    pub fn owner(&self) -> String {
+        self.embedded.as_ref().and_then(|embedded| embedded.key_for_owner("")).unwrap_or_default()
+    }
+
+    /// Deletes the tab's copy of the assigned lesson, and returns the state without the restored
+    /// work. Nothing is stored until [`Self::name_student`].
     pub fn defer_to_host(&mut self, session: &Session) -> Session {
         let Some(embedded) = &mut self.embedded else { return session.clone() };
         let assignment = embedded.assignment.take();
         if let Some(assignment) = &assignment {
-            embedded.remove(&assignment.study);
+            embedded.forget_lesson(&assignment.study);
         }
         embedded.owner = Owner::Changing;
         self.recorder = Recorder::default();
@@ -319,7 +327,8 @@ impl Workspace {
             .map_or_else(|| session.clone(), |assignment| assignment.without_restored(session))
     }
 
-    /// The state with the unfinished attempt of the student whom the host has named.
+    /// Switches the storage to the student whom the host has named. The next commit restores their
+    /// unfinished attempt.
     pub fn name_student(&mut self, session: &Session, id: &str) -> Session {
         if let Some(embedded) = &mut self.embedded {
             embedded.owner = Owner::Student(wire::hash(id).0);

@@ -1,4 +1,4 @@
-//! Keeps the merge that is open in an exercise of an embed. The page restores its whole screen
+//! Keeps the merge that is open in an exercise of an embed. The full page restores its whole screen
 //! instead, which an embed does not store.
 
 use std::rc::Rc;
@@ -10,7 +10,8 @@ use crate::merge::Draft;
 use crate::session::{Action, Merge, Session};
 use crate::trace::asked::request_named;
 
-/// The exercise that was open at the last commit, with the get and the choices of its merge.
+/// The exercise that was open at the last commit, with the get and the choices of its merge if one
+/// was open.
 #[derive(PartialEq)]
 pub(super) struct OpenMerge {
     exercise: String,
@@ -29,7 +30,7 @@ pub(super) fn name(exercise: &str) -> String {
     format!("merge.{exercise}")
 }
 
-/// The state with a stored merge open, if its siblings are there.
+/// Applies the stored choices and tries to open the merge. `None` if the text does not parse.
 fn reopened(session: &Session, text: &str) -> Option<Session> {
     let (read, draft) = text.split_once('\n')?;
     let chosen = session.reduce(Action::Merge(Merge::Choose(Rc::new(Draft::parse(draft)?))));
@@ -37,6 +38,7 @@ fn reopened(session: &Session, text: &str) -> Option<Session> {
 }
 
 impl Workspace {
+    /// On entering an exercise, reopens its stored merge. Afterwards, stores each change.
     pub(super) fn follow_merge(&mut self, mut session: Session) -> Session {
         let before = self.open_merge.take();
         let Some(now) = self.embedded.as_ref().and_then(|_| OpenMerge::of(&session)) else {
