@@ -1,13 +1,14 @@
 //! Questions in slices, and their charts.
 
 use dynamo_core::wire;
+use dynamo_lab::health::{self, Timeline};
 use dynamo_lab::histogram::TOO_FEW_SAMPLES;
 use dynamo_lab::picture::picture;
 use dynamo_lab::questions::question;
 use dynamo_lab::result::none_played;
 use dynamo_lab::study::{Batch, Study};
 use dynamo_lab::{Axis, CellResult, Experiment, Measure, QUESTIONS, Question, Shows};
-use dynamo_sim::{EventId, Run};
+use dynamo_sim::{EventId, Run, Time};
 
 fn experiment(question: &Question) -> Experiment {
     let axes = question.axes.iter().map(|axis| axis.parse().expect("an axis"));
@@ -151,5 +152,17 @@ fn every_question_but_the_published_models_can_use_the_current_cluster() {
             let places = picture(question.shows, study.results(), &[]).places;
             assert!(places.iter().any(|line| !line.is_empty()), "{name}");
         }
+    }
+}
+
+#[test]
+fn a_fault_that_shares_a_row_does_not_seem_to_end_the_one_before() {
+    let faults = "at 1s crash n1\nat 2s crash n2\nat 5s crash n3\nat 7s restart n1\nat 8s crash n4";
+    let run = Run::new(format!("setup nodes=6\n{faults}\nuntil 10s\n").parse().expect("a run"));
+    let end = Time(10_000_000);
+    let timeline = Timeline::of(&run, end, health::interval_for(end));
+    let svg = health::chart::svg(&[(String::new(), timeline)], "", &|_| "black".into());
+    for label in ["n1 down", "n2 down", "+ n3 down", "n4 down"] {
+        assert!(svg.contains(&format!(">{label}</text>")), "{label}");
     }
 }

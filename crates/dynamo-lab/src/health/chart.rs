@@ -140,7 +140,9 @@ impl HealthChart<'_> {
         for band in &run.bands {
             let Band { kind, label, from, until, .. } = band;
             let (left, right) = (self.x(*from), self.x(until.unwrap_or(run.total.end)));
-            let text = fitted(label, MEASURE, 150.0);
+            // In the row of a band that goes on, a plain label would seem to end that band.
+            let plus = if taken.iter().all(|(band, _)| *band > left) { "+ " } else { "" };
+            let text = fitted(&format!("{plus}{label}"), MEASURE, 150.0);
             let length = text_width(&text, MEASURE) + 6.0;
             let mut start = left.min(self.width - length);
             // A long band has room for its label after those that cover its beginning.
