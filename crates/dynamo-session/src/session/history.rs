@@ -46,9 +46,9 @@ impl Session {
         self.pending.is_looked_up = false;
     }
 
-    /// Has Undo and Redo call the last change by the name of its button.
-    pub(super) fn name_change(&mut self, button: &'static str) {
-        Rc::make_mut(&mut self.trail.history).name_last(button);
+    /// Has Undo and Redo call the last change by this name, such as that of its button.
+    pub(super) fn name_change(&mut self, name: &'static str) {
+        Rc::make_mut(&mut self.trail.history).name_last(name);
     }
 
     /// Makes a change that adds nothing to undo.

@@ -318,6 +318,8 @@ impl Session {
             let identity = self.document_mut().identity_mut();
             (identity.handle, identity.slide) = (old.handle, old.slide);
             self.note_own();
+        } else {
+            self.name_change("editing the script");
         }
         if let (None, Some(text)) = (&self.notice, notice) {
             self.say(text.into(), false);

@@ -190,4 +190,5 @@ fn undo_names_steps_only_if_nothing_else_was_edited() {
     let shorter = shorter.join("\n");
     assert_eq!(undone(shorter.clone()), "Undone: deleting crash n3.");
     assert_eq!(undone(shorter.replace("crash n4", "crash n5")), "Undone: editing the script.");
+    assert_eq!(undone("at 0s c2 get other".into()), "Undone: editing the script.");
 }
