@@ -256,7 +256,7 @@ journey("a prediction closes when Play has shown the answer", { hash: `#lesson=$
   await button(page, "Play").click();
   await seek(page, END);
   const options = page.getByRole("list", { name: "What do you think?" });
-  await options.getByText("Correct").waitFor();
+  await options.getByText("The answer", { exact: true }).waitFor();
   assert.equal(await options.locator("button:enabled").count(), 0);
 });
 

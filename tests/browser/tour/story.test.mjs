@@ -64,10 +64,10 @@ journey("the documented line embeds both quorums with their counts", FREE, async
     await sides.first().waitFor();
     await page.frames()[1].evaluate(() => dynamo.seek(14_000_000));
     await sides.nth(0).getByText(/^sloppy quorum/).waitFor();
-    await sides.nth(0).getByText(/^\d{3} stale$/).waitFor();
+    await sides.nth(0).getByText(/^\d{3} stale reads$/).waitFor();
     await sides.nth(1).getByText(/^strict quorum/).waitFor();
     await sides.nth(1).getByText(/^\d{3} failed$/).waitFor();
-    await sides.nth(1).getByText(/^0 stale$/).waitFor();
+    await sides.nth(1).getByText(/^0 stale reads$/).waitFor();
     const [left, right] = await Promise.all([0, 1].map((side) => sides.nth(side).locator(".stage-frame").boundingBox()));
     assert.ok(left.y === right.y && left.x + left.width <= right.x && left.height >= 280);
     assert.deepEqual(problems, []);
