@@ -55,6 +55,8 @@ pub fn use_media(query: &'static str) -> bool {
     let set = holds.setter();
     // Renewed with each result, because a list that has missed a change also misses its reversal.
     use_effect_with((query, *holds), move |_| {
+        // The window may have changed again since this was rendered.
+        set.set(media_matches(query));
         let update = move |_: &Event| set.set(media_matches(query));
         let list = window().match_media(query).ok().flatten();
         let change = list.map(|list| EventListener::new(&list, "change", update.clone()));
