@@ -19,10 +19,12 @@ function keepTapsSingle(prototype, screenOf) {
 }
 
 // Once a layer has closed, the page goes back in the history. That would abort a navigation.
+export const CLOSING = "html[data-late], dialog.dialog:not([open])";
+
 function navigateAfterClosing(prototype, method) {
   const navigate = prototype[method];
   prototype[method] = async function (...args) {
-    const closing = this.locator("html[data-late], dialog.dialog:not([open])").first();
+    const closing = this.locator(CLOSING).first();
     // A test may have frozen or broken its page on purpose.
     await closing.waitFor({ state: "detached", timeout: 5_000 }).catch(() => {});
     return navigate.apply(this, args);

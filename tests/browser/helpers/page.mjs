@@ -1,6 +1,7 @@
 // Small steps that journeys share.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { CLOSING } from "./human-pace.mjs";
 
 const AXE = readFileSync(new URL(import.meta.resolve("axe-core/axe.min.js")), "utf8");
 
@@ -75,7 +76,7 @@ const rendered = (page) => (page.evaluate ? page : page.locator("html")).evaluat
 // Changes the fragment without loading the page again. It must differ from the current one.
 export async function go(page, fragment) {
   // The page may still be on its way back from the entry of a closed layer.
-  await page.locator("html[data-late]").waitFor({ state: "detached" });
+  await page.locator(CLOSING).first().waitFor({ state: "detached" });
   await page.evaluate((hash) => new Promise((heard) => {
     addEventListener("hashchange", () => heard(), { once: true });
     location.hash = hash;
