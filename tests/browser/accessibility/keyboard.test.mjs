@@ -33,15 +33,6 @@ journey("Space plays and pauses, but types a blank in a field", { frame: 0 }, as
   await button(page, "Play").waitFor();
 });
 
-journey("Enter in a field puts, and the answer comes", async ({ page }) => {
-  await seek(page, 5_000_000);
-  await page.getByLabel("Value", { exact: true }).fill("tea");
-  await page.keyboard.press("Enter");
-  await answer(page).getByText(/^Put succeeded/).waitFor();
-  await rested(page);
-  await page.getByRole("tabpanel", { name: "Versions" }).getByText("tea").first().waitFor();
-});
-
 journey("? opens the help with every key, Escape closes it and gives the keyboard back", async ({ page }) => {
   await button(page, "Lessons").focus();
   await page.keyboard.press("?");

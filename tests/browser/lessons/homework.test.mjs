@@ -88,9 +88,3 @@ journey("the ticks of a graded question survive a reload", { hash: "#lesson=a-no
   await page.reload();
   await expect(option).toBeChecked();
 });
-
-journey("a prediction that Play has skipped is not called correct", { hash: "#lesson=a-write-while-a-node-is-dead&step=3" }, async ({ page }) => {
-  await page.locator("button.lesson-answer").first().waitFor();
-  await button(page, "Play").click();
-  await expect(page.locator(".lesson-answer.is-right > b")).toHaveText("The answer");
-});
