@@ -5,7 +5,7 @@ use dynamo_sim::{Command, Moment, Time};
 
 use super::activity::Activity;
 use super::{Document, Edit};
-use crate::trace::order::{self, boundaries, next_millisecond, overrun, start};
+use crate::trace::order::{self, Turn, boundaries, next_millisecond, overrun, start, turns};
 use crate::trace::problems::newly_refused;
 use crate::trace::shared::SharedRun;
 use crate::trace::{hold, stops};
@@ -26,19 +26,19 @@ impl Document {
     }
 
     /// Between two steps, finds a free moment for commands that take `span` to give. Also returns
-    /// the boundaries that [`Document::reflow`] must keep, if steps follow.
+    /// the turns that [`Document::reflow`] must keep, if steps follow.
     pub(crate) fn make_room(
         &mut self,
         now: Moment,
         span: Duration,
-    ) -> Result<(Moment, Vec<Moment>), String> {
+    ) -> Result<(Moment, Vec<Turn>), String> {
         let run = self.run.clone();
         if !self.keeps_order(now) {
             return Ok((now, Vec::new()));
         } else if order::open_request(&run, now).is_some() {
             // The commands are part of the request's step, which may then take longer.
             let has_later = order::last_command(&run) > now;
-            return Ok((now, if has_later { boundaries(&run) } else { Vec::new() }));
+            return Ok((now, if has_later { turns(&run) } else { Vec::new() }));
         }
         let steps = &run.index().steps;
         let (earlier, later) = steps.all().split_at(steps.over(now));
@@ -46,54 +46,60 @@ impl Document {
         let free = if now.time <= last { Moment::at(next_millisecond(now.time)) } else { now };
         let starts = later.iter().filter_map(|it| start(&run, it));
         let Some(next) = starts.filter(|it| *it > now).min() else { return Ok((free, Vec::new())) };
-        let mut all = boundaries(&run);
-        if let Err(index) = all.binary_search(&next) {
-            all.insert(index, next);
-        }
+        let mut all = turns(&run);
+        all.retain(|turn| turn.at != next);
+        all.insert(all.partition_point(|turn| turn.at < next), Turn::patient(next));
         self.move_behind(&mut all, next, free.time + span)?;
         Ok((free, all))
     }
 
     /// Delays each step after a moment until those before it have their results.
-    pub(crate) fn reflow(
-        &mut self,
-        mut boundaries: Vec<Moment>,
-        after: Moment,
-    ) -> Result<(), String> {
-        for index in 1..boundaries.len() {
-            let (from, next) = (boundaries[index - 1], boundaries[index]);
-            if let Some(end) = (next > after).then(|| overrun(&self.run, from, next)).flatten() {
-                self.move_behind(&mut boundaries, next, end.time)?;
+    /// One that was early stays so, unless it would now interrupt a request.
+    pub(crate) fn reflow(&mut self, mut turns: Vec<Turn>, after: Moment) -> Result<(), String> {
+        let mut previous = 0;
+        for index in 1..turns.len() {
+            let Turn { at, is_early } = turns[index];
+            if is_early && !order::interrupts_request(&self.run, at) {
+                continue;
             }
+            if at > after
+                && let Some(end) = overrun(&self.run, turns[previous].at, at)
+            {
+                self.move_behind(&mut turns, at, end.time)?;
+            }
+            previous = index;
         }
         Ok(())
     }
 
     /// Lets each command of a replay wait for what it waited for in the `old` run.
     pub(super) fn keep_turns(&mut self, old: &SharedRun) -> Result<(), String> {
-        let mut boundaries = boundaries(old);
+        let boundaries = boundaries(old);
+        let mut turns: Vec<Turn> = boundaries.iter().copied().map(Turn::patient).collect();
         // A client that did not wait for the rest has still waited for its own response.
         for request in order::follow_ups(old, &boundaries) {
             let Some(at) = order::request_moment(&self.run, request) else { continue };
             let before = self.run.get().view_at(Moment::at(Time(at.time.0.saturating_sub(1))));
             let response = stops::response(&self.run, &before, request.client);
             if response > at {
-                self.move_behind(&mut boundaries, at, response.time)?;
+                self.move_behind(&mut turns, at, response.time)?;
             }
         }
-        self.reflow(boundaries, Moment::default())
+        self.reflow(turns, Moment::default())
     }
 
     /// Moves the commands from a moment on behind a time.
     fn move_behind(
         &mut self,
-        boundaries: &mut [Moment],
+        turns: &mut [Turn],
         from: Moment,
         behind: Time,
     ) -> Result<(), String> {
         if from.time <= behind {
             let by = next_millisecond(behind).since(from.time);
-            boundaries.iter_mut().filter(|it| **it >= from).for_each(|it| it.time = it.time + by);
+            for turn in turns.iter_mut().filter(|turn| turn.at >= from) {
+                turn.at.time = turn.at.time + by;
+            }
             self.apply(Edit::Postpone(from, by))?;
         }
         Ok(())

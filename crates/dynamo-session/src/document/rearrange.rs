@@ -8,7 +8,7 @@ use super::revision::BRANCHES_STAY;
 use super::{Document, Edit};
 use crate::commands::forms::numbered;
 use crate::course::loose_notes::Lifted;
-use crate::trace::order::{self, boundaries, next_millisecond, start};
+use crate::trace::order::{self, Turn, next_millisecond, start, turns};
 use crate::trace::problems::{no_longer_apply, refusals, refused};
 use crate::trace::shared::SharedRun;
 
@@ -47,7 +47,7 @@ impl Document {
             let mut indices = 0..;
             script.lines.retain(|_| indices.next().is_some_and(|it| !deleted.contains(&it)));
             next.isolate(script)?;
-            next.reflow(boundaries(listed), step.start)
+            next.reflow(turns(listed), step.start)
         })?;
         if let Some(it) =
             refusals(&result.document.run).iter().find(|it| changed.contains(&it.line))
@@ -72,7 +72,7 @@ impl Document {
         let commands: Vec<_> = lines(run.trace(), moved)
             .filter_map(|it| order::timed(&run.script().lines[it]))
             .collect();
-        // `boundaries` may simulate further.
+        // `turns` may simulate further.
         drop(run);
         let (first, last) = (commands.first()?.0, commands.last()?.0);
         let offset = |at: Moment| at.time.since(first.time);
@@ -85,11 +85,11 @@ impl Document {
                     next.apply(Edit::Advance(line, Moment { time: to.time + offset(*at), ..to }))?;
                 }
             }
-            let mut kept = boundaries(listed);
-            kept.retain(|it| *it != first && *it != to);
-            kept.iter_mut().filter(|it| **it > to).for_each(|it| *it = later(*it));
-            let index = kept.partition_point(|it| *it < to);
-            kept.splice(index..index, [to, later(to)]);
+            let mut kept = turns(listed);
+            kept.retain(|it| it.at != first && it.at != to);
+            kept.iter_mut().filter(|it| it.at > to).for_each(|it| it.at = later(it.at));
+            let index = kept.partition_point(|it| it.at < to);
+            kept.splice(index..index, [to, later(to)].map(Turn::patient));
             next.reflow(kept, to)
         });
         let (result, is_given) = (result.ok()?, |step: &Step| !step.commands.is_empty());

@@ -15,6 +15,7 @@ use crate::document::{Document, Edit};
 use crate::selection::Mode;
 use crate::selection::look::Look;
 use crate::selection::topic::Topic;
+use crate::trace::order::Turn;
 use crate::trace::stops::{self, Awaited, Stop};
 use crate::trace::{cluster, hold, order, problems};
 
@@ -193,26 +194,26 @@ impl Session {
         self.player.move_to(self.document.after_requests(self.playhead()));
     }
 
-    /// Goes to a free time between two steps, and returns the boundaries of the steps.
-    pub(super) fn make_room(&mut self, span: Duration) -> Result<Vec<Moment>, String> {
+    /// Goes to a free time between two steps, and returns the turns of the steps.
+    pub(super) fn make_room(&mut self, span: Duration) -> Result<Vec<Turn>, String> {
         let now = self.playhead();
-        let (free, boundaries) = self.rewrite(|it| it.make_room(now, span))?;
+        let (free, turns) = self.rewrite(|it| it.make_room(now, span))?;
         self.player.move_to(free);
-        Ok(boundaries)
+        Ok(turns)
     }
 
     /// Lets the later steps wait for commands that were inserted into `old`, in the shown run only.
     pub(super) fn delay_later_steps(
         &mut self,
-        boundaries: Vec<Moment>,
+        turns: Vec<Turn>,
         old: &Document,
     ) -> Result<(), String> {
-        if boundaries.is_empty() {
+        if turns.is_empty() {
             return Ok(());
         }
         let now = self.playhead();
         self.rewrite(|document| {
-            document.reflow(boundaries, now)?;
+            document.reflow(turns, now)?;
             document.confine(old)
         })
     }

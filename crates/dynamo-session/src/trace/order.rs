@@ -76,6 +76,43 @@ pub fn boundaries(run: &SharedRun) -> Vec<Moment> {
     all
 }
 
+/// The start of a step that an edit must keep behind the steps before it.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Turn {
+    pub at: Moment,
+    /// Whether it has waited only for the clients' responses, and not for a hint or a late write.
+    pub is_early: bool,
+}
+
+impl Turn {
+    /// A turn that waits for all results.
+    pub fn patient(at: Moment) -> Turn {
+        Turn { at, is_early: false }
+    }
+}
+
+/// The [`boundaries`], and the start of each other step that interrupts no request.
+pub(crate) fn turns(run: &SharedRun) -> Vec<Turn> {
+    let mut all: Vec<Turn> = boundaries(run).into_iter().map(Turn::patient).collect();
+    let index = run.index();
+    for at in index.steps.all().iter().filter_map(|step| start(run, step)) {
+        if let Err(place) = all.binary_search_by_key(&at.time, |turn| turn.at.time)
+            && index.loads.at(at).is_none()
+            && !interrupts_request(run, at)
+        {
+            all.insert(place, Turn { at, is_early: true });
+        }
+    }
+    all
+}
+
+/// Whether an earlier request is still going on at a moment.
+pub(crate) fn interrupts_request(run: &SharedRun, at: Moment) -> bool {
+    let steps = &run.index().steps;
+    let unfinished = &steps.all()[steps.over(at)..];
+    unfinished.iter().any(|step| step.kind == Kind::Request && step.start.time < at.time)
+}
+
 /// When the commands between two boundaries have their results, if that is after the second.
 pub fn overrun(run: &SharedRun, from: Moment, next: Moment) -> Option<Moment> {
     (result(run, from, next) > next).then(|| {

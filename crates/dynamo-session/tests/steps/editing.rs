@@ -139,6 +139,22 @@ fn swapped_lines_of_a_script_get_a_notice() {
     assert_eq!(edit("dynamo 1\nsetup nodes=5\nat 1s crash n2\nat 2s crash n1"), None);
 }
 
+#[test]
+fn a_fault_that_followed_a_response_still_does_when_the_request_gets_slower() {
+    let cut = "cut n1 n2 from n3 n4 n5";
+    // The cut does not wait for the put's hint.
+    let put = clicked(&["crash n3", "c1 put basket a"]).reduce(Playback::GoTo(1));
+    let session = after(&put, command(cut));
+    assert_eq!(labels(&session)[..3], ["crash n3", "put", "partition"]);
+
+    let inserted = after(&session.reduce(Playback::GoTo(0)), command("crash n2"));
+    let edited = session.with_commands(0, &["slow n1 10".parse().unwrap()]).unwrap();
+    for session in [inserted, edited] {
+        let labels = labels(&session);
+        assert!(labels.iter().any(|label| label == "partition"), "{labels:?}");
+    }
+}
+
 /// The steps that have a command, each with that command without its request number.
 fn actions(session: &Session) -> Vec<(usize, Command)> {
     let action = |index| {
