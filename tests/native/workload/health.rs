@@ -161,5 +161,20 @@ fn a_long_outage_has_its_label_although_short_ones_precede_it() {
     );
     let runs = [(String::new(), timeline(&run))];
     let chart = HealthChart { runs: &runs, end: Time(60_000_000), width: 600.0, lane: 40.0 };
-    assert!(chart.items().iter().any(|item| item.shape.text() == Some("n3 down")));
+    assert!(chart.items().iter().any(|item| item.shape.text() == Some("n3 down at 3 s")));
+}
+
+#[test]
+fn a_label_that_others_displace_states_when_its_fault_began() {
+    let run = play(
+        "at 0s workload rate=1 length=10s\nat 5s crash n1\nat 5.2s crash n2\nat 5.4s crash n3\n\
+         at 6s crash n4\nat 8s restart n1\nat 12s restart n4\nat 20s restart n3\nuntil 30s\n",
+    );
+    let runs = [(String::new(), timeline(&run))];
+    for width in [360.0, 560.0] {
+        let items = HealthChart { runs: &runs, end: Time(30_000_000), width, lane: 40.0 }.items();
+        let texts = items.iter().filter_map(|item| item.shape.text());
+        let labels: Vec<&str> = texts.filter(|text| text.contains("down")).collect();
+        assert_eq!(labels, ["n1 down", "n2 down", "+ n3 down at 5.4 s", "+ n4 down at 6 s"]);
+    }
 }

@@ -66,6 +66,11 @@ fn rate(count: u64, timeline: &Timeline) -> f64 {
     count as f64 * 1e6 / timeline.intervals[0].end.as_micros() as f64
 }
 
+/// The width of a band's label, with its margins.
+fn label_width(text: &str) -> f64 {
+    text_width(text, MEASURE) + 6.0
+}
+
 /// A scale from zero to a round number. A lane has room for one label only.
 fn scale(most: f64, show: &dyn Fn(f64) -> String) -> Scale {
     let to = libm::ceil(Scale::linear(most.max(1.0), &|_| String::new()).to);
@@ -138,18 +143,9 @@ impl HealthChart<'_> {
         let mut taken = [(f64::MIN, f64::MIN); BAND_ROWS];
         let mut labels = Vec::new();
         for band in &run.bands {
-            let Band { kind, label, from, until, .. } = band;
+            let Band { kind, from, until, .. } = band;
             let (left, right) = (self.x(*from), self.x(until.unwrap_or(run.total.end)));
-            // In the row of a band that goes on, a plain label would seem to end that band.
-            let plus = if taken.iter().all(|(band, _)| *band > left) { "+ " } else { "" };
-            let text = fitted(&format!("{plus}{label}"), MEASURE, 150.0);
-            let length = text_width(&text, MEASURE) + 6.0;
-            let mut start = left.min(self.width - length);
-            // A long band has room for its label after those that cover its beginning.
-            let first_gap = taken.iter().map(|(_, label)| *label).fold(f64::MAX, f64::min);
-            if start < first_gap && first_gap + length <= right {
-                start = first_gap;
-            }
+            let (start, text) = self.band_label(band, right, &taken);
             let free = taken.iter().position(|(band, label)| band.max(*label) <= start);
             let row = free.or_else(|| taken.iter().rposition(|(_, label)| *label <= start));
             let top = row.unwrap_or(BAND_ROWS) as f64 * ROW;
@@ -164,12 +160,31 @@ impl HealthChart<'_> {
             if let Some(row) = row {
                 let d = rectangle(left, top, width, ROW - 1.0);
                 add(items, &format!("{class} strip"), Shape::Path { d });
-                taken[row] = (right.max(taken[row].0), start + length);
+                taken[row] = (right.max(taken[row].0), start + label_width(&text));
                 labels.push((start + 3.0, top + ROW / 2.0, text));
             }
         }
         for (x, y, text) in labels {
             write(items, "health-title", (x, y), &text, Anchor::Start);
+        }
+    }
+
+    /// Where the label of a band starts, and its text. `taken` has the ends of each row's last band
+    /// and label.
+    fn band_label(&self, band: &Band, right: f64, taken: &[(f64, f64)]) -> (f64, String) {
+        let left = self.x(band.from);
+        // In the row of a band that goes on, a plain label would seem to end that band.
+        let plus = if taken.iter().all(|(band, _)| *band > left) { "+ " } else { "" };
+        let text = fitted(&format!("{plus}{}", band.label), MEASURE, 150.0);
+        let start = left.min(self.width - label_width(&text));
+        let first_gap = taken.iter().map(|(_, label)| *label).fold(f64::MAX, f64::min);
+        // Behind the labels that cover its beginning, its place no longer tells its time.
+        let with_time = say::band_at(&text, instant(band.from));
+        let is_displaced = start < first_gap && first_gap < right;
+        if is_displaced && first_gap + label_width(&with_time) <= self.width {
+            (first_gap, with_time)
+        } else {
+            (start, text)
         }
     }
 
