@@ -201,3 +201,10 @@ fn another_run_does_not_open_in_the_merkle_mode_of_the_one_before() {
     let example = asked("#open=two-carts-merged-by-hand").expect("an example");
     assert_eq!(played(&[], Topic::Merkle).reduce(example).selection.topic(), Topic::OneKey);
 }
+
+#[test]
+fn the_caption_accounts_for_hints_that_a_down_node_does_not_show() {
+    let lines = ["crash n2", "crash n3", "c1 put basket milk via n1", "crash n4"];
+    let text = caption(&played(&lines, Topic::AllKeys));
+    assert!(text.contains("2 hints waiting (1 on n4)"), "{text}");
+}

@@ -20,7 +20,7 @@ use super::subject::{Kind, Subject, Tampering};
 use super::timeline::{At, Step, Timeline};
 use crate::condition::NodeFault;
 use crate::overview::shares::{has_hashed_tokens, spread};
-use crate::overview::{Belief, Damage, Placement, Reason};
+use crate::overview::{Belief, Damage, Inventory, Placement, Reason};
 use crate::phrases::overview::counted;
 use crate::phrases::{Names, disk_fault_named, key_words, listed, loss, refused_named};
 
@@ -328,7 +328,7 @@ pub(super) fn damage(view: &View, placement: &Placement) -> Option<String> {
         _ => " stale or missing",
     };
     parts.extend((stale + missing > 0).then(|| counted(stale + missing, "replica") + state));
-    parts.extend((hints > 0).then(|| counted(hints, "hint") + " waiting"));
+    parts.extend((hints > 0).then(|| waiting_hints(view, inventory)));
     parts.extend((conflicts > 0).then(|| counted(conflicts, "key") + " with siblings"));
     let loads = view.ring.members().iter().map(|it| inventory.load(it.node).keys);
     let (least, most) = (loads.clone().min()?, loads.max()?);
@@ -350,6 +350,18 @@ pub(super) fn damage(view: &View, placement: &Placement) -> Option<String> {
             format!("Every replica is current. Nodes store from {least} to {}.", number::keys(most))
         }
     })
+}
+
+/// The number of hints. The tile of a node that is down shows none, so its share is stated here.
+fn waiting_hints(view: &View, inventory: &Inventory) -> String {
+    let total = counted(inventory.damage.hints, "hint");
+    let holders = NodeFault::Down.nodes(view).into_iter();
+    let holders: Vec<NodeId> = holders.filter(|node| inventory.load(*node).hints > 0).collect();
+    let unseen: u32 = holders.iter().map(|node| inventory.load(*node).hints).sum();
+    if unseen == 0 {
+        return format!("{total} waiting");
+    }
+    format!("{total} waiting ({unseen} on {})", named(view, holders.into_iter()))
 }
 
 /// In Gossip: who suspects a node.
