@@ -1,5 +1,6 @@
 // Nothing that a person types breaks the page or is lost.
 import assert from "node:assert/strict";
+import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
 import { answer, ask, seek, text, tool } from "../helpers/page.mjs";
 import { begun } from "../helpers/support.mjs";
@@ -71,9 +72,19 @@ journey("a wrong run text shows line and column, selects the place and stays typ
   await area.fill(wrong);
   await page.getByRole("button", { name: "Apply" }).click();
   await page.getByRole("alert").getByText(/^Line 3, column 23:/).waitFor();
-  await page.getByRole("alert").getByText("vai is not recognized, did you mean `via`? Example: c1 put basket").waitFor();
+  await page.getByRole("alert").getByText("vai is not recognized, did you mean via? Example: c1 put basket").waitFor();
   const selected = await area.evaluate((area) => area.value.slice(area.selectionStart, area.selectionEnd));
   assert.equal(selected, "vai");
+  for (const [script, code] of [
+    ["until 2s\nat 1s crash n1", ["expect", "until", "expect", "at", "at 2s crash n1 n2"]],
+    ["at 1s `crash n1`", ["crash n1 n2"]],
+  ]) {
+    await area.fill(script);
+    await page.getByRole("button", { name: "Apply" }).click();
+    await expect(page.getByRole("alert").locator("code")).toHaveText(code);
+  }
+  await expect(page.getByRole("alert")).toContainText("found `.");
+  await area.fill(wrong);
   await page.keyboard.press("Escape");
   await tool(page, "Script");
   assert.equal(await area.inputValue(), wrong);

@@ -12,6 +12,7 @@ use dynamo_session::files::{Unreadable, opening};
 use dynamo_session::session::{Action, Navigate, Select, Session};
 use dynamo_session::storage::library::Entry;
 use dynamo_session::storage::workspace::{UNSTORED, Workspace};
+use dynamo_sim::ParseError;
 use dynamo_sim::script::doubtful_lines;
 use dynamo_words as say;
 use web_sys::HtmlTextAreaElement;
@@ -179,14 +180,27 @@ fn told(wrong: &Unreadable) -> Html {
         Unreadable::Run(wrong) => wrong,
         Unreadable::Lesson(wrong) => return html! { wrong.to_string() },
     };
-    let end = say::script::END_OF_LINE;
-    let found = if wrong.found.is_empty() { end } else { &wrong.found };
     html! {
         <>
             <b>{ say::run_text::line_column(wrong.line, wrong.column) }</b>
-            { wrong.suggestion().unwrap_or_else(|| say::run_text::expected_found(wrong.expectation(), found)) }
+            { mistake(wrong) }
             if let Some(example) = wrong.example() { { " Example: " }<code>{ example }</code> }
         </>
+    }
+}
+
+/// What is wrong in a script, with the words of a script as code.
+fn mistake(wrong: &ParseError) -> Html {
+    let message = |found: &str| {
+        let expected = || say::run_text::expected_found(wrong.expectation(), found);
+        wrong.suggestion().unwrap_or_else(expected)
+    };
+    match wrong.found.as_str() {
+        // The user's own backquotes are part of the mistake, and must stay visible.
+        found if found.contains('`') => message(found).into(),
+        "" => tag::with_code(&message(say::script::END_OF_LINE)),
+        words if words.contains(' ') => tag::with_code(&message(words)),
+        word => tag::with_code(&message(&format!("`{word}`"))),
     }
 }
 
