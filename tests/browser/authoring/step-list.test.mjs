@@ -178,6 +178,31 @@ journey("steps are changed, moved and deleted, and an impossible one says why", 
   await expect(labels(page)).toHaveCount(3);
 });
 
+journey("a changed value waits for Apply, through another step and a reload", { ...FREE, viewport: { width: 1280, height: 585 } }, async ({ page }) => {
+  await openAt(page, "setup nodes=5\nat 1s crash n3\nat 2s c1 put basket milk", 2_900_000);
+  await tool(page, "Edit steps");
+  await row(page, 2).click();
+  await list(page).getByText("Change this step").click();
+  await expect(button(page, "Apply")).toBeInViewport({ ratio: 1 });
+  await field(page, "Value").fill("tea");
+  await row(page, 1).click();
+  await row(page, 2).click();
+  await expect(field(page, "Value")).toHaveValue("tea");
+
+  await page.reload();
+  await row(page, 2).click();
+  await expect(button(page, "Discard edits")).toBeVisible();
+  await button(page, "Apply").click();
+  assert.match(await text(page), /put basket "tea"/);
+  await button(page, "Undo").click();
+  await row(page, 2).click();
+  await expect(field(page, "Value")).toHaveValue("milk");
+  await expect(button(page, "Discard edits")).toHaveCount(0);
+  await field(page, "Value").fill("jam");
+  await button(page, "Discard edits").click();
+  await expect(field(page, "Value")).toHaveValue("milk");
+});
+
 journey("an embed with all controls captions a step, also under traffic on a phone", { hash: "?embed&controls=all#free", viewport: { width: 360, height: 740 } }, async ({ page }) => {
   await openAt(page, "setup nodes=5\nat 0s workload clients=2 rate=20 length=5s\nat 1s crash n3", 1_000_001);
   await button(page, "Edit steps").click();

@@ -10,6 +10,7 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, Event, HtmlElement, ResizeObserver};
 use web_sys::{IntersectionObserver, IntersectionObserverEntry};
+use web_sys::{ScrollIntoViewOptions, ScrollLogicalPosition};
 
 use super::prelude::*;
 
@@ -157,4 +158,13 @@ pub fn find(selector: &str) -> Option<Element> {
 /// Moves the keyboard focus to the first element that matches a selector. False if there is none.
 pub fn focus_first(selector: &str) -> bool {
     find(selector).is_some_and(|it| it.unchecked_into::<HtmlElement>().focus().is_ok())
+}
+
+/// Scrolls the first element that matches a selector into view, by as little as possible.
+pub fn reveal(selector: &str) {
+    if let Some(element) = find(selector) {
+        let options = ScrollIntoViewOptions::new();
+        options.set_block(ScrollLogicalPosition::Nearest);
+        element.scroll_into_view_with_scroll_into_view_options(&options);
+    }
 }

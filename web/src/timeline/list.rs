@@ -4,6 +4,7 @@
 mod cautions;
 mod change;
 mod controls;
+mod draft;
 mod fields;
 mod goal;
 mod graded;
@@ -24,11 +25,10 @@ use dynamo_session::trace::order::{Way, neighbour};
 use dynamo_session::trace::problems::refusals;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::Tree;
-use web_sys::{ScrollIntoViewOptions, ScrollLogicalPosition};
 
 use super::labels;
 use crate::kit::fields::is_within;
-use crate::kit::hooks::{find, focus_first, use_window_event};
+use crate::kit::hooks::{find, focus_first, reveal, use_window_event};
 use crate::kit::icons::Icon;
 use crate::kit::prelude::*;
 use crate::kit::tag;
@@ -111,13 +111,7 @@ pub fn StepList(props: &StepListProps) -> Html {
     let (automatic, defects, shared) = (&facts.0, facts.1.borrow().defects.clone(), facts.clone());
     use_slices(Box::new(move |records| shared.1.borrow_mut().advance(records)));
     let role = open.and_then(|it| outline.items.get(it)).map(|it| it.question.role);
-    use_effect_with((open, role, open_question), |_| {
-        let options = ScrollIntoViewOptions::new();
-        options.set_block(ScrollLogicalPosition::Nearest);
-        find(".step.is-open")
-            .iter()
-            .for_each(|it| it.scroll_into_view_with_scroll_into_view_options(&options));
-    });
+    use_effect_with((open, role, open_question), |_| reveal(".step.is-open"));
     use_effect({
         let fields = fields.clone();
         move || _ = fields.take_focus().map(|it| it.split(',').any(focus_first))

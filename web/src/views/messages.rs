@@ -12,11 +12,11 @@ use dynamo_session::session::Select;
 use dynamo_session::shown::sight::Sight;
 use dynamo_session::trace::flags;
 use dynamo_sim::EventId;
-use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
+use web_sys::Element;
 
 use super::figure::{button, figure, sight, use_figure};
 use crate::kit::fields::Choice;
-use crate::kit::hooks::{find, focus_first};
+use crate::kit::hooks::{focus_first, reveal};
 use crate::kit::prelude::*;
 use crate::state::shown::PanelProps;
 use crate::state::store::use_dispatch;
@@ -108,13 +108,7 @@ pub fn Messages(PanelProps { shown }: &PanelProps) -> Html {
     let options: Html = arrows.iter().zip(rungs).enumerate().map(option).collect();
     let active = at.and(pick).and_then(option_id);
     // On a narrow screen the diagram is taller than its part of the window.
-    use_effect_with(active.clone(), |_| {
-        if let Some(arrow) = find(".ladder-field:focus .rung.picked") {
-            let options = ScrollIntoViewOptions::new();
-            options.set_block(ScrollLogicalPosition::Nearest);
-            arrow.scroll_into_view_with_scroll_into_view_options(&options);
-        }
-    });
+    use_effect_with(active.clone(), |_| reveal(".ladder-field:focus .rung.picked"));
     let results = items
         .iter()
         .filter(|it| it.id.starts_with("span."))
