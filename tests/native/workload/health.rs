@@ -178,3 +178,14 @@ fn a_label_that_others_displace_states_when_its_fault_began() {
         assert_eq!(labels, ["n1 down", "n2 down", "+ n3 down at 5.4 s", "+ n4 down at 6 s"]);
     }
 }
+
+#[test]
+fn an_outage_that_goes_on_is_named_from_its_beginning() {
+    let run = play("at 5s crash n1\nat 5.2s crash n2\nat 5.4s crash n3\nuntil 6s\n");
+    let runs = [(String::new(), timeline(&run))];
+    // The second axis leaves no room for the time.
+    for (end, label) in [(30_000_000, "+ n3 down at 5.4 s"), (7_500_000, "+ n3 down")] {
+        let items = HealthChart { runs: &runs, end: Time(end), width: 400.0, lane: 40.0 }.items();
+        assert!(items.iter().any(|item| item.shape.text() == Some(label)), "{label}");
+    }
+}

@@ -49,6 +49,13 @@ pub struct HealthChart<'a> {
     pub lane: f64,
 }
 
+/// How far to the right a row of bands is filled.
+#[derive(Clone, Copy)]
+struct BandRow {
+    band_end: f64,
+    label_end: f64,
+}
+
 /// The class, the name and the values of a curve.
 type Curve = (&'static str, &'static str, fn(&Interval) -> Option<f64>);
 
@@ -139,15 +146,14 @@ impl HealthChart<'_> {
 
     fn paint_bands(&self, items: &mut Vec<Item>) {
         let (Some((_, run)), floor) = (self.runs.first(), self.height() - AXIS) else { return };
-        // Where the last band of each row ends, and where its label does.
-        let mut taken = [(f64::MIN, f64::MIN); BAND_ROWS];
+        let mut rows = [BandRow { band_end: f64::MIN, label_end: f64::MIN }; BAND_ROWS];
         let mut labels = Vec::new();
         for band in &run.bands {
             let Band { kind, from, until, .. } = band;
             let (left, right) = (self.x(*from), self.x(until.unwrap_or(run.total.end)));
-            let (start, text) = self.band_label(band, right, &taken);
-            let free = taken.iter().position(|(band, label)| band.max(*label) <= start);
-            let row = free.or_else(|| taken.iter().rposition(|(_, label)| *label <= start));
+            let (start, text) = self.band_label(band, right, &rows);
+            let free = rows.iter().position(|row| row.band_end.max(row.label_end) <= start);
+            let row = free.or_else(|| rows.iter().rposition(|row| row.label_end <= start));
             let top = row.unwrap_or(BAND_ROWS) as f64 * ROW;
             let class = match kind {
                 BandKind::Node => "health-band node",
@@ -160,7 +166,8 @@ impl HealthChart<'_> {
             if let Some(row) = row {
                 let d = rectangle(left, top, width, ROW - 1.0);
                 add(items, &format!("{class} strip"), Shape::Path { d });
-                taken[row] = (right.max(taken[row].0), start + label_width(&text));
+                let band_end = right.max(rows[row].band_end);
+                rows[row] = BandRow { band_end, label_end: start + label_width(&text) };
                 labels.push((start + 3.0, top + ROW / 2.0, text));
             }
         }
@@ -169,20 +176,25 @@ impl HealthChart<'_> {
         }
     }
 
-    /// Where the label of a band starts, and its text. `taken` has the ends of each row's last band
-    /// and label.
-    fn band_label(&self, band: &Band, right: f64, taken: &[(f64, f64)]) -> (f64, String) {
+    /// Where the label of a band starts, and its text. `right` is where the band ends.
+    fn band_label(&self, band: &Band, right: f64, rows: &[BandRow]) -> (f64, String) {
         let left = self.x(band.from);
         // In the row of a band that goes on, a plain label would seem to end that band.
-        let plus = if taken.iter().all(|(band, _)| *band > left) { "+ " } else { "" };
+        let plus = if rows.iter().all(|row| row.band_end > left) { "+ " } else { "" };
         let text = fitted(&format!("{plus}{}", band.label), MEASURE, 150.0);
         let start = left.min(self.width - label_width(&text));
-        let first_gap = taken.iter().map(|(_, label)| *label).fold(f64::MAX, f64::min);
-        // Behind the labels that cover its beginning, its place no longer tells its time.
+        let free_from = rows.iter().map(|row| row.label_end).fold(f64::MAX, f64::min);
+        let has_ended_before = band.until.is_some() && right <= free_from;
+        if start >= free_from || has_ended_before {
+            return (start, text);
+        }
+        // Other labels push this one to the right of its time, so it states that time if it can.
         let with_time = say::band_at(&text, instant(band.from));
-        let is_displaced = start < first_gap && first_gap < right;
-        if is_displaced && first_gap + label_width(&with_time) <= self.width {
-            (first_gap, with_time)
+        let fits = |text: &str| free_from + label_width(text) <= self.width;
+        if fits(&with_time) {
+            (free_from, with_time)
+        } else if fits(&text) {
+            (free_from, text)
         } else {
             (start, text)
         }
