@@ -76,7 +76,8 @@ journey("a wrong run text shows line and column, selects the place and stays typ
   const selected = await area.evaluate((area) => area.value.slice(area.selectionStart, area.selectionEnd));
   assert.equal(selected, "vai");
   for (const [script, code] of [
-    ["until 2s\nat 1s crash n1", ["expect", "until", "expect", "at", "at 2s crash n1 n2"]],
+    ["until 2s\nat 1s crash n1", ["expect", "until", "expect", "at 2s crash n1 n2"]],
+    ["1. put basket milk", ["1.", "put basket milk"]],
     ["at 1s `crash n1`", ["crash n1 n2"]],
   ]) {
     await area.fill(script);

@@ -189,19 +189,14 @@ fn told(wrong: &Unreadable) -> Html {
     }
 }
 
-/// What is wrong in a script, with the words of a script as code.
+/// What is wrong in a script, with its parts in backquotes as code.
 fn mistake(wrong: &ParseError) -> Html {
-    let message = |found: &str| {
-        let expected = || say::run_text::expected_found(wrong.expectation(), found);
-        wrong.suggestion().unwrap_or_else(expected)
-    };
-    match wrong.found.as_str() {
-        // The user's own backquotes are part of the mistake, and must stay visible.
-        found if found.contains('`') => message(found).into(),
-        "" => tag::with_code(&message(say::script::END_OF_LINE)),
-        words if words.contains(' ') => tag::with_code(&message(words)),
-        word => tag::with_code(&message(&format!("`{word}`"))),
-    }
+    let found = if wrong.found.is_empty() { say::script::END_OF_LINE } else { &wrong.found };
+    let expected = || say::run_text::expected_found(wrong.expectation(), found);
+    let message = wrong.suggestion().unwrap_or_else(expected);
+    // The parser may put the whole word in backquotes. Any other backquote was typed, and stays.
+    let word = found.strip_prefix('`').and_then(|rest| rest.strip_suffix('`')).unwrap_or(found);
+    if word.contains('`') { message.into() } else { tag::with_code(&message) }
 }
 
 /// Selects the wrong word, or the end of the line if a word is missing.

@@ -352,11 +352,11 @@ pub(super) fn damage(view: &View, placement: &Placement) -> Option<String> {
     })
 }
 
-/// The number of hints. The tile of a node that is down shows none, so its share is stated here.
+/// The number of hints. Those on nodes that are down are stated, because their tiles show none.
 fn waiting_hints(view: &View, inventory: &Inventory) -> String {
     let total = counted(inventory.damage.hints, "hint");
-    let holders = NodeFault::Down.nodes(view).into_iter();
-    let holders: Vec<NodeId> = holders.filter(|node| inventory.load(*node).hints > 0).collect();
+    let down = NodeFault::Down.nodes(view).into_iter();
+    let holders: Vec<NodeId> = down.filter(|node| inventory.load(*node).hints > 0).collect();
     let unseen: u32 = holders.iter().map(|node| inventory.load(*node).hints).sum();
     if unseen == 0 {
         return format!("{total} waiting");
