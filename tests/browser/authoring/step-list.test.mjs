@@ -178,7 +178,7 @@ journey("steps are changed, moved and deleted, and an impossible one says why", 
   await expect(labels(page)).toHaveCount(3);
 });
 
-journey("a changed value waits for Apply, through another step and a reload", { ...FREE, viewport: { width: 1280, height: 585 } }, async ({ page }) => {
+journey("leaving a step's field applies it, and a wrong text is kept with its error", { ...FREE, viewport: { width: 1280, height: 585 } }, async ({ page }) => {
   await openAt(page, "setup nodes=5\nat 1s crash n3\nat 2s c1 put basket milk", 2_900_000);
   await tool(page, "Edit steps");
   await row(page, 2).click();
@@ -186,21 +186,32 @@ journey("a changed value waits for Apply, through another step and a reload", { 
   await expect(button(page, "Apply")).toBeInViewport({ ratio: 1 });
   await field(page, "Value").fill("tea");
   await row(page, 1).click();
-  await row(page, 2).click();
-  await expect(field(page, "Value")).toHaveValue("tea");
+  assert.match(await text(page), /put basket "tea"/);
 
+  await list(page).getByText("Change this step").click();
+  await field(page, "Commands").fill("crsh n2");
+  await button(page, "Apply").click();
+  await expect(field(page, "Commands")).toBeFocused();
+  await button(page, "Discard edits").click();
+  await expect(field(page, "Commands")).toHaveValue("crash n3");
+  await field(page, "Commands").fill("at 5s crash n2");
+  await button(page, "Apply").click();
+  await expect(list(page).getByRole("alert")).toContainText("remove “at” and the time");
+  await expect(button(page, "Apply")).toBeInViewport({ ratio: 1 });
+  await button(page, "Move down").click();
+  await expect(labels(page)).toHaveText([/^put/, "crash n3"]);
   await page.reload();
   await row(page, 2).click();
-  await expect(button(page, "Discard edits")).toBeVisible();
+  await expect(field(page, "Commands")).toHaveValue("at 5s crash n2");
+  await expect(list(page).getByRole("alert")).toBeVisible();
+
+  await field(page, "Commands").fill("crash n2");
   await button(page, "Apply").click();
-  assert.match(await text(page), /put basket "tea"/);
+  await expect(labels(page)).toHaveText([/^put/, "crash n2"]);
   await button(page, "Undo").click();
+  await expect(labels(page)).toHaveText([/^put/, "crash n3"]);
   await row(page, 2).click();
-  await expect(field(page, "Value")).toHaveValue("milk");
-  await expect(button(page, "Discard edits")).toHaveCount(0);
-  await field(page, "Value").fill("jam");
-  await button(page, "Discard edits").click();
-  await expect(field(page, "Value")).toHaveValue("milk");
+  await expect(page.locator("#step-text")).toHaveValue("crash n3");
 });
 
 journey("an embed with all controls captions a step, also under traffic on a phone", { hash: "?embed&controls=all#free", viewport: { width: 360, height: 740 } }, async ({ page }) => {

@@ -8,9 +8,10 @@ use yew::prelude::*;
 
 use super::draft::{Draft, use_draft};
 use super::fields::Fields;
-use crate::kit::fields::{Choice, Field, on_submit, on_type};
+use crate::kit::fields::{Choice, Field, on_type};
 use crate::kit::hooks::{focus_first, reveal};
 use crate::kit::tag;
+use crate::state::store::Dispatch;
 
 #[derive(PartialEq, Properties)]
 pub struct ChangeProps {
@@ -20,38 +21,77 @@ pub struct ChangeProps {
     pub look: Look,
 }
 
+const FIELD: &str = "#step-text";
+/// The buttons under the field, which the footer of the list could cover.
+const ACTIONS: &str = ".step-change[open] .actions";
+
+/// The field for the value or the commands of a step. Leaving it applies them, so that nothing
+/// which the list shows is missing from a link.
+#[hook]
+fn use_commands_field(dispatch: &Dispatch, index: usize, commands: &[Command]) -> (Html, bool) {
+    let setup = dispatch.session().document.tree.trunk().setup.clone();
+    let (draft, on_change) = use_draft(dispatch, commands, &setup);
+    let is_unapplied = draft.is_changed(&setup);
+    use_effect_with(draft.error.clone(), |_| reveal(ACTIONS));
+
+    let oninput = on_type({
+        let (on_change, draft) = (on_change.clone(), draft.clone());
+        move |text| on_change.emit(Some(Draft { text, error: None, ..draft.clone() }))
+    });
+    let apply = {
+        let (dispatch, on_change) = (dispatch.clone(), on_change.clone());
+        let (draft, setup) = (draft.clone(), setup.clone());
+        Callback::from(move |()| {
+            if !is_unapplied {
+                return;
+            }
+            let commands = draft.read(&setup);
+            match commands.and_then(|commands| dispatch.session().with_commands(index, &commands)) {
+                Ok(session) => {
+                    on_change.emit(None);
+                    dispatch.replace(session);
+                }
+                Err(error) => on_change.emit(Some(Draft { error: Some(error), ..draft.clone() })),
+            }
+        })
+    };
+    let show = Callback::from(move |next| {
+        on_change.emit(next);
+        focus_first(FIELD);
+    });
+    let as_lines = draft.as_lines(&setup);
+    let expand = show.reform(move |_: MouseEvent| Some(as_lines.clone()));
+    let press_apply = {
+        let apply = apply.clone();
+        move |_| {
+            apply.emit(());
+            focus_first(FIELD);
+        }
+    };
+    // Leaving the field could show an error, which would move the button from under the pointer.
+    let keep_focus = |event: MouseEvent| event.prevent_default();
+    let label = if draft.is_value { "Value" } else { "Commands" };
+    let field = html! {
+        <>
+            { Field { id: "step-text", label, error: draft.error.as_deref(), ..Field::default() }.around(html! {
+                <textarea id="step-text" class="input mono" rows="2" spellcheck="false" autocapitalize="none" autocorrect="off" aria-describedby="step-text-more" value={draft.text.clone()} {oninput} onchange={apply.reform(|_| ())} />
+            }) }
+            <div class="actions">
+                <button type="button" class="button" onmousedown={keep_focus} onclick={press_apply}>{ "Apply" }</button>
+                if draft.is_value { { tag::button("link", "Change the client, key or options", expand) } }
+                if draft.error.is_some() { { tag::button("link", "Discard edits", show.reform(|_: MouseEvent| None)) } }
+            </div>
+        </>
+    };
+    (field, is_unapplied)
+}
+
 #[component]
 pub fn Change(ChangeProps { fields, index, commands, look }: &ChangeProps) -> Html {
     let (index, look) = (*index, *look);
-    let setup = fields.dispatch.session().document.tree.trunk().setup.clone();
-    let (draft, on_change) = use_draft(&fields.dispatch, index, commands, &setup);
-    let is_unapplied = draft.is_changed(&setup);
+    let (field, is_unapplied) = use_commands_field(&fields.dispatch, index, commands);
+    // A draft unfolds this part only at first. After that, folding is up to the user.
     let starts_open = *use_state(|| is_unapplied);
-    let oninput = on_type({
-        let (on_change, draft) = (on_change.clone(), draft.clone());
-        move |text| on_change.emit(Some(Draft { text, ..draft.clone() }))
-    });
-    let discard = on_change.reform(|_: MouseEvent| {
-        focus_first("#step-text");
-        None
-    });
-    let submit = {
-        let (dispatch, draft) = (fields.dispatch.clone(), draft.clone());
-        Callback::from(move |applies: bool| {
-            let next = draft.read(&setup).and_then(|commands| {
-                if !applies {
-                    return Ok(Some(draft.as_lines(&commands, &setup)));
-                }
-                dispatch.replace(dispatch.session().with_commands(index, &commands)?);
-                Ok(None)
-            });
-            on_change.emit(
-                next.unwrap_or_else(|error| Some(Draft { error: Some(error), ..draft.clone() })),
-            );
-            focus_first("#step-text");
-        })
-    };
-    let expand = submit.reform(|_: MouseEvent| false);
     let choice = |id: &'static str, label, of: Vec<_>, now: &str, new: fn(Look, &str) -> Look| {
         let fields = fields.clone();
         let on_choose = move |name: String| {
@@ -65,28 +105,18 @@ pub fn Change(ChangeProps { fields, index, commands, look }: &ChangeProps) -> Ht
     let views = own.iter().copied().chain(look.view.filter(|it| !own.contains(it)));
     let (topic, views) = (Topic::of(look), views.filter(|view| *view != Tab::Merkle));
     let views = [("", "Default")].into_iter().chain(views.map(|it| (it.label(), it.label())));
-    let label = if draft.is_value { "Value" } else { "Commands" };
     html! {
-        <details class="step-change" open={starts_open} ontoggle={|_| reveal(".step-change[open] .actions")}>
+        <details class="step-change" open={starts_open} ontoggle={|_| reveal(ACTIONS)}>
             <summary>{ if commands.is_empty() { "Change its view" } else { "Change this step or its view" } }</summary>
-            <form class="form" onsubmit={on_submit(move || submit.emit(true))}>
-                if !commands.is_empty() {
-                    { Field { id: "step-text", label, error: draft.error.as_deref(), ..Field::default() }.around(html! {
-                        <textarea id="step-text" class="input mono" rows="2" spellcheck="false" autocapitalize="none" autocorrect="off" aria-describedby="step-text-more" value={draft.text.clone()} {oninput} />
-                    }) }
-                    <div class="actions">
-                        <button type="submit" class="button">{ "Apply" }</button>
-                        if draft.is_value { { tag::button("link", "Change the client, key or options", expand) } }
-                        if is_unapplied { { tag::button("link", "Discard edits", discard) } }
-                    </div>
-                }
+            <div class="form">
+                if !commands.is_empty() { { field } }
                 <div class="grid">
                     { choice("step-mode", "Mode", Topic::ALL.map(|it| (it.name(), it.label())).to_vec(), topic.name(), |_, name| Topic::named(name).unwrap_or_default().look()) }
                     if topic != Topic::Merkle {
                         { choice("step-view", "View", views.collect(), look.view.map_or("", Tab::label), |look, name| Look { view: Tab::named(name), ..look }) }
                     }
                 </div>
-            </form>
+            </div>
         </details>
     }
 }

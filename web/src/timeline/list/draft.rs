@@ -7,22 +7,18 @@ use yew::prelude::*;
 
 use crate::state::store::Dispatch;
 
-/// The first line of a stored draft says what the rest is.
-const VALUE: &str = "value";
-const LINES: &str = "lines";
-
-/// The field for the commands. Unlike a caption, half a command cannot be applied.
+/// The text in a step's field. Unlike a caption, half a command cannot be applied.
 #[derive(Clone, PartialEq)]
 pub struct Draft {
-    /// The commands that it was begun from.
-    pub of: Vec<Command>,
+    /// The commands of the step.
+    pub original: Vec<Command>,
     /// The value of a single put, or else the commands as lines of a script.
     pub text: String,
     pub is_value: bool,
     pub error: Option<String>,
 }
 
-fn value(commands: &mut [Command]) -> Option<&mut Value> {
+fn value_of_single_put(commands: &mut [Command]) -> Option<&mut Value> {
     match commands {
         [Command::Operation(OperationCommand { kind: OperationKind::Put { value, .. }, .. })] => {
             value.as_mut()
@@ -32,75 +28,101 @@ fn value(commands: &mut [Command]) -> Option<&mut Value> {
 }
 
 fn printed(commands: &[Command], setup: &Setup) -> String {
-    commands.iter().map(|it| setup.print_command(it)).collect::<Vec<_>>().join("\n")
+    commands.iter().map(|command| setup.print_command(command)).collect::<Vec<_>>().join("\n")
+}
+
+/// The commands in one line of the field.
+fn read_line(line: &str, setup: &Setup) -> Result<Vec<Command>, String> {
+    if line.split_whitespace().next().is_some_and(|word| word.eq_ignore_ascii_case("at")) {
+        return Err(format!("In “{line}”, remove “at” and the time. The arrows move a step."));
+    }
+    match format!("dynamo 1\nsetup {setup}\nat 0s {line}\n").parse::<Script>() {
+        Ok(script) => Ok(script.lines.into_iter().map(|line| line.command).collect()),
+        // The error of a field is plain text.
+        Err(wrong) => Err(format!("In “{line}”, expected {}.", wrong.expected.replace('`', ""))),
+    }
 }
 
 impl Draft {
     fn new(commands: &[Command], setup: &Setup) -> Draft {
-        let mut of = commands.to_vec();
-        let own = value(&mut of).map(|it| it.as_str().to_string());
-        let is_value = own.is_some();
-        Draft { text: own.unwrap_or_else(|| printed(commands, setup)), is_value, of, error: None }
-    }
-
-    /// The draft with these commands as lines of a script.
-    pub fn as_lines(&self, commands: &[Command], setup: &Setup) -> Draft {
-        Draft { text: printed(commands, setup), is_value: false, error: None, ..self.clone() }
-    }
-
-    /// Whether it differs from the step.
-    pub fn is_changed(&self, setup: &Setup) -> bool {
-        self.read(setup).as_ref() != Ok(&self.of)
-    }
-
-    /// The draft with the text that [`Draft::stored`] has returned, if there is any.
-    fn restored(self, stored: &str) -> Draft {
-        let Some((kind, text)) = stored.split_once('\n') else { return self };
-        Draft { text: text.into(), is_value: kind == VALUE, ..self }
-    }
-
-    fn stored(&self) -> String {
-        format!("{}\n{}", if self.is_value { VALUE } else { LINES }, self.text)
+        let value = value_of_single_put(&mut commands.to_vec()).map(|it| it.as_str().to_string());
+        let is_value = value.is_some();
+        let text = value.unwrap_or_else(|| printed(commands, setup));
+        Draft { original: commands.to_vec(), text, is_value, error: None }
     }
 
     /// The commands that it stands for, or why it cannot be applied.
     pub fn read(&self, setup: &Setup) -> Result<Vec<Command>, String> {
-        let mut commands = self.of.clone();
-        if let Some(value) = value(&mut commands).filter(|_| self.is_value) {
+        let mut commands = self.original.clone();
+        if self.is_value
+            && let Some(value) = value_of_single_put(&mut commands)
+        {
             *value = Value::new(self.text.as_str())
                 .map_err(|_| "This value is too long. Enter a shorter one.")?;
             return Ok(commands);
         }
         commands.clear();
-        for line in self.text.lines().filter(|it| !it.trim().is_empty()) {
-            let script = format!("dynamo 1\nsetup {setup}\nat 0s {line}\n").parse::<Script>();
-            let script = script.map_err(|it| format!("In “{line}”, expected {}.", it.expected))?;
-            commands.extend(script.lines.into_iter().map(|it| it.command));
+        for line in self.text.lines().filter(|line| !line.trim().is_empty()) {
+            commands.extend(read_line(line, setup)?);
         }
         Ok(commands)
     }
+
+    /// Whether it differs from the step.
+    pub fn is_changed(&self, setup: &Setup) -> bool {
+        self.read(setup).as_ref() != Ok(&self.original)
+    }
+
+    /// The same change as lines of a script, or with the reason why it is none.
+    pub fn as_lines(&self, setup: &Setup) -> Draft {
+        match self.read(setup) {
+            Ok(commands) => {
+                let text = printed(&commands, setup);
+                Draft { text, is_value: false, error: None, ..self.clone() }
+            }
+            Err(error) => Draft { error: Some(error), ..self.clone() },
+        }
+    }
+
+    /// The stored form: `is_value` in the first line, and then the text.
+    fn stored(&self) -> String {
+        format!("{}\n{}", self.is_value, self.text)
+    }
+
+    /// The draft with a stored text, if there is one.
+    fn restored(self, stored: &str, setup: &Setup) -> Draft {
+        let Some((is_value, text)) = stored.split_once('\n') else { return self };
+        let draft = Draft { text: text.into(), is_value: is_value == "true", ..self };
+        Draft { error: draft.read(setup).err(), ..draft }
+    }
 }
 
-/// The draft for a step, and the way to change or drop it. The tab keeps it while another step is
-/// open, and through a reload.
+/// The draft for a step, and a callback that replaces it, or drops it for `None`. The tab keeps it
+/// while another step is open, and through a reload.
 #[hook]
 pub fn use_draft(
     dispatch: &Dispatch,
-    index: usize,
     commands: &[Command],
     setup: &Setup,
 ) -> (Draft, Callback<Option<Draft>>) {
     let typed = use_state(|| None::<Draft>);
-    let name = format!("step.{index}.{}", wire::hash(&printed(commands, setup)).0);
-    let current = (*typed).clone().filter(|draft| draft.of == commands);
-    let draft = current.unwrap_or_else(|| {
-        Draft::new(commands, setup).restored(&dispatch.workspace().entered(&name))
-    });
+    // The commands name the step, because its position may change.
+    let handle = dispatch.session().handle();
+    let document = dispatch.workspace().id(handle).unwrap_or_default().to_string();
+    let name = format!("step.{document}.{}", wire::hash(&printed(commands, setup)).0);
+    let draft = match &*typed {
+        Some(draft) if draft.original == commands => draft.clone(),
+        _ => Draft::new(commands, setup).restored(&dispatch.workspace().entered(&name), setup),
+    };
     let (dispatch, setup) = (dispatch.clone(), setup.clone());
-    let on_change = Callback::from(move |draft: Option<Draft>| {
-        let changed = draft.as_ref().filter(|draft| draft.is_changed(&setup));
-        dispatch.workspace().keep_entered(&name, &changed.map(Draft::stored).unwrap_or_default());
-        typed.set(draft);
+    let on_change = Callback::from(move |next: Option<Draft>| {
+        let stored = match &next {
+            Some(draft) if draft.is_changed(&setup) => draft.stored(),
+            // An empty text removes the entry.
+            _ => String::new(),
+        };
+        dispatch.workspace().keep_entered(&name, &stored);
+        typed.set(next);
     });
     (draft, on_change)
 }
