@@ -34,6 +34,8 @@
   let [isPointer, isScrolling, frame] = [false, false, 0];
   let isFinger = false;
   let isTabbing = false;
+  /** While Tab moves the focus, nothing has it, and the field that it leaves may render the page. */
+  let isFocusMoving = false;
 
   /** @type {(selector: string, within?: ParentNode) => Element[]} */
   const all = (selector, within = document) => [...within.querySelectorAll(selector)];
@@ -81,7 +83,7 @@
   };
 
   const keep = () => {
-    if (!headings) return;
+    if (!headings || isFocusMoving) return;
     const [before, active] = [headings, document.activeElement];
     headings = readHeadings();
     // An embed never takes the focus from the page around it.
@@ -142,7 +144,11 @@
     // The browser may still be scrolling for the previous key.
     if (isScrolling) addEventListener("scrollend", keep, { capture: true, signal: AbortSignal.timeout(1_000) });
     [isPointer, isScrolling] = [false, /^(Page.*|ArrowUp|ArrowDown|End)$/.test(event.key)];
-    setTimeout(keep);
+    isFocusMoving = isTabbing;
+    setTimeout(() => {
+      isFocusMoving = false;
+      keep();
+    });
   }, true);
 
   addEventListener("wheel", () => { isScrolling = true; }, { passive: true });

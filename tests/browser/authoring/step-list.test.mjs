@@ -184,8 +184,17 @@ journey("leaving a step's field applies it, and a wrong text is kept with its er
   await row(page, 2).click();
   await list(page).getByText("Change this step").click();
   await expect(button(page, "Apply")).toBeInViewport({ ratio: 1 });
+  await field(page, "Value").fill("jam");
+  await page.keyboard.press("Tab");
+  await expect(button(page, "Apply")).toBeFocused();
+  assert.match(await text(page), /put basket "jam"/);
+  await field(page, "Value").fill("eggs");
+  await page.reload();
+  await row(page, 2).click();
+  await expect(list(page).getByRole("alert")).toContainText("not in the run yet");
   await field(page, "Value").fill("tea");
-  await row(page, 1).click();
+  await page.locator(".scrubber").click({ position: { x: 30, y: 20 } });
+  await expect(field(page, "Value")).toHaveCount(0);
   assert.match(await text(page), /put basket "tea"/);
 
   await list(page).getByText("Change this step").click();

@@ -8,8 +8,8 @@ use yew::prelude::*;
 
 use super::draft::{Draft, use_draft};
 use super::fields::Fields;
-use crate::kit::fields::{Choice, Field, on_type};
-use crate::kit::hooks::{focus_first, reveal};
+use crate::kit::fields::{Choice, Field, is_within, on_type};
+use crate::kit::hooks::{focus_first, reveal, use_window_event};
 use crate::kit::tag;
 use crate::state::store::Dispatch;
 
@@ -32,7 +32,8 @@ fn use_commands_field(dispatch: &Dispatch, index: usize, commands: &[Command]) -
     let setup = dispatch.session().document.tree.trunk().setup.clone();
     let (draft, on_change) = use_draft(dispatch, commands, &setup);
     let is_unapplied = draft.is_changed(&setup);
-    use_effect_with(draft.error.clone(), |_| reveal(ACTIONS));
+    // After a press elsewhere, scrolling would put another control under the pointer.
+    use_effect_with(draft.error.clone(), |_| reveal(".step-change:has(#step-text:focus) .actions"));
 
     let oninput = on_type({
         let (on_change, draft) = (on_change.clone(), draft.clone());
@@ -55,6 +56,15 @@ fn use_commands_field(dispatch: &Dispatch, index: usize, commands: &[Command]) -
             }
         })
     };
+    // The time bar and the ring take no focus, so a press on them does not leave the field.
+    use_window_event("pointerdown", {
+        let (apply, has_error) = (apply.clone(), draft.error.is_some());
+        move |event| {
+            if !has_error && !is_within(event, ".tool") {
+                apply.emit(());
+            }
+        }
+    });
     let show = Callback::from(move |next| {
         on_change.emit(next);
         focus_first(FIELD);

@@ -7,6 +7,8 @@ use yew::prelude::*;
 
 use crate::state::store::Dispatch;
 
+const NOT_APPLIED: &str = "This change is not in the run yet. Apply or discard it.";
+
 /// The text in a step's field. Unlike a caption, half a command cannot be applied.
 #[derive(Clone, PartialEq)]
 pub struct Draft {
@@ -89,11 +91,12 @@ impl Draft {
         format!("{}\n{}", self.is_value, self.text)
     }
 
-    /// The draft with a stored text, if there is one.
+    /// The draft with a stored text, if there is one. Its error tells it from what the run has.
     fn restored(self, stored: &str, setup: &Setup) -> Draft {
         let Some((is_value, text)) = stored.split_once('\n') else { return self };
         let draft = Draft { text: text.into(), is_value: is_value == "true", ..self };
-        Draft { error: draft.read(setup).err(), ..draft }
+        let error = draft.read(setup).err().unwrap_or_else(|| NOT_APPLIED.into());
+        Draft { error: Some(error), ..draft }
     }
 }
 
