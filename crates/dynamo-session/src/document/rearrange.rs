@@ -1,6 +1,9 @@
 //! Changes, deletes and moves steps. The later steps keep their order, notes and branches.
 
+use std::mem::discriminant;
+
 use dynamo_scene::steps::{Step, lines};
+use dynamo_sim::script::Line;
 use dynamo_sim::{Command, Moment, Place, Script, Tree};
 use itertools::Itertools;
 
@@ -25,6 +28,12 @@ pub struct Rearranged {
     pub step: Option<usize>,
 }
 
+/// Whether a step with these commands can get another, as `crash n1` does in `crash n1 n2`.
+/// Anything else would be a step of its own, which has to wait for its turn.
+fn can_join(commands: &[Command], added: &Command) -> bool {
+    added.request().is_none() && commands.last().map(discriminant) == Some(discriminant(added))
+}
+
 impl Document {
     /// Gives other commands to a step of the `listed` run. Those missing at the end are deleted.
     pub(crate) fn with_commands(
@@ -35,23 +44,29 @@ impl Document {
     ) -> Result<Rearranged, String> {
         let step = &listed.index().steps.all()[index];
         let own: Vec<usize> = lines(listed.get().trace(), step).collect();
-        let Some((changed, deleted)) = own.split_at_checked(commands.len()) else {
+        let (changed, deleted) = own.split_at(commands.len().min(own.len()));
+        let (replacing, added) = commands.split_at(changed.len());
+        if !added.iter().all(|command| can_join(replacing, command)) {
             return Err("Remove the added line. To insert a step, select the step before it and choose Add steps.".into());
-        };
+        }
+        let end = own.iter().max().map_or(0, |last| last + 1);
         let mut result = self.rearranged(&|next| {
             let mut script = next.tree.trunk().clone();
             for (line, command) in changed.iter().zip(commands) {
                 let old = &mut script.lines[*line].command;
                 *old = numbered(&self.tree, command, old);
             }
+            for command in added.iter().rev().cloned() {
+                let trigger = script.lines[end - 1].trigger.clone();
+                script.lines.insert(end, Line { comments: Vec::new(), trigger, command });
+            }
             let mut indices = 0..;
             script.lines.retain(|_| indices.next().is_some_and(|it| !deleted.contains(&it)));
             next.isolate(script)?;
             next.reflow(turns(listed), step.start)
         })?;
-        if let Some(it) =
-            refusals(&result.document.run).iter().find(|it| changed.contains(&it.line))
-        {
+        let is_typed = |line| changed.contains(&line) || (end..end + added.len()).contains(&line);
+        if let Some(it) = refusals(&result.document.run).iter().find(|it| is_typed(it.line)) {
             return Err(refused(it));
         }
         if commands.is_empty() && result.notices.is_empty() {

@@ -155,6 +155,23 @@ fn a_fault_that_followed_a_response_still_does_when_the_request_gets_slower() {
     }
 }
 
+#[test]
+fn a_step_takes_a_line_that_names_more_nodes() {
+    let commands = |lines: &[&str]| -> Vec<Command> {
+        lines.iter().map(|line| line.parse().unwrap()).collect()
+    };
+    let old = captioned(&clicked(&["crash n3", "c1 put basket a", "c1 get basket"]), 0, "Down.");
+    let new = old.with_commands(0, &commands(&["crash n2", "crash n3"])).unwrap();
+    assert_eq!(captions(&new), ["crash n2, n3: Down."]);
+    assert_eq!(caption(&new.reduce(Playback::GoTo(labels(&new).len() - 1))), "c1 gets A, “a”.");
+    assert_eq!(new.reduce(Action::Undo).document.tree, old.document.tree);
+
+    let error = |step, lines: &[&str]| old.with_commands(step, &commands(lines)).err().unwrap();
+    assert!(error(0, &["crash n3", "crash n9"]).contains("n9"));
+    assert!(error(0, &["crash n3", "heal"]).contains("Add steps"));
+    assert!(error(1, &["c1 put basket a", "c2 put basket b"]).contains("Add steps"));
+}
+
 /// The steps that have a command, each with that command without its request number.
 fn actions(session: &Session) -> Vec<(usize, Command)> {
     let action = |index| {
