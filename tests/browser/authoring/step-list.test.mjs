@@ -214,9 +214,15 @@ journey("leaving a step's field applies it, and a wrong text is kept with its er
   await expect(field(page, "Commands")).toHaveValue("at 5s crash n2");
   await expect(list(page).getByRole("alert")).toBeVisible();
 
-  await field(page, "Commands").fill("crash n2");
+  await field(page, "Commands").fill("crash n9");
+  await page.locator(".scrubber").click({ position: { x: 30, y: 20 } });
+  await expect(row(page, 2)).toContainText("Edit not applied");
+  await row(page, 2).click();
+  await expect(list(page).getByRole("alert")).toContainText("n9");
+
+  await field(page, "Commands").fill("crash n1 n2");
   await button(page, "Apply").click();
-  await expect(labels(page)).toHaveText([/^put/, "crash n2"]);
+  await expect(labels(page)).toHaveText([/^put/, "crash n1, n2"]);
   await button(page, "Undo").click();
   await expect(labels(page)).toHaveText([/^put/, "crash n3"]);
   await row(page, 2).click();
