@@ -35,7 +35,6 @@ use crate::kit::tag;
 use crate::state::store::{Dispatch, use_dispatch};
 use crate::state::surface::Surface;
 use change::Change;
-use draft::has_draft;
 use fields::Fields;
 use graded::GradedQuestions;
 use question::QuestionForm;
@@ -151,9 +150,7 @@ pub fn StepList(props: &StepListProps) -> Html {
                     <span class="step-index">{ index + 1 }</span>{ " " }{ label.inline() }{ " " }
                     if !is_open {
                         <span class={classes!("step-text", text.is_none().then_some("is-automatic"))}>{ text.map_or(automatic, |it| it) }</span>
-                        if has_draft(&dispatch, &session.step_commands(index), &tree.trunk().setup) {
-                            { " " }<span class="step-badge is-flawed">{ "Edit not applied" }</span>
-                        } else if let Some(badge) = badge {
+                        if let Some(badge) = badge {
                             { " " }<span class={classes!("step-badge", flaw.map(|_| "is-flawed"))}>{ flaw.unwrap_or(&badge) }</span>
                         }
                     }

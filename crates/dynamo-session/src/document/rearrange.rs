@@ -1,7 +1,5 @@
 //! Changes, deletes and moves steps. The later steps keep their order, notes and branches.
 
-use std::mem::discriminant;
-
 use dynamo_scene::steps::{Step, lines};
 use dynamo_sim::script::Line;
 use dynamo_sim::{Command, Moment, Place, Script, Tree};
@@ -28,14 +26,9 @@ pub struct Rearranged {
     pub step: Option<usize>,
 }
 
-/// Whether a step with these commands can get another, as `crash n1` does in `crash n1 n2`.
-/// Anything else would be a step of its own, which has to wait for its turn.
-fn can_join(commands: &[Command], added: &Command) -> bool {
-    added.request().is_none() && commands.last().map(discriminant) == Some(discriminant(added))
-}
-
 impl Document {
-    /// Gives other commands to a step of the `listed` run. Those missing at the end are deleted.
+    /// Gives other commands to a step of the `listed` run. Those missing at the end are deleted,
+    /// and further ones get the time of its last line, as the nodes of `crash n1 n2` do.
     pub(crate) fn with_commands(
         &self,
         listed: &SharedRun,
@@ -44,29 +37,32 @@ impl Document {
     ) -> Result<Rearranged, String> {
         let step = &listed.index().steps.all()[index];
         let own: Vec<usize> = lines(listed.get().trace(), step).collect();
-        let (changed, deleted) = own.split_at(commands.len().min(own.len()));
-        let (replacing, added) = commands.split_at(changed.len());
-        if !added.iter().all(|command| can_join(replacing, command)) {
+        let (changed_lines, deleted_lines) = own.split_at(commands.len().min(own.len()));
+        let (replacements, additions) = commands.split_at(changed_lines.len());
+        // A request takes time, so whatever is added to it has to wait in a step of its own.
+        let has_request = commands.iter().any(|command| command.request().is_some());
+        if !additions.is_empty() && (own.is_empty() || has_request) {
             return Err("Remove the added line. To insert a step, select the step before it and choose Add steps.".into());
         }
-        let end = own.iter().max().map_or(0, |last| last + 1);
+        let after_last_line = own.iter().max().map_or(0, |last| last + 1);
+        let added_lines = after_last_line..after_last_line + additions.len();
         let mut result = self.rearranged(&|next| {
             let mut script = next.tree.trunk().clone();
-            for (line, command) in changed.iter().zip(commands) {
+            for (line, command) in changed_lines.iter().zip(replacements) {
                 let old = &mut script.lines[*line].command;
                 *old = numbered(&self.tree, command, old);
             }
-            for command in added.iter().rev().cloned() {
-                let trigger = script.lines[end - 1].trigger.clone();
-                script.lines.insert(end, Line { comments: Vec::new(), trigger, command });
+            for (line, command) in added_lines.clone().zip(additions.iter().cloned()) {
+                let trigger = script.lines[line - 1].trigger.clone();
+                script.lines.insert(line, Line { comments: Vec::new(), trigger, command });
             }
             let mut indices = 0..;
-            script.lines.retain(|_| indices.next().is_some_and(|it| !deleted.contains(&it)));
+            script.lines.retain(|_| indices.next().is_some_and(|it| !deleted_lines.contains(&it)));
             next.isolate(script)?;
             next.reflow(turns(listed), step.start)
         })?;
-        let is_typed = |line| changed.contains(&line) || (end..end + added.len()).contains(&line);
-        if let Some(it) = refusals(&result.document.run).iter().find(|it| is_typed(it.line)) {
+        let is_edited = |line| changed_lines.contains(&line) || added_lines.contains(&line);
+        if let Some(it) = refusals(&result.document.run).iter().find(|it| is_edited(it.line)) {
             return Err(refused(it));
         }
         if commands.is_empty() && result.notices.is_empty() {

@@ -18,7 +18,8 @@ impl Session {
         order::commands(&self.document.run, index)
     }
 
-    /// The state after a step has got other commands. Those that are missing at the end are deleted.
+    /// The state after a step has got other commands. Those that are missing at the end are deleted,
+    /// and a step without a request can get further ones.
     ///
     /// # Errors
     ///

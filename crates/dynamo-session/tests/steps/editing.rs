@@ -168,8 +168,14 @@ fn a_step_takes_a_line_that_names_more_nodes() {
 
     let error = |step, lines: &[&str]| old.with_commands(step, &commands(lines)).err().unwrap();
     assert!(error(0, &["crash n3", "crash n9"]).contains("n9"));
-    assert!(error(0, &["crash n3", "heal"]).contains("Add steps"));
-    assert!(error(1, &["c1 put basket a", "c2 put basket b"]).contains("Add steps"));
+    assert!(error(0, &["crash n3", "c1 get basket"]).contains("Add steps"));
+    assert!(error(1, &["c1 put basket a", "crash n2"]).contains("Add steps"));
+    assert!(error(2, &["crash n2"]).contains("Add steps"), "a hint has no commands");
+
+    let wiped = opened("setup nodes=5\nat 1s wipe n1\nat 1s restart n1");
+    let both = commands(&["wipe n1", "wipe n2", "restart n1"]);
+    let script = wiped.with_commands(0, &both).unwrap().document.tree.trunk().clone();
+    assert_eq!(script.lines.into_iter().map(|line| line.command).collect::<Vec<_>>(), both);
 }
 
 /// The steps that have a command, each with that command without its request number.

@@ -86,34 +86,18 @@ impl Draft {
         }
     }
 
-    /// The stored form: a line with `is_value`, a line with the error, and then the text.
+    /// The stored form: `is_value` in the first line, and then the text.
     fn stored(&self) -> String {
-        let error = self.error.as_deref().unwrap_or_default().replace('\n', " ");
-        format!("{}\n{error}\n{}", self.is_value, self.text)
+        format!("{}\n{}", self.is_value, self.text)
     }
 
     /// The draft with a stored text, if there is one. Its error tells it from what the run has.
     fn restored(self, stored: &str, setup: &Setup) -> Draft {
-        let Some((is_value, rest)) = stored.split_once('\n') else { return self };
-        let Some((error, text)) = rest.split_once('\n') else { return self };
+        let Some((is_value, text)) = stored.split_once('\n') else { return self };
         let draft = Draft { text: text.into(), is_value: is_value == "true", ..self };
-        let error = if error.is_empty() { NOT_APPLIED } else { error };
-        Draft { error: Some(draft.read(setup).err().unwrap_or_else(|| error.into())), ..draft }
+        let error = draft.read(setup).err().unwrap_or_else(|| NOT_APPLIED.into());
+        Draft { error: Some(error), ..draft }
     }
-}
-
-/// The name under which the tab keeps a draft. It has the step's commands, because its position
-/// may change.
-fn storage_name(dispatch: &Dispatch, commands: &[Command], setup: &Setup) -> String {
-    let handle = dispatch.session().handle();
-    let document = dispatch.workspace().id(handle).unwrap_or_default().to_string();
-    format!("step.{document}.{}", wire::hash(&printed(commands, setup)).0)
-}
-
-/// Whether the tab keeps a draft for the step with these commands.
-pub fn has_draft(dispatch: &Dispatch, commands: &[Command], setup: &Setup) -> bool {
-    let name = storage_name(dispatch, commands, setup);
-    !dispatch.workspace().entered(&name).is_empty()
 }
 
 /// The draft for a step, and a callback that replaces it, or drops it for `None`. The tab keeps it
@@ -125,7 +109,10 @@ pub fn use_draft(
     setup: &Setup,
 ) -> (Draft, Callback<Option<Draft>>) {
     let typed = use_state(|| None::<Draft>);
-    let name = storage_name(dispatch, commands, setup);
+    // The commands name the step, because its position may change.
+    let handle = dispatch.session().handle();
+    let document = dispatch.workspace().id(handle).unwrap_or_default().to_string();
+    let name = format!("step.{document}.{}", wire::hash(&printed(commands, setup)).0);
     let draft = match &*typed {
         Some(draft) if draft.original == commands => draft.clone(),
         _ => Draft::new(commands, setup).restored(&dispatch.workspace().entered(&name), setup),
