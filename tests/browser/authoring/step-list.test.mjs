@@ -191,7 +191,7 @@ journey("leaving a step's field applies it, and a wrong text is kept with its er
   await field(page, "Value").fill("eggs");
   await page.reload();
   await row(page, 2).click();
-  await expect(list(page).getByRole("alert")).toContainText("not in the run yet");
+  await expect(list(page).getByRole("alert")).toContainText("not in the run");
   await field(page, "Value").fill("tea");
   await page.locator(".scrubber").click({ position: { x: 30, y: 20 } });
   await expect(field(page, "Value")).toHaveCount(0);
@@ -218,7 +218,7 @@ journey("leaving a step's field applies it, and a wrong text is kept with its er
   await page.locator(".scrubber").click({ position: { x: 30, y: 20 } });
   await expect(row(page, 2)).toContainText("Edit not applied");
   await row(page, 2).click();
-  await expect(list(page).getByRole("alert")).toContainText("n9");
+  await expect(field(page, "Commands")).toHaveValue("crash n9");
 
   await field(page, "Commands").fill("crash n1 n2");
   await button(page, "Apply").click();
@@ -227,6 +227,27 @@ journey("leaving a step's field applies it, and a wrong text is kept with its er
   await expect(labels(page)).toHaveText([/^put/, "crash n3"]);
   await row(page, 2).click();
   await expect(page.locator("#step-text")).toHaveValue("crash n3");
+});
+
+journey("equal steps do not share an edit, and a field stays when the number of steps changes", FREE, async ({ page }) => {
+  await openAt(page, "setup nodes=5\nat 1s crash n3\nat 2s restart n3\nat 3s crash n3\nat 4s c1 put basket milk", 4_900_000);
+  await tool(page, "Edit steps");
+  await row(page, 1).click();
+  await list(page).getByText("Change this step").click();
+  await field(page, "Commands").fill("crash n9");
+  await button(page, "Apply").click();
+  await row(page, 2).click();
+  await expect(row(page, 1)).toContainText("Edit not applied");
+  await expect(row(page, 3)).not.toContainText("Edit not applied");
+  await row(page, 3).click();
+  await list(page).getByText("Change this step").click();
+  await expect(field(page, "Commands")).toHaveValue("crash n3");
+
+  const steps = await labels(page).count();
+  await field(page, "Commands").fill("crash n1 n2 n3");
+  await button(page, "Apply").click();
+  await expect(labels(page)).not.toHaveCount(steps);
+  await expect(field(page, "Commands")).toBeFocused();
 });
 
 journey("an embed with all controls captions a step, also under traffic on a phone", { hash: "?embed&controls=all#free", viewport: { width: 360, height: 740 } }, async ({ page }) => {

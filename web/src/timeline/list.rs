@@ -120,6 +120,7 @@ pub fn StepList(props: &StepListProps) -> Html {
     let (refused, unchecked) = (refusals(run), session.unchecked_answers());
     let render = use_force_update();
     let on_checked = Callback::from(move |()| render.force_update());
+    let mut draft_names = draft::storage_names(&dispatch).into_iter();
     let rows = labels::of(run, focus.as_ref()).into_iter().enumerate().map(|(index, label)| {
         let (item, is_open) = (&outline.items[index], open == Some(index));
         let defect = defects.iter().find(|it| it.0 == index).map(|it| it.1);
@@ -132,6 +133,10 @@ pub fn StepList(props: &StepListProps) -> Html {
         };
         let changed = unchecked.iter().find(|predicted| predicted.step == index);
         let flaw = defect.or(outline.omission(index)).map(|_| "Unfinished").or(changed.map(|_| "Check answer"));
+        let draft_name = draft_names.next().unwrap_or_default();
+        let has_draft = !dispatch.workspace().entered(&draft_name).is_empty();
+        // A row has room for one badge, and nothing else tells of such an edit.
+        let flaw = if has_draft { Some("Edit not applied") } else { flaw.filter(|_| badge.is_some()) };
         let prompt = (item.question.role != Role::Watch).then_some(&item.question.prompt);
         let text = prompt.into_iter().chain([&item.caption]).find(|it| !it.is_empty());
         let automatic = automatic.get(index).map_or("", String::as_str);
@@ -144,14 +149,15 @@ pub fn StepList(props: &StepListProps) -> Html {
                 dispatch.dispatch(Playback::GoTo(index));
             }
         };
+        // Without a key, Yew would mount the open step again whenever the number of steps changes.
         html! {
-            <li class={classes!("step", is_open.then_some("is-open"))}>
+            <li key={index} class={classes!("step", is_open.then_some("is-open"))}>
                 <button type="button" class="step-row" aria-expanded={is_open.to_string()} {onclick}>
                     <span class="step-index">{ index + 1 }</span>{ " " }{ label.inline() }{ " " }
                     if !is_open {
                         <span class={classes!("step-text", text.is_none().then_some("is-automatic"))}>{ text.map_or(automatic, |it| it) }</span>
-                        if let Some(badge) = badge {
-                            { " " }<span class={classes!("step-badge", flaw.map(|_| "is-flawed"))}>{ flaw.unwrap_or(&badge) }</span>
+                        if let Some(badge) = flaw.or(badge.as_deref()) {
+                            { " " }<span class={classes!("step-badge", flaw.map(|_| "is-flawed"))}>{ badge }</span>
                         }
                     }
                 </button>
@@ -160,7 +166,7 @@ pub fn StepList(props: &StepListProps) -> Html {
                 if is_open {
                     if let Some(changed) = changed { { cautions::answer(&fields, changed, on_checked.clone()) } }
                     <QuestionForm fields={fields.clone()} outline={outline.clone()} run={run.clone()} {index} {defect} automatic={automatic.to_string()} />
-                    <Change fields={fields.clone()} {index} commands={session.step_commands(index)} look={item.look} />
+                    <Change fields={fields.clone()} {index} commands={session.step_commands(index)} {draft_name} look={item.look} />
                 }
             </li>
         }

@@ -11,13 +11,14 @@ use super::fields::Fields;
 use crate::kit::fields::{Choice, Field, is_within, on_type};
 use crate::kit::hooks::{focus_first, reveal, use_window_event};
 use crate::kit::tag;
-use crate::state::store::Dispatch;
 
 #[derive(PartialEq, Properties)]
 pub struct ChangeProps {
     pub fields: Fields,
     pub index: usize,
     pub commands: Vec<Command>,
+    /// The name under which the tab keeps an edit that is not applied.
+    pub draft_name: String,
     pub look: Look,
 }
 
@@ -28,9 +29,10 @@ const ACTIONS: &str = ".step-change[open] .actions";
 /// The field for the value or the commands of a step. Leaving it applies them, so that nothing
 /// which the list shows is missing from a link.
 #[hook]
-fn use_commands_field(dispatch: &Dispatch, index: usize, commands: &[Command]) -> (Html, bool) {
+fn use_commands_field(props: &ChangeProps) -> (Html, bool) {
+    let (dispatch, index) = (&props.fields.dispatch, props.index);
     let setup = dispatch.session().document.tree.trunk().setup.clone();
-    let (draft, on_change) = use_draft(dispatch, commands, &setup);
+    let (draft, on_change) = use_draft(dispatch, &props.draft_name, &props.commands, &setup);
     let is_unapplied = draft.is_changed(&setup);
     // After a press elsewhere, scrolling would put another control under the pointer.
     use_effect_with(draft.error.clone(), |_| reveal(".step-change:has(#step-text:focus) .actions"));
@@ -97,9 +99,10 @@ fn use_commands_field(dispatch: &Dispatch, index: usize, commands: &[Command]) -
 }
 
 #[component]
-pub fn Change(ChangeProps { fields, index, commands, look }: &ChangeProps) -> Html {
+pub fn Change(props: &ChangeProps) -> Html {
+    let ChangeProps { fields, index, commands, look, .. } = props;
     let (index, look) = (*index, *look);
-    let (field, is_unapplied) = use_commands_field(&fields.dispatch, index, commands);
+    let (field, is_unapplied) = use_commands_field(props);
     // A draft unfolds this part only at first. After that, folding is up to the user.
     let starts_open = *use_state(|| is_unapplied);
     let choice = |id: &'static str, label, of: Vec<_>, now: &str, new: fn(Look, &str) -> Look| {

@@ -1,5 +1,7 @@
 //! A change of a step's commands that is typed, but not applied yet.
 
+use std::collections::BTreeMap;
+
 use dynamo_core::{Value, wire};
 use dynamo_sim::script::{OperationCommand, OperationKind};
 use dynamo_sim::{Command, Script, Setup};
@@ -7,7 +9,7 @@ use yew::prelude::*;
 
 use crate::state::store::Dispatch;
 
-const NOT_APPLIED: &str = "This change is not in the run yet. Apply or discard it.";
+const NOT_APPLIED: &str = "This edit is not in the run. Try Apply, or discard it.";
 
 /// The text in a step's field. Unlike a caption, half a command cannot be applied.
 #[derive(Clone, PartialEq)]
@@ -91,7 +93,8 @@ impl Draft {
         format!("{}\n{}", self.is_value, self.text)
     }
 
-    /// The draft with a stored text, if there is one. Its error tells it from what the run has.
+    /// The draft with a stored text, if there is one. That text always gets an error, so that
+    /// nobody takes it for the step's own.
     fn restored(self, stored: &str, setup: &Setup) -> Draft {
         let Some((is_value, text)) = stored.split_once('\n') else { return self };
         let draft = Draft { text: text.into(), is_value: is_value == "true", ..self };
@@ -100,19 +103,34 @@ impl Draft {
     }
 }
 
+/// For each step, the name under which the tab keeps its draft. Steps move, so a name has the
+/// step's commands and the number of equal steps before it, and not its position.
+pub fn storage_names(dispatch: &Dispatch) -> Vec<String> {
+    let session = dispatch.session();
+    let document = dispatch.workspace().id(session.handle()).unwrap_or_default().to_string();
+    let setup = &session.document.tree.trunk().setup;
+    let mut counts = BTreeMap::new();
+    let mut names = Vec::new();
+    for index in 0..session.document.run.index().steps.all().len() {
+        let hash = wire::hash(&printed(&session.step_commands(index), setup)).0;
+        let equal_steps = counts.entry(hash).or_insert(0_usize);
+        names.push(format!("step.{document}.{hash}.{equal_steps}"));
+        *equal_steps += 1;
+    }
+    names
+}
+
 /// The draft for a step, and a callback that replaces it, or drops it for `None`. The tab keeps it
 /// while another step is open, and through a reload.
 #[hook]
 pub fn use_draft(
     dispatch: &Dispatch,
+    storage_name: &str,
     commands: &[Command],
     setup: &Setup,
 ) -> (Draft, Callback<Option<Draft>>) {
     let typed = use_state(|| None::<Draft>);
-    // The commands name the step, because its position may change.
-    let handle = dispatch.session().handle();
-    let document = dispatch.workspace().id(handle).unwrap_or_default().to_string();
-    let name = format!("step.{document}.{}", wire::hash(&printed(commands, setup)).0);
+    let name = storage_name.to_string();
     let draft = match &*typed {
         Some(draft) if draft.original == commands => draft.clone(),
         _ => Draft::new(commands, setup).restored(&dispatch.workspace().entered(&name), setup),
