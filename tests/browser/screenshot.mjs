@@ -7,18 +7,22 @@ import { list, solve, teach } from "./helpers/step-list.mjs";
 import { launch, opened, openTab, serve } from "./helpers/support.mjs";
 import { perform, rendered } from "./helpers/views.mjs";
 
-async function follow(page, steps) {
-  for (let step = 0; step < steps; step += 1) {
+// The manual describes this moment, so no other may be photographed in its place.
+async function followToStaleRead(page) {
+  const staleRead = page.locator(".caption", { hasText: "Stale read" });
+  await rested(page);
+  for (let step = 0; step < 6 && !await staleRead.count(); step += 1) {
     await page.locator(".next").click();
     await rested(await rendered(page));
   }
+  await staleRead.waitFor();
   await page.getByRole("button", { name: "Show all controls" }).click();
 }
 
 // Each picture's name, theme and URL fragment, and what leads to it.
 const PICTURES = [
-  ["light", "light", "#chapter=conflicts", (page) => follow(page, 4)],
-  ["dark", "dark", "#chapter=conflicts", (page) => follow(page, 4)],
+  ["light", "light", "#chapter=conflicts", followToStaleRead],
+  ["dark", "dark", "#chapter=conflicts", followToStaleRead],
   // The main job on a document: hinted handoff, then an edit on each side of a partition.
   ["merge", "light", "#free", async (page) => {
     const user = { name: "Ada", email: "ada@old.example", plan: "free", visits: 10, cart: ["lamp", "rug"] };
