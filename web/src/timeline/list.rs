@@ -126,17 +126,10 @@ pub fn StepList(props: &StepListProps) -> Html {
         let defect = defects.iter().find(|it| it.0 == index).map(|it| it.1);
         let own: Vec<usize> = lines(run.get().trace(), &steps[index]).collect();
         let rejection = refused.iter().find(|it| own.contains(&it.line));
-        let badge = match item.question.role {
-            Role::Predict => Some("Predict".to_string()),
-            Role::Exercise => Some("Exercise".into()),
-            Role::Watch => outline.exercise_of(index).map(|it| format!("Part of {}", it + 1)),
-        };
         let changed = unchecked.iter().find(|predicted| predicted.step == index);
         let flaw = defect.or(outline.omission(index)).map(|_| "Unfinished").or(changed.map(|_| "Check answer"));
         let draft_name = draft_names.next().unwrap_or_default();
         let has_draft = !dispatch.workspace().entered(&draft_name).is_empty();
-        // A row has room for one badge, and nothing else tells of such an edit.
-        let flaw = if has_draft { Some("Edit not applied") } else { flaw.filter(|_| badge.is_some()) };
         let prompt = (item.question.role != Role::Watch).then_some(&item.question.prompt);
         let text = prompt.into_iter().chain([&item.caption]).find(|it| !it.is_empty());
         let automatic = automatic.get(index).map_or("", String::as_str);
@@ -156,9 +149,7 @@ pub fn StepList(props: &StepListProps) -> Html {
                     <span class="step-index">{ index + 1 }</span>{ " " }{ label.inline() }{ " " }
                     if !is_open {
                         <span class={classes!("step-text", text.is_none().then_some("is-automatic"))}>{ text.map_or(automatic, |it| it) }</span>
-                        if let Some(badge) = flaw.or(badge.as_deref()) {
-                            { " " }<span class={classes!("step-badge", flaw.map(|_| "is-flawed"))}>{ badge }</span>
-                        }
+                        if let Some(badge) = badge(&outline, index, flaw, has_draft) { { " " }{ badge } }
                     }
                 </button>
                 if is_open && !own.is_empty() { { arrange(&fields, &session, index) } }
@@ -213,6 +204,24 @@ pub fn StepList(props: &StepListProps) -> Html {
                 </div>
             }
         </div>
+    }
+}
+
+/// The badge of a closed row, which has room for one. An edit that is not applied comes first,
+/// because nothing else tells of it.
+fn badge(outline: &Outline, index: usize, flaw: Option<&str>, has_draft: bool) -> Option<Html> {
+    let warning = |text: &str| html! { <span class="step-badge is-flawed">{ text }</span> };
+    if has_draft {
+        return Some(warning("Edit not applied"));
+    }
+    let role = match outline.items[index].question.role {
+        Role::Predict => "Predict".to_string(),
+        Role::Exercise => "Exercise".to_string(),
+        Role::Watch => format!("Part of {}", outline.exercise_of(index)? + 1),
+    };
+    match flaw {
+        Some(flaw) => Some(warning(flaw)),
+        None => Some(html! { <span class="step-badge">{ role }</span> }),
     }
 }
 

@@ -30,7 +30,8 @@ const ACTIONS: &str = ".step-change[open] .actions";
 /// which the list shows is missing from a link.
 #[hook]
 fn use_commands_field(props: &ChangeProps) -> (Html, bool) {
-    let (dispatch, index) = (&props.fields.dispatch, props.index);
+    let dispatch = &props.fields.dispatch;
+    let index = props.index;
     let setup = dispatch.session().document.tree.trunk().setup.clone();
     let (draft, on_change) = use_draft(dispatch, &props.draft_name, &props.commands, &setup);
     let is_unapplied = draft.is_changed(&setup);
