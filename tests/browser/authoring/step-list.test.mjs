@@ -250,6 +250,55 @@ journey("equal steps do not share an edit, and a field stays when the number of 
   await expect(field(page, "Commands")).toBeFocused();
 });
 
+journey("Enter applies a step's value, and an emptied field deletes nothing", FREE, async ({ page }) => {
+  await openAt(page, "setup nodes=5\nat 1s crash n3\nat 2s c1 put basket milk", 2_900_000);
+  await tool(page, "Edit steps");
+  await row(page, 2).click();
+  await list(page).getByText("Change this step").click();
+  await field(page, "Value").fill("jam");
+  await page.keyboard.press("Shift+Enter");
+  await page.keyboard.type("tea");
+  await page.keyboard.press("Enter");
+  await expect(field(page, "Value")).toHaveValue("jam\ntea");
+  assert.match(await text(page), /put basket "jam\\ntea"/);
+
+  await row(page, 1).click();
+  await list(page).getByText("Change this step").click();
+  await field(page, "Commands").fill("");
+  await page.keyboard.press("Tab");
+  await expect(list(page).getByRole("alert")).toContainText("choose Delete");
+  await expect(row(page, 1)).toContainText("crash n3");
+});
+
+journey("a deleted step does not pass its edit on to an equal one", FREE, async ({ page }) => {
+  await openAt(page, "setup nodes=5\nat 1s crash n3\nat 2s restart n3\nat 3s crash n3", 3_900_000);
+  await tool(page, "Edit steps");
+  await row(page, 1).click();
+  await list(page).getByText("Change this step").click();
+  await field(page, "Commands").fill("crash n9");
+  await button(page, "Apply").click();
+  await button(list(page), "Delete").click();
+  await expect(labels(page)).toHaveText(["rejected", "crash n3"]);
+  await row(page, 2).click();
+  await expect(page.locator("#step-text")).toHaveValue("crash n3");
+});
+
+journey("an edit that is not applied outlasts the first change of an example", { hash: "#open=the-read-that-missed" }, async ({ page }) => {
+  await tool(page, "Edit steps");
+  await row(page, 1).click();
+  await list(page).getByText("Change this step").click();
+  await page.locator("#step-text").fill("crsh n2");
+  await row(page, 2).focus();
+  await page.keyboard.press("Enter");
+  await expect(row(page, 1)).toContainText("Edit not applied");
+  await field(page, "Caption").fill("Mine");
+  await expect(caption(page)).toHaveText("Mine");
+  await expect(row(page, 1)).toContainText("Edit not applied");
+  await button(page, "Undo").click();
+  await expect(caption(page)).not.toHaveText("Mine");
+  await expect(row(page, 1)).toContainText("Edit not applied");
+});
+
 journey("an embed with all controls captions a step, also under traffic on a phone", { hash: "?embed&controls=all#free", viewport: { width: 360, height: 740 } }, async ({ page }) => {
   await openAt(page, "setup nodes=5\nat 0s workload clients=2 rate=20 length=5s\nat 1s crash n3", 1_000_001);
   await button(page, "Edit steps").click();

@@ -41,6 +41,16 @@ pub fn keeps_all_keys(event: &Event) -> bool {
     is_within(event, "input, textarea, select, [contenteditable], dialog")
 }
 
+/// A key handler for the text area of a value: Enter submits it, and Shift+Enter starts a line.
+pub fn on_enter(then: impl Fn() + 'static) -> Callback<KeyboardEvent> {
+    Callback::from(move |key: KeyboardEvent| {
+        if key.key() == "Enter" && !key.shift_key() && !key.is_composing() {
+            key.prevent_default();
+            then();
+        }
+    })
+}
+
 /// The text of the input, select or text area that has changed.
 pub fn typed(event: &Event) -> String {
     use wasm_bindgen::JsCast;

@@ -12,7 +12,7 @@ use dynamo_words as say;
 
 use super::answer::Answer;
 use super::merge;
-use crate::kit::fields::{on_type, switch, use_select};
+use crate::kit::fields::{on_enter, on_type, switch, use_select};
 use crate::kit::prelude::*;
 use crate::state::store::{Dispatch, use_dispatch};
 
@@ -119,12 +119,7 @@ fn Exercise(ExerciseProps { lesson, step, homework, shown }: &ExerciseProps) -> 
             Control::Text(value) => {
                 let put =
                     put.clone().map(|it| dispatch.callback::<()>(it.unwrap_or_else(Action::Fail)));
-                let onkeydown = move |key: KeyboardEvent| {
-                    if key.key() == "Enter" && !key.shift_key() && !key.is_composing() {
-                        key.prevent_default();
-                        put.iter().for_each(|it| it.emit(()));
-                    }
-                };
+                let onkeydown = on_enter(move || put.iter().for_each(|it| it.emit(())));
                 html! {
                     <label class={classes!("labelled", "is-text", value.starts_with(['{', '[']).then_some("is-document"))}>
                         { &label }

@@ -95,9 +95,9 @@ pub fn StepList(props: &StepListProps) -> Html {
     let (session, steps) = (dispatch.session(), run.index().steps.all());
     let outline = Rc::new(Outline::of(run, session.document.activity.base_look()));
     // Steps that end together have one picture, so the playhead cannot tell them apart.
-    let chosen = use_state_eq(|| 0);
+    let last_pressed = use_state_eq(|| 0);
     let end = |index: usize| steps.get(index).map(|it| it.end);
-    let selected = current.map(|it| if end(*chosen) == end(it) { *chosen } else { it });
+    let selected = current.map(|it| if end(*last_pressed) == end(it) { *last_pressed } else { it });
     let (open_question, on_open_question) = use_open_question(*current, outline.graded.len());
     let open = selected.filter(|_| open_question.is_none());
     // Neither depends on the texts, so typing does not run them again.
@@ -134,11 +134,12 @@ pub fn StepList(props: &StepListProps) -> Html {
         let text = prompt.into_iter().chain([&item.caption]).find(|it| !it.is_empty());
         let automatic = automatic.get(index).map_or("", String::as_str);
         let onclick = {
-            let (dispatch, chosen) = (dispatch.clone(), chosen.setter());
+            let dispatch = dispatch.clone();
+            let last_pressed = last_pressed.setter();
             let on_open_question = on_open_question.clone();
             move |_| {
                 on_open_question.emit(None);
-                chosen.set(index);
+                last_pressed.set(index);
                 dispatch.dispatch(Playback::GoTo(index));
             }
         };
@@ -152,7 +153,7 @@ pub fn StepList(props: &StepListProps) -> Html {
                         if let Some(badge) = badge(&outline, index, flaw, has_draft) { { " " }{ badge } }
                     }
                 </button>
-                if is_open && !own.is_empty() { { arrange(&fields, &session, index) } }
+                if is_open && !own.is_empty() { { arrange(&fields, &session, index, &draft_name) } }
                 if let Some(it) = rejection { <p class="error">{ format!("“{}” is impossible here: {}.", it.act, it.why) }</p> }
                 if is_open {
                     if let Some(changed) = changed { { cautions::answer(&fields, changed, on_checked.clone()) } }
@@ -217,7 +218,10 @@ fn badge(outline: &Outline, index: usize, flaw: Option<&str>, has_draft: bool) -
     let role = match outline.items[index].question.role {
         Role::Predict => "Predict".to_string(),
         Role::Exercise => "Exercise".to_string(),
-        Role::Watch => format!("Part of {}", outline.exercise_of(index)? + 1),
+        Role::Watch => match outline.exercise_of(index) {
+            Some(exercise) => format!("Part of {}", exercise + 1),
+            None => return None,
+        },
     };
     match flaw {
         Some(flaw) => Some(warning(flaw)),
@@ -249,7 +253,7 @@ fn use_open_question(
             setter.set(None);
         }
     });
-    // Playback takes no form from its user.
+    // When the playhead reaches another step, the question stays open only if it has the focus.
     let setter = open.setter();
     use_effect_with(current_step, move |_| {
         if find(".graded:focus-within").is_none() {
@@ -262,7 +266,7 @@ fn use_open_question(
 }
 
 /// The buttons that move and delete a step.
-fn arrange(fields: &Fields, session: &Session, index: usize) -> Html {
+fn arrange(fields: &Fields, session: &Session, index: usize, draft_name: &str) -> Html {
     let arrow = |way: Way, name: &'static str, icon: Icon, focus: &'static str| {
         let onclick = fields.focusing(focus).callback(Rc::new(move |session| {
             session.with_move(index, way).unwrap_or_else(|| session.clone())
@@ -271,10 +275,14 @@ fn arrange(fields: &Fields, session: &Session, index: usize) -> Html {
             <button type="button" class="button is-icon" aria-label={name} title={name} disabled={neighbour(&session.document.run, index, way).is_none()} {onclick}>{ icon.html() }</button>
         }
     };
+    let dispatch = fields.dispatch.clone();
+    let draft_name = draft_name.to_string();
     let delete = fields.focusing(".is-open > .step-row,.steps-add").button(
         "Delete",
         "button",
         Rc::new(move |session| {
+            // Otherwise the next step with the same commands would inherit the edit.
+            dispatch.workspace().keep_entered(&draft_name, "");
             session
                 .with_commands(index, &[])
                 .unwrap_or_else(|why| session.reduce(Action::Fail(why)))

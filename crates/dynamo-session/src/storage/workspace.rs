@@ -15,6 +15,7 @@ mod moves;
 mod open_merge;
 mod reminders;
 mod start;
+mod step_edits;
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -157,7 +158,10 @@ impl Workspace {
         if !self.is_started() {
             return session;
         }
+        let handle = session.handle();
+        let edits_prefix = self.step_edits_prefix(handle);
         let session = self.follow_document(session);
+        self.move_step_edits(&edits_prefix, handle);
         let session = self.follow_labels(session);
         self.follow_reminders(session)
     }

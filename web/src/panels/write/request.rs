@@ -7,7 +7,7 @@ use super::Piece;
 use super::state::RequestState;
 use super::target::{LINE, Target};
 use super::value::ValueField;
-use crate::kit::fields::{Field, on_type};
+use crate::kit::fields::{Field, on_enter, on_type};
 use crate::kit::hooks::find;
 use crate::kit::prelude::*;
 use crate::kit::tag;
@@ -44,12 +44,7 @@ pub fn Request(RequestProps { pieces, state, is_main }: &RequestProps) -> Html {
         tag::button(if is_main { "button is-main" } else { "button" }, name, onclick)
     };
     let put = ask.clone();
-    let onkeydown = move |key: KeyboardEvent| {
-        if key.key() == "Enter" && !key.shift_key() && !key.is_composing() {
-            key.prevent_default();
-            put.emit(Verb::Put);
-        }
-    };
+    let onkeydown = on_enter(move || put.emit(Verb::Put));
     // The field may show only a line or two, which should be the first.
     let onblur = |_| find("#put-value").iter().for_each(|field| field.set_scroll_top(0));
     let lines = length.map_or(1, |length| length.div_ceil(LINE));

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::draft::{Draft, use_draft};
 use super::fields::Fields;
-use crate::kit::fields::{Choice, Field, is_within, on_type};
+use crate::kit::fields::{Choice, Field, is_within, on_enter, on_type};
 use crate::kit::hooks::{focus_first, reveal, use_window_event};
 use crate::kit::tag;
 
@@ -26,8 +26,8 @@ const FIELD: &str = "#step-text";
 /// The buttons under the field, which the footer of the list could cover.
 const ACTIONS: &str = ".step-change[open] .actions";
 
-/// The field for the value or the commands of a step. Leaving it applies them, so that nothing
-/// which the list shows is missing from a link.
+/// The field for the value or the commands of a step, and whether it differs from the step. Leaving
+/// it applies a new text, so that nothing which the list shows is missing from a link.
 #[hook]
 fn use_commands_field(props: &ChangeProps) -> (Html, bool) {
     let dispatch = &props.fields.dispatch;
@@ -35,7 +35,8 @@ fn use_commands_field(props: &ChangeProps) -> (Html, bool) {
     let setup = dispatch.session().document.tree.trunk().setup.clone();
     let (draft, on_change) = use_draft(dispatch, &props.draft_name, &props.commands, &setup);
     let is_unapplied = draft.is_changed(&setup);
-    // After a press elsewhere, scrolling would put another control under the pointer.
+    // Scrolls only while the field has the focus. After a press elsewhere, scrolling would put
+    // another control under the pointer.
     use_effect_with(draft.error.clone(), |_| reveal(".step-change:has(#step-text:focus) .actions"));
 
     let oninput = on_type({
@@ -68,12 +69,16 @@ fn use_commands_field(props: &ChangeProps) -> (Html, bool) {
             }
         }
     });
-    let show = Callback::from(move |next| {
+    let onkeydown = draft.is_value.then(|| {
+        let apply = apply.clone();
+        on_enter(move || apply.emit(()))
+    });
+    let replace_draft = Callback::from(move |next| {
         on_change.emit(next);
         focus_first(FIELD);
     });
     let as_lines = draft.as_lines(&setup);
-    let expand = show.reform(move |_: MouseEvent| Some(as_lines.clone()));
+    let expand = replace_draft.reform(move |_: MouseEvent| Some(as_lines.clone()));
     let press_apply = {
         let apply = apply.clone();
         move |_| {
@@ -87,12 +92,12 @@ fn use_commands_field(props: &ChangeProps) -> (Html, bool) {
     let field = html! {
         <>
             { Field { id: "step-text", label, error: draft.error.as_deref(), ..Field::default() }.around(html! {
-                <textarea id="step-text" class="input mono" rows="2" spellcheck="false" autocapitalize="none" autocorrect="off" aria-describedby="step-text-more" value={draft.text.clone()} {oninput} onchange={apply.reform(|_| ())} />
+                <textarea id="step-text" class="input mono" rows="2" spellcheck="false" autocapitalize="none" autocorrect="off" aria-describedby="step-text-more" value={draft.text.clone()} {oninput} {onkeydown} onchange={apply.reform(|_| ())} />
             }) }
             <div class="actions">
                 <button type="button" class="button" onmousedown={keep_focus} onclick={press_apply}>{ "Apply" }</button>
                 if draft.is_value { { tag::button("link", "Change the client, key or options", expand) } }
-                if draft.error.is_some() { { tag::button("link", "Discard edits", show.reform(|_: MouseEvent| None)) } }
+                if draft.error.is_some() { { tag::button("link", "Discard edits", replace_draft.reform(|_: MouseEvent| None)) } }
             </div>
         </>
     };

@@ -10,6 +10,7 @@ use yew::prelude::*;
 use crate::state::store::Dispatch;
 
 const NOT_APPLIED: &str = "This edit is not in the run. Try Apply, or discard it.";
+const NO_COMMAND: &str = "Enter a command. To remove the step, choose Delete.";
 
 /// The text in a step's field. Unlike a caption, half a command cannot be applied.
 #[derive(Clone, PartialEq)]
@@ -19,6 +20,7 @@ pub struct Draft {
     /// The value of a single put, or else the commands as lines of a script.
     pub text: String,
     pub is_value: bool,
+    /// Why the text is not applied. A valid text has one too, if it was restored from storage.
     pub error: Option<String>,
 }
 
@@ -69,6 +71,10 @@ impl Draft {
         for line in self.text.lines().filter(|line| !line.trim().is_empty()) {
             commands.extend(read_line(line, setup)?);
         }
+        // Leaving the field applies it, and that must not delete a step whose text was only cut.
+        if commands.is_empty() && !self.original.is_empty() {
+            return Err(NO_COMMAND.into());
+        }
         Ok(commands)
     }
 
@@ -107,14 +113,14 @@ impl Draft {
 /// step's commands and the number of equal steps before it, and not its position.
 pub fn storage_names(dispatch: &Dispatch) -> Vec<String> {
     let session = dispatch.session();
-    let document = dispatch.workspace().id(session.handle()).unwrap_or_default().to_string();
+    let prefix = dispatch.workspace().step_edits_prefix(session.handle());
     let setup = &session.document.tree.trunk().setup;
     let mut counts = BTreeMap::new();
     let mut names = Vec::new();
     for index in 0..session.document.run.index().steps.all().len() {
         let hash = wire::hash(&printed(&session.step_commands(index), setup)).0;
         let equal_steps = counts.entry(hash).or_insert(0_usize);
-        names.push(format!("step.{document}.{hash}.{equal_steps}"));
+        names.push(format!("{prefix}{hash}.{equal_steps}"));
         *equal_steps += 1;
     }
     names
