@@ -106,10 +106,13 @@ impl<'a> Lifted<'a> {
         (script, Lifted { old, notes })
     }
 
-    /// The script of the changed run with the notes, and a notice if one has lost its step.
+    /// The script of the changed run with the notes, and a notice if any has lost its step.
     pub fn put_back(self, new: &SharedRun) -> (Script, Option<String>) {
         let (run, all) = (new.get(), new.index().steps.all());
-        let (mut script, mut taken, mut notice) = (run.script().clone(), Vec::new(), None);
+        let mut script = run.script().clone();
+        let mut taken = Vec::new();
+        let mut missing_steps = Vec::new();
+        let mut is_text_lost = false;
         for (index, (step, LooseNote { target, note, .. })) in self.notes.into_iter().enumerate() {
             let mark = mark(index);
             let line = script.lines.iter().position(|it| it.comments.contains(&mark));
@@ -134,20 +137,28 @@ impl<'a> Lifted<'a> {
                 taken.push(same.id);
                 note.write(&mut script, &run, all, same);
             } else if has_text(&note) {
-                let is_kept =
-                    set_aside(&mut script, new, line.unwrap_or(0), target, &note).is_some();
-                notice = match step {
-                    _ if !is_kept => {
-                        Some("The texts went with the last step. Undo restores them.".into())
-                    }
-                    Some(step) => {
-                        Some(format!("“{}” no longer happens. Its text is kept.", step.label))
-                    }
-                    None => notice,
-                };
+                match set_aside(&mut script, new, line.unwrap_or(0), target, &note) {
+                    Some(()) => missing_steps.extend(step),
+                    None => is_text_lost = true,
+                }
             }
         }
-        (script, notice)
+        if is_text_lost {
+            return (script, Some("The texts went with the last step. Undo restores them.".into()));
+        }
+        (script, missing_notice(&missing_steps))
+    }
+}
+
+/// The notice about steps that had a text and no longer happen, if there are any.
+fn missing_notice(steps: &[&Step]) -> Option<String> {
+    match steps {
+        [] => None,
+        [step] => Some(format!("“{}” no longer happens. Its text is kept.", step.label)),
+        _ => Some(format!(
+            "{} steps with a text no longer happen. Their texts are kept.",
+            steps.len()
+        )),
     }
 }
 

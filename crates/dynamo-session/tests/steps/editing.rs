@@ -103,6 +103,15 @@ fn the_caption_of_an_automatic_step_goes_with_that_step() {
 }
 
 #[test]
+fn the_notice_counts_every_caption_that_an_edit_leaves_without_its_step() {
+    let session = clicked(&["crash n3", "c1 put basket a", "restart n3"]);
+    assert_eq!(labels(&session), ["crash n3", "put", "hint", "restart n3", "handoff"]);
+    let session = captioned(&captioned(&session, 2, "Kept."), 4, "Home.");
+    let notice = session.with_commands(0, &[]).unwrap().notice.unwrap().text;
+    assert!(notice.contains("2 steps with a text no longer happen"), "{notice}");
+}
+
+#[test]
 fn a_moved_step_keeps_its_caption_and_stays_selected() {
     let session = clicked(&["c1 put basket a", "crash n3", "c1 put basket b", "c1 get basket"]);
     let session = captioned(&captioned(&captioned(&session, 1, "Down."), 3, "Kept."), 4, "Read.");
