@@ -58,7 +58,7 @@ pub fn YourWork(YourWorkProps { on_draft }: &YourWorkProps) -> Html {
             if let Some(rows) = rows(false) {
                 <div class="work-recent">
                     { tag::heading("Recent runs") }
-                    { tag::hint(format!("The last {RECENT} stay. To keep one, open it and give it a title under Share, Edit steps.")) }
+                    { tag::hint(format!("The last {RECENT} stay. To keep one, open it and give it your own title under Share, Edit steps.")) }
                 </div>
                 { rows }
             }
