@@ -270,6 +270,29 @@ journey("Enter applies a step's value, and an emptied field deletes nothing", FR
   await expect(row(page, 1)).toContainText("crash n3");
 });
 
+journey("a restored edit can still be discarded after it is shown as commands", FREE, async ({ page }) => {
+  await openAt(page, "setup nodes=5\nat 1s c1 put basket milk", 1_900_000);
+  await tool(page, "Edit steps");
+  await list(page).getByText("Change this step").click();
+  await field(page, "Value").fill("eggs");
+  await page.reload();
+  await button(page, "Change the client, key or options").click();
+  await expect(field(page, "Commands")).toHaveValue(/eggs/);
+  await expect(list(page).getByRole("alert")).toContainText("not in the run");
+  await button(page, "Discard edits").click();
+  await expect(field(page, "Value")).toHaveValue("milk");
+});
+
+journey("the header shows the document's name only where it can be read", FREE, async ({ page }) => {
+  await openAt(page, "setup nodes=5\nat 1s crash n3", 1_900_000);
+  await tool(page, "Edit steps");
+  await field(page, "Caption").fill("Down.");
+  const name = page.locator(".editing > b");
+  await expect(name).toBeVisible();
+  await page.setViewportSize({ width: 390, height: 664 });
+  await expect(name).toBeHidden();
+});
+
 journey("a deleted step does not pass its edit on to an equal one", FREE, async ({ page }) => {
   await openAt(page, "setup nodes=5\nat 1s crash n3\nat 2s restart n3\nat 3s crash n3", 3_900_000);
   await tool(page, "Edit steps");

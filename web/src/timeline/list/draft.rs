@@ -88,7 +88,7 @@ impl Draft {
         match self.read(setup) {
             Ok(commands) => {
                 let text = printed(&commands, setup);
-                Draft { text, is_value: false, error: None, ..self.clone() }
+                Draft { text, is_value: false, ..self.clone() }
             }
             Err(error) => Draft { error: Some(error), ..self.clone() },
         }
