@@ -6,6 +6,7 @@ use dynamo_check::audit::{Anomaly, Audit, AuditedTallies, Flag};
 use dynamo_check::{CheckCursor, Review, Summary, confirmed_findings, findings, report};
 use dynamo_lab::health::{Timeline, interval_for};
 use dynamo_lab::measure::{Measure, Sample, measure};
+use dynamo_sim::script::stopped_clocks;
 use dynamo_sim::tally::Counter;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::trace::timeouts::{Warnings, warnings};
@@ -130,7 +131,7 @@ fn one_pause_does_not_inflate_the_timeout_advice() {
 
 #[test]
 fn a_review_while_playing_agrees_with_one_of_the_finished_trace() {
-    for seed in dynamo_seeds::seeds_with(5, &[HAS_CONFIRMED_TIMEOUTS]) {
+    for seed in dynamo_seeds::seeds_with(5, &[HAS_CONFIRMED_TIMEOUTS, HAS_STOPPED_CLOCK]) {
         let (run, review) = Review::play(swarm::script(seed));
         let whole = Run::new(swarm::script(seed));
         assert_eq!(run.trace().len(), whole.trace().len());
@@ -139,9 +140,21 @@ fn a_review_while_playing_agrees_with_one_of_the_finished_trace() {
             (confirmed_findings(&whole), Summary::of(&whole))
         );
         let measured = Warnings::of(run.script(), whole.trace(), run.script().horizon());
-        assert_eq!(review.warnings, measured.sentences(confirmed_timeouts(&whole).as_deref()));
+        let mut expected = measured.sentences(confirmed_timeouts(&whole).as_deref());
+        expected.extend(hint_window_warning(&whole));
+        expected.extend(stopped_clocks(whole.script()));
+        assert_eq!(review.warnings, expected);
     }
 }
+
+/// The line of a report that names a put which the hint window has made fail.
+fn hint_window_warning(run: &Run) -> Option<String> {
+    run.script().setup.config.max_hint_window?;
+    report(run).lines().find(|line| line.contains(" did not succeed: ")).map(String::from)
+}
+
+/// A seed that sets a clock to before the start of the run.
+const HAS_STOPPED_CLOCK: u64 = 7_733_023;
 
 /// A seed whose replay confirms other timeouts than its round trips suggest.
 const HAS_CONFIRMED_TIMEOUTS: u64 = 15_200_002;
