@@ -16,6 +16,10 @@ use crate::integration::driver::{Case, runs};
 
 const SEEDS: u64 = 24;
 
+/// A seed in which a node coordinates a put on two rings, and is then wiped with the only record
+/// of the join.
+const HAS_WIPED_JOIN: u64 = 41_910;
+
 /// An account reads this many records after the result.
 const AFTERMATH: u32 = 5_000;
 
@@ -96,6 +100,14 @@ fn read(all: &mut BTreeMap<RequestId, Facts>, trace: &Trace, id: EventId) -> Opt
     None
 }
 
+/// Whether a record writes a membership change to a disk.
+fn stores_membership_change(trace: &Trace, id: EventId) -> bool {
+    let TraceEvent::DiskCompleted { asked, .. } = &trace.get(id).expect("a record").event else {
+        return false;
+    };
+    matches!(trace.operation(*asked), Some(Operation::Keep { history }) if !history.is_empty())
+}
+
 /// The nodes of some lines, each with its label and the versions that follow it.
 fn chips<'a>(lines: impl IntoIterator<Item = &'a Line>) -> Vec<(NodeId, &'a str, Puts)> {
     let mut all: Vec<(NodeId, &str, Puts)> = Vec::new();
@@ -136,6 +148,8 @@ struct Comparison<'a> {
     view: &'a View,
     facts: &'a Facts,
     shown: &'a Walkthrough,
+    /// The view cannot tell, because a wipe can erase the only record of a change.
+    has_ring_changed: bool,
 }
 
 impl Comparison<'_> {
@@ -145,7 +159,7 @@ impl Comparison<'_> {
     }
 
     fn has_one_ring(&self) -> bool {
-        self.view.newest().history.is_empty()
+        !self.has_ring_changed
     }
 
     #[track_caller]
@@ -297,8 +311,8 @@ impl Comparison<'_> {
 #[test]
 fn each_step_has_the_nodes_versions_and_state_that_the_trace_has() {
     let (mut seen, mut count) = (BTreeSet::new(), 0);
-    let random =
-        dynamo_seeds::seeds(SEEDS).map(|seed| (format!("script {seed}"), runs::random(seed)));
+    let random = dynamo_seeds::seeds_with(SEEDS, &[HAS_WIPED_JOIN])
+        .map(|seed| (format!("script {seed}"), runs::random(seed)));
     for (name, script) in runs::all(SEEDS).chain(random) {
         let shared = SharedRun::play(script);
         let run = shared.get();
@@ -313,10 +327,12 @@ fn each_step_has_the_nodes_versions_and_state_that_the_trace_has() {
             visits.extend(moments.into_iter().chain([end]).map(|at| (at, request.started.request)));
         }
         let mut records = 0;
+        let mut has_ring_changed = false;
         for (moment, request) in visits {
             cursor.seek(&run, moment);
             for id in std::mem::replace(&mut records, trace.count_until(moment))..records {
                 read(&mut all, trace, EventId(id as u32));
+                has_ring_changed |= stores_membership_change(trace, EventId(id as u32));
             }
             let (view, facts) = (cursor.view(), &all[&request]);
             let shown = &Walkthrough::of(&shared, view, request).expect("a request");
@@ -324,7 +340,7 @@ fn each_step_has_the_nodes_versions_and_state_that_the_trace_has() {
             let _case =
                 Case(format!("{name}, {request} at {moment}: {:?}", lines.collect::<Vec<_>>()));
             assert!(shown.steps.iter().all(|step| step.record < Some(EventId(records as u32))));
-            let comparison = Comparison { trace, view, facts, shown };
+            let comparison = Comparison { trace, view, facts, shown, has_ring_changed };
             match &shown.started.access {
                 // Its nodes have acted on another request than the client's.
                 _ if facts.is_corrupted => {}
