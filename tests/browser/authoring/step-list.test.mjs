@@ -322,6 +322,24 @@ journey("an edit that is not applied outlasts the first change of an example", {
   await expect(row(page, 1)).toContainText("Edit not applied");
 });
 
+journey("the first change of an example leaves another example's edit alone", { hash: "#open=the-read-that-missed" }, async ({ page }) => {
+  const openExample = async (name, title) => {
+    await page.evaluate((hash) => { location.hash = hash; }, `#open=${name}`);
+    await expect.poll(() => text(page)).toContain(title);
+    if (!await list(page).isVisible()) await tool(page, "Edit steps");
+    await row(page, 1).click();
+  };
+  await tool(page, "Edit steps");
+  await row(page, 1).click();
+  await list(page).getByText("Change this step").click();
+  await page.locator("#step-text").fill("crsh n2");
+  await openExample("two-carts-merged-by-hand", "Two carts");
+  await field(page, "Caption").fill("Mine");
+  await expect(caption(page)).toHaveText("Mine");
+  await openExample("the-read-that-missed", "A stale read");
+  await expect(page.locator("#step-text")).toHaveValue("crsh n2");
+});
+
 journey("an embed with all controls captions a step, also under traffic on a phone", { hash: "?embed&controls=all#free", viewport: { width: 360, height: 740 } }, async ({ page }) => {
   await openAt(page, "setup nodes=5\nat 0s workload clients=2 rate=20 length=5s\nat 1s crash n3", 1_000_001);
   await button(page, "Edit steps").click();

@@ -120,7 +120,7 @@ pub fn StepList(props: &StepListProps) -> Html {
     let (refused, unchecked) = (refusals(run), session.unchecked_answers());
     let render = use_force_update();
     let on_checked = Callback::from(move |()| render.force_update());
-    let mut draft_names = draft::storage_names(&dispatch).into_iter();
+    let mut draft_names = dispatch.workspace().step_edit_names(&session).into_iter();
     let rows = labels::of(run, focus.as_ref()).into_iter().enumerate().map(|(index, label)| {
         let (item, is_open) = (&outline.items[index], open == Some(index));
         let defect = defects.iter().find(|it| it.0 == index).map(|it| it.1);

@@ -137,9 +137,12 @@ impl<'a> Lifted<'a> {
                 taken.push(same.id);
                 note.write(&mut script, &run, all, same);
             } else if has_text(&note) {
-                match set_aside(&mut script, new, line.unwrap_or(0), target, &note) {
-                    Some(()) => missing_steps.extend(step),
-                    None => is_text_lost = true,
+                let is_kept =
+                    set_aside(&mut script, new, line.unwrap_or(0), target, &note).is_some();
+                if !is_kept {
+                    is_text_lost = true;
+                } else if let Some(step) = step {
+                    missing_steps.push(step);
                 }
             }
         }

@@ -158,10 +158,10 @@ impl Workspace {
         if !self.is_started() {
             return session;
         }
-        let handle = session.handle();
-        let edits_prefix = self.step_edits_prefix(handle);
+        // Storing the document can give it another ID.
+        let old_prefix = self.step_edits_prefix(session.handle());
         let session = self.follow_document(session);
-        self.move_step_edits(&edits_prefix, handle);
+        self.move_step_edits(&old_prefix, &session);
         let session = self.follow_labels(session);
         self.follow_reminders(session)
     }

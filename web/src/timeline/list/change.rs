@@ -27,7 +27,7 @@ const FIELD: &str = "#step-text";
 const ACTIONS: &str = ".step-change[open] .actions";
 
 /// The field for the value or the commands of a step, and whether it differs from the step. Leaving
-/// it applies a new text, so that nothing which the list shows is missing from a link.
+/// the field applies a new text, so that nothing which the list shows is missing from a link.
 #[hook]
 fn use_commands_field(props: &ChangeProps) -> (Html, bool) {
     let dispatch = &props.fields.dispatch;

@@ -1,8 +1,6 @@
 //! A change of a step's commands that is typed, but not applied yet.
 
-use std::collections::BTreeMap;
-
-use dynamo_core::{Value, wire};
+use dynamo_core::Value;
 use dynamo_sim::script::{OperationCommand, OperationKind};
 use dynamo_sim::{Command, Script, Setup};
 use yew::prelude::*;
@@ -83,7 +81,8 @@ impl Draft {
         self.read(setup).as_ref() != Ok(&self.original)
     }
 
-    /// The same change as lines of a script, or with the reason why it is none.
+    /// The same change as lines of a script, or with the reason why it is none. It keeps an
+    /// earlier error, because the change is still not applied.
     pub fn as_lines(&self, setup: &Setup) -> Draft {
         match self.read(setup) {
             Ok(commands) => {
@@ -107,23 +106,6 @@ impl Draft {
         let error = draft.read(setup).err().unwrap_or_else(|| NOT_APPLIED.into());
         Draft { error: Some(error), ..draft }
     }
-}
-
-/// For each step, the name under which the tab keeps its draft. Steps move, so a name has the
-/// step's commands and the number of equal steps before it, and not its position.
-pub fn storage_names(dispatch: &Dispatch) -> Vec<String> {
-    let session = dispatch.session();
-    let prefix = dispatch.workspace().step_edits_prefix(session.handle());
-    let setup = &session.document.tree.trunk().setup;
-    let mut counts = BTreeMap::new();
-    let mut names = Vec::new();
-    for index in 0..session.document.run.index().steps.all().len() {
-        let hash = wire::hash(&printed(&session.step_commands(index), setup)).0;
-        let equal_steps = counts.entry(hash).or_insert(0_usize);
-        names.push(format!("{prefix}{hash}.{equal_steps}"));
-        *equal_steps += 1;
-    }
-    names
 }
 
 /// The draft for a step, and a callback that replaces it, or drops it for `None`. The tab keeps it
