@@ -319,7 +319,8 @@ fn lessons_keep_their_questions_and_solutions() {
                 let stops = study.lesson.steps.iter().map(|it| (it.stop(), it.prediction.len()));
                 (stops.collect::<Vec<_>>(), study.tasks.len())
             };
-            assert_eq!(steps(&lesson).1, 1, "{name} has one exercise");
+            let questions = script.matches("# [question one]").count();
+            assert_eq!(steps(&lesson).1, 1 + questions, "{name} has one exercise");
             for list in [list, lesson.with_list(&text).expect("the list of steps shows it")] {
                 let trial = list.trial().expect("it is ready for students");
                 assert_eq!(steps(&trial), steps(&lesson), "{name}");

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { checking } from "../helpers/checking.mjs";
 import { eventually, expect } from "../helpers/expect.mjs";
 import { hostJourney, journey } from "../helpers/journey.mjs";
-import { go, moment, text } from "../helpers/page.mjs";
+import { button, card, go, moment, text } from "../helpers/page.mjs";
 import {
   CAPTIONED, commands, continuesChapter, distinctLines, eachSample, exists, hasCaptions, hasFile, hasMode, hasNoError, hasView,
   json, lines, namedLines, sample, samples,
@@ -47,6 +47,12 @@ const LINKS = {
   "045fec5/chapter": async (page) => {
     await hasFile(page, sample("045fec5/saved/chapter.txt"));
     await continuesChapter(page, /c2\.1 get basket/);
+  },
+  "b9b7628e/replay-and-why": async (page) => {
+    await expect(page.getByRole("region", { name: "Replay" }).locator(".replay-name")).toContainText(["W = 2", "W = 3"]);
+    await button(page, "Back to your run").click();
+    await expect(card(page).locator("[aria-current=step]")).toContainText("forwarded to n2");
+    assert.deepEqual(commands(await text(page)), commands(sample("b9b7628e/runs/replay-and-why.txt")));
   },
 };
 

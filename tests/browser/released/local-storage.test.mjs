@@ -1,6 +1,10 @@
-// A new tab finds the progress, grades and runs that released versions left in local storage.
+// A new tab finds the progress, grades and runs that released versions left in local storage, and an
+// embed finds what they left in its tab.
 import assert from "node:assert/strict";
 import { expect } from "../helpers/expect.mjs";
+import { handInText } from "../helpers/hand-in.mjs";
+import { hosted } from "../helpers/hosted.mjs";
+import { inside } from "../helpers/hosts.mjs";
 import { hostJourney } from "../helpers/journey.mjs";
 import { button, text, tool } from "../helpers/page.mjs";
 import { CAPTIONED, hasFile, json, samples } from "../helpers/released.mjs";
@@ -99,5 +103,41 @@ for (const { path, release } of samples("browser/clicked-attempt.json")) {
     await page.getByLabel("Send to", { exact: true }).selectOption("n3");
     await button(page, "Get").click();
     await page.getByText("You earned 0.75 of 1 point.").waitFor();
+  });
+}
+
+const MOVES = /1\. set r=1\n {2}2\. c1\.3 get basket via n3\n/;
+
+for (const { path, release } of samples("browser/moves.json")) {
+  // The student has solved the exercise with its tip, and has answered the question.
+  withStorage(`homework of ${release} is handed in with its moves`, json(path).local, async ({ page, visit }) => {
+    await visit(json(path).hash);
+    await page.getByRole("heading", { name: "Your score: 88%" }).waitFor();
+    await button(page, "Hand in").click();
+    await expect(handInText(page)).toHaveValue(MOVES);
+    await expect(handInText(page)).toHaveValue(/Solved after 1 tip.*Answer: \(b\) R = 2\n/s);
+  });
+}
+
+for (const { path, release } of samples("browser/embedded-lesson.json")) {
+  // The student has solved the exercise, has answered the question wrongly, and has typed their name.
+  hostJourney(`an embedded lesson of ${release} keeps its page, answers, moves and name`, async (visit) => {
+    const { hash, frame: stored } = json(path);
+    const html = `<iframe src="${visit.url}?embed${hash}" width="900" height="700"></iframe>`;
+    await hosted(visit, { html }, async (page) => {
+      await page.addInitScript(({ local, session }) => {
+        if (window === top) return;
+        sessionStorage.clear();
+        localStorage.clear();
+        Object.assign(sessionStorage, session);
+        Object.assign(localStorage, local);
+      }, stored);
+      await page.reload();
+      const frame = await inside(page.locator("iframe"));
+      await frame.getByRole("heading", { name: "Your score: 50%" }).waitFor();
+      await button(frame, "Hand in").click();
+      await expect(handInText(frame)).toHaveValue(MOVES);
+      await expect(handInText(frame)).toHaveValue(/^Name: Grace Hopper\n.*Answer: \(c\) R = 3\n/s);
+    });
   });
 }

@@ -4,7 +4,8 @@ import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
 import { branches, button, text, tool } from "../helpers/page.mjs";
 import { CAPTIONED, continuesChapter, fileOfTab, hasFile, hasMode, json, reloadInto, sample, samples } from "../helpers/released.mjs";
-import { field } from "../helpers/step-list.mjs";
+import { field, row } from "../helpers/step-list.mjs";
+import { shareField } from "../helpers/widgets.mjs";
 import { documents, yourWork } from "../helpers/work.mjs";
 
 const withoutMoment = (file) => file.split("show at")[0];
@@ -60,6 +61,16 @@ const TABS = {
     await hasMode(page, "gossip");
     await expect(page.locator("#put-key")).toHaveValue("session");
     await expect(page.locator("#put-value")).toHaveValue("half typed");
+  },
+  // The second and the fourth step have the same command.
+  "b9b7628e/browser/unapplied-edit.json": async (page) => {
+    await expect(row(page, 4)).toContainText("Edit not applied");
+    await expect(row(page, 2)).not.toContainText("Edit not applied");
+    await row(page, 4).click();
+    await expect(field(page, "Commands")).toHaveValue("crash n9");
+    await button(page.getByRole("banner"), "Share").click();
+    await expect(shareField(page, "Embed code")).toHaveValue(/controls=add-node#.*mode=gossip/);
+    await page.keyboard.press("Escape");
   },
 };
 
