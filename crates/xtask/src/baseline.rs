@@ -8,16 +8,17 @@ use crate::shell::{self, capture, command, root};
 use crate::tools::{self, Tool};
 
 /// The commit that the Rust API and the page budgets refer to.
-pub const BASELINE: &str = "62102dd7";
+pub const BASELINE: &str = "b9b7628e";
 const RELEASE_0_2_0: &str = "44066c9";
 /// The versions that were published without a tag, each with its last commit.
-pub const UNTAGGED: [(&str, &str); 6] = [
+pub const UNTAGGED: [(&str, &str); 7] = [
     ("0.2.0", RELEASE_0_2_0),
     ("0.2.1", "55bf979"),
     ("0.2.2", "a14a735"),
     ("0.2.3", "73df82c"),
     ("0.2.4", "83d39627"),
     ("0.2.5", "62102dd7"),
+    ("0.2.6", "b9b7628e"),
 ];
 
 /// False in an unpacked source archive, even inside another repository.

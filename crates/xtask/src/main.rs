@@ -84,7 +84,7 @@ const VERBS: &[Verb] = &[
         name: "bench",
         args: "[engines] [scale] [native] [host] [check] [large] [limits] [page] [lab] [--baseline DIST] [--rounds N] [--measure NAME]",
         help: "Benchmark the engine, a long run, the page and the laboratory; fails if the page is over \
-               budget.\n      The page is compared with commit 62102dd7, built from git unless --baseline \
+               budget.\n      The page is compared with commit b9b7628e, built from git unless --baseline \
                names a build.",
         run: bench::run,
     },

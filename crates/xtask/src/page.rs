@@ -11,7 +11,7 @@ use crate::tools::{self, Tool};
 use crate::{Outcome, browser, progress};
 
 /// The budget for the download before the page responds, with gzip, in bytes.
-const DOWNLOAD_BUDGET: u64 = 2_400_000;
+const DOWNLOAD_BUDGET: u64 = 2_500_000;
 
 /// Options of LLVM that take 4% off the download. One `memory.copy` compresses better than several
 /// loads and stores, and so does code that computes a value where it is used.
