@@ -99,23 +99,24 @@ function describeBrowser([name, [[program, ...args], capabilities]]) {
       await click("Share");
       return (await find(By.id("share-embed"))).getProperty("value");
     };
-    const embed = async (line) => {
-      const host = await serveText(`<!doctype html><title>Course</title>${line}`);
-      try {
-        // The preview in Share is an iframe too, and may still be loading.
-        await driver.get("about:blank");
-        await driver.get(host.origin.replace("localhost", "127.0.0.1"));
-        await wait(until.titleIs("Course"), "the host");
-        // A lazy iframe replaces its blank document after the host has loaded.
-        await wait(async () => {
-          await driver.switchTo().defaultContent();
-          await driver.switchTo().frame(await find(By.css("iframe")));
-          return hasStarted().catch(() => false);
-        }, "the embed");
-      } finally {
-        host.stop();
-      }
+    const serveCourse = (line) => serveText(`<!doctype html><title>Course</title>${line}`);
+    // Another host name makes the course another site than the playground.
+    const openCourse = async (host) => {
+      // The preview in Share is an iframe too, and may still be loading.
+      await driver.get("about:blank");
+      await driver.get(host.origin.replace("localhost", "127.0.0.1"));
+      await wait(until.titleIs("Course"), "the host");
+      // A lazy iframe replaces its blank document after the host has loaded.
+      await wait(async () => {
+        await driver.switchTo().defaultContent();
+        await driver.switchTo().frame(await find(By.css("iframe")));
+        return hasStarted().catch(() => false);
+      }, "the embed");
       await find(By.css(".is-embed"));
+    };
+    const embed = async (line) => {
+      const host = await serveCourse(line);
+      await openCourse(host).finally(() => host.stop());
     };
     // In Firefox, a WebDriver script has a global object of its own.
     const fixFrames = () => driver.executeScript(`const globalThis = window; (${useFixedFrames})(${FRAME});`);
@@ -187,6 +188,39 @@ function describeBrowser([name, [[program, ...args], capabilities]]) {
       }
       await click("Put");
       await shows("Goal reached.");
+    });
+
+    test("homework in an embed from another site outlasts its tab, and a new tab asks whose it is", async (context) => {
+      const host = await serveCourse(`<iframe src="${site.url}?embed#practice=clocks:2" width="900" height="700"></iframe>`);
+      context.after(() => host.stop());
+      const has = (text) => find(By.xpath(`//main[contains(., "${text}")]`));
+      const replaceTab = async () => {
+        await driver.switchTo().defaultContent();
+        const old = await driver.getWindowHandle();
+        await driver.switchTo().newWindow("tab");
+        const next = await driver.getWindowHandle();
+        await driver.switchTo().window(old);
+        await driver.close();
+        await driver.switchTo().window(next);
+        await openCourse(host);
+      };
+      await openCourse(host);
+      await (await find(By.css(".problem input.input"))).sendKeys("n1:9");
+      await driver.executeScript(() => document.querySelector(".problem input[type=radio]").click());
+      await click("Submit");
+      await has("You earned 0 of 1 point.");
+
+      await replaceTab();
+      await has("1 of 2 tasks done");
+      await click("Continue");
+      await has("You earned 0 of 1 point.");
+      await openCourse(host);
+      await has("You earned 0 of 1 point.");
+      assert.deepEqual(await driver.findElements(By.css(".earlier-work")), []);
+
+      await replaceTab();
+      await click("Start as another student");
+      await control("Submit");
     });
 
     test("the packed module starts in the single file, and in an embed without an origin", async () => {

@@ -20,6 +20,7 @@
     ".goal-advice": [".goal :checked"],
     ".views": [".views .view-size"],
     ".lesson, .lesson-feedback": [".lesson-actions > .is-main", ".lesson-body > h2", ".lesson-back", ".desk"],
+    ".earlier-work": [".lesson-body > h2", ".desk"],
     ".tour": [".next", ".desk"],
   };
 

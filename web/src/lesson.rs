@@ -1,5 +1,6 @@
 //! Lessons: their text beside the ring, one step at a time.
 
+pub mod earlier_work;
 mod ending;
 pub mod feedback;
 pub mod glossary;

@@ -35,6 +35,7 @@ use crate::adapters::{api, history, reload, trap};
 use crate::kit::fields::submit_on_click;
 use crate::kit::hooks::{find, focus_first, use_intersection, use_window_event};
 use crate::kit::prelude::*;
+use crate::lesson::earlier_work::{EarlierWork, use_question};
 use crate::state::shown::use_shown;
 use crate::state::store::{Dispatch, use_session};
 use embed::Embed;
@@ -63,6 +64,7 @@ pub fn App() -> Html {
     use_early_press(&dispatch);
     clicker::use_lecture(&session, &dispatch);
     let narration = access::use_access(&session, &shown);
+    let question = use_question(&session, &dispatch);
     let body = match form {
         Form::Page => html! { <Page session={session.clone()} shown={shown.clone()} {open} /> },
         Form::Paper => html! { <Paper session={session.clone()} /> },
@@ -72,6 +74,7 @@ pub fn App() -> Html {
     };
     html! {
         <ContextProvider<Dispatch> context={dispatch}>
+            if let Some(question) = question { <EarlierWork {question} can_leave={form == Form::Page} /> }
             { body }
             if form == Form::Paper { <Notices notice={session.notice.clone()} /> }
             { narration }

@@ -2,6 +2,7 @@
 
 pub mod clipboard;
 pub mod controls;
+pub mod date;
 pub mod frame;
 pub mod location;
 pub mod manual;

@@ -1,4 +1,5 @@
-//! Keeps documents in browser storage. Every state is stored before it is shown.
+//! Keeps documents and homework in browser storage. Every state is stored before it is shown.
 
+pub mod homework;
 pub mod library;
 pub mod workspace;

@@ -13,6 +13,7 @@ mod lecture;
 mod random;
 mod released;
 mod removal;
+mod students;
 
 use browser::{Fake, Tab};
 use dynamo_session::course::loose_notes::LooseNote;

@@ -69,13 +69,12 @@ export async function doHomework(page) {
   await frame.getByLabel("Your name").pressSequentially("Ada Lovelace");
   await button(frame, "Copy").click();
   await frame.getByText("Copied.").waitFor();
-  assert.equal(await frame.evaluate(() => localStorage.length), 0);
   return handInText(frame).inputValue();
 }
 
 // The teacher reads the text, and follows its link to the student's moves.
 export async function checkHomework(page, handedIn, code) {
-  assert.ok(handedIn.startsWith(`Name: Ada Lovelace\nTitle: Week 7: when is a read stale?\nCode: ${code}\nScore: 50% (1 of 2 points)\n`), handedIn);
+  assert.ok(handedIn.startsWith(`Name: Ada Lovelace\nTitle: Week 7: when is a read stale?\nCode: ${code}\nScore: 50% (1 of 2 points)\nAttempt: 1 on this device\n`), handedIn);
   assert.ok(handedIn.includes(`${QUESTION} Choose one.\nAnswer: (c) R = 3\nPoints: 0 of 1\n`), handedIn);
   assert.match(handedIn, /1\. set r=1\n {2}2\. c\d\.\d get basket via n1\n {2}3\. c1\.\d get basket via n3\n.*self-reported/s);
   await page.goto("about:blank");

@@ -12,3 +12,6 @@ export async function openLatest(page) {
   await yourWork(page);
   await button(documents(page).first(), "Open").click();
 }
+
+// Answers the question of a new tab that finds work on its assignment.
+export const continueAttempt = (page) => page.getByRole("button", { name: /^Continue: Attempt 1/ }).click();

@@ -36,10 +36,15 @@ journey("the guide's homework is interrupted and handed in, and its link has the
   let handedIn;
   await hosted(visit, { html, files: { "notes.html": "<title>Notes</title>" } }, async (page) => {
     handedIn = await doHomework(page);
-    // Another tab belongs to the next student.
+    // Another tab may be the next student's.
     const other = await page.context().newPage();
     await other.goto(page.url());
-    await (await inside(other.locator("iframe"))).getByText("1 of 4").waitFor();
+    const frame = await inside(other.locator("iframe"));
+    await frame.getByText("Attempt 1, handed in as Ada Lovelace").waitFor();
+    await expect(frame.getByText(/^2 of 2 tasks done · today, \d+:\d\d$/)).toBeVisible();
+    await button(frame, "Start as another student").click();
+    await frame.getByText("1 of 4").waitFor();
+    await (await reloaded(other)).getByText("1 of 4").waitFor();
   });
   await checkHomework(visit.page, handedIn, code);
 });
@@ -74,17 +79,52 @@ hostJourney("an embedded practice set keeps its problems and answers, and is cop
   });
 });
 
-hostJourney("an embed that may not store says so before its first task", async (visit) => {
+hostJourney("an embed that may not store says so on every page", async (visit) => {
   const warning = (frame) => frame.getByText("This browser does not save your answers here.");
   await hosted(visit, { html: iframe(visit.url, "practice=clocks:1") }, async (page, frame) => {
     await button(frame, "Submit").waitFor();
     await expect(warning(frame)).toHaveCount(0);
-    await page.addInitScript(() => Object.defineProperty(window, "sessionStorage", { get() { throw new DOMException("", "SecurityError"); } }));
+    const refuse = (area) => page.addInitScript((name) => Object.defineProperty(window, name, { get() { throw new DOMException("", "SecurityError"); } }), area);
+    await refuse("localStorage");
+    frame = await reloaded(page);
+    await frame.getByText("This browser saves your answers only in this tab.").waitFor();
+    await refuse("sessionStorage");
     frame = await reloaded(page);
     await expect(warning(frame)).toBeVisible();
     await submitClocks(frame);
+    await expect(warning(frame)).toHaveCount(1);
     await button(frame, "Next").click();
     await expect(button(frame, "Hand in")).toBeVisible();
+    await expect(warning(frame)).toHaveCount(1);
+  });
+});
+
+hostJourney("one answer serves two embeds of a lesson, and a host's late response withdraws the question", async (visit) => {
+  const embed = iframe(visit.url, `lesson=${LESSON}&step=5`).replace("700", "400");
+  const html = `<script>
+    var subjects = [];
+    addEventListener("message", ({ data }) => subjects.push(data.subject));
+  </script>${embed}${embed}`;
+  const question = (frame) => frame.getByRole("heading", { name: "Continue earlier work?" });
+  await hosted(visit, { html }, async (page, frame) => {
+    await crash(frame, "n5");
+    const newTab = async () => {
+      const tab = await page.context().newPage();
+      await tab.goto(page.url());
+      const frames = [await inside(tab.locator("iframe").first()), await inside(tab.locator("iframe").last())];
+      for (const each of frames) await question(each).waitFor();
+      return { tab, frames };
+    };
+
+    const chosen = await newTab();
+    assert.deepEqual(await chosen.tab.evaluate(() => window.subjects.filter((it) => /^SPLICE.(send|report)/.test(it))), []);
+    await button(chosen.frames[0], "Continue: Attempt 1").click();
+    for (const each of chosen.frames) await expect.poll(() => text(each)).toContain("crash n5");
+
+    const { tab, frames: [late] } = await newTab();
+    await tab.evaluate(() => window.frames[0].postMessage({ subject: "SPLICE.getState.response", user_id: "bob" }, "*"));
+    await expect(question(late)).toHaveCount(0);
+    assert.ok(!(await text(late)).includes("crash n5"));
   });
 });
 

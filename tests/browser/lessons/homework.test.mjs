@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
 import { button, clean, go, readAndGoOn, rested, tool } from "../helpers/page.mjs";
+import { opened } from "../helpers/support.mjs";
 import { FREE, rendered } from "../helpers/views.mjs";
 
 const HOMEWORK = readFileSync(new URL("../../../crates/dynamo-session/tests/steps/homework.md", import.meta.url), "utf8");
@@ -87,4 +88,45 @@ journey("the ticks of a graded question survive a reload", { hash: "#lesson=a-no
   await option.check();
   await page.reload();
   await expect(option).toBeChecked();
+});
+
+journey("homework from a link asks a new tab whose it is, and a reload asks nothing", FREE, async ({ page }) => {
+  await edit(page);
+  await button(page, "Apply").click();
+  await expect(place(page)).toHaveText(/1 of 3$/);
+  await expect(page).toHaveURL(/#md=/);
+  const link = page.url();
+  const newTab = async (step) => {
+    const tab = await page.context().newPage();
+    await opened(tab, link.replace("step=1", `step=${step}`));
+    return tab;
+  };
+  const ada = await newTab(4);
+  await button(ada, "Yes").click();
+  await ada.reload();
+  await expect(ada.locator(".lesson-answer.is-chosen")).toContainText(/Yes\s*(Right|Correct)/);
+  await readAndGoOn(ada);
+  await ada.getByLabel("Send to", { exact: true }).selectOption("n3");
+  await button(ada, "Get").click();
+  await ada.getByText("Goal reached.").waitFor();
+
+  const next = await newTab(1);
+  await next.getByRole("heading", { name: "Continue earlier work?" }).waitFor();
+  await clean(next, "the question about earlier work");
+  await next.keyboard.press("Tab");
+  await next.keyboard.press("Enter");
+  await next.getByText("You have already solved this exercise.").waitFor();
+  await next.reload();
+  await next.getByText("You have already solved this exercise.").waitFor();
+});
+
+journey("a part of a practice problem is continued from Practice, also in a new tab", { hash: "#page=practice" }, async ({ page, url }) => {
+  await button(page, "Start").click();
+  const problem = await page.locator(".problem-statement").innerText();
+  await page.locator(".problem input").first().check();
+  const tab = await page.context().newPage();
+  await opened(tab, url);
+  await tab.getByRole("button", { name: /^Continue: problem 1 of/ }).click();
+  await expect(tab.locator(".problem input").first()).toBeChecked();
+  assert.equal(await tab.locator(".problem-statement").innerText(), problem);
 });

@@ -8,7 +8,7 @@ import { opened } from "../helpers/support.mjs";
 const LESSONS = { hash: "#page=lessons" };
 const field = (page) => page.getByRole("searchbox", { name: "Find a term" });
 const hits = (page) => page.locator(".hit");
-const progress = (page) => page.evaluate(() => Object.entries(localStorage).filter(([name]) => /(lessons|chapters|stops|results)$/.test(name)).sort());
+const progress = (page) => page.evaluate(() => Object.entries(localStorage).filter(([name]) => /(lessons|chapters|stops)$|homework/.test(name)).sort());
 
 async function inNewTab(link) {
   const [tab] = await Promise.all([link.page().context().waitForEvent("page"), link.click({ modifiers: ["ControlOrMeta"] })]);

@@ -9,7 +9,7 @@ import { hostJourney } from "../helpers/journey.mjs";
 import { button, text, tool } from "../helpers/page.mjs";
 import { CAPTIONED, hasFile, json, samples } from "../helpers/released.mjs";
 import { opened, openTab } from "../helpers/support.mjs";
-import { openLatest } from "../helpers/work.mjs";
+import { continueAttempt, openLatest } from "../helpers/work.mjs";
 
 // What a visitor finds besides the theme and the last run, starting on the page without a fragment.
 const PROGRESS = {
@@ -19,6 +19,7 @@ const PROGRESS = {
   },
   "c7d3a3f": async ({ page, visit }) => {
     await visit("#practice=clocks:2&seed=7&step=1");
+    await continueAttempt(page);
     // Only a problem that has been answered shows a verdict.
     await page.locator(".lesson-verdict").waitFor();
   },
@@ -27,6 +28,7 @@ const PROGRESS = {
     await visit("#lesson=the-hint-that-comes-home&step=6");
     await page.getByRole("heading", { name: /88%/ }).waitFor();
     await visit("#practice=clocks:2&seed=7&step=1");
+    await continueAttempt(page);
     await page.locator(".lesson-verdict").waitFor();
     await page.locator(".lesson").getByText("[n1:3, n2:2, n3:2]").waitFor();
     await visit("#free");
@@ -41,6 +43,7 @@ const PROGRESS = {
     await page.getByText("You earned 1 of 1 point.").waitFor();
     // A lesson that a teacher has clicked, and whose exercise the student has solved with its tip.
     await visit(json("83d39627/browser/clicked-attempt.json").hash);
+    await continueAttempt(page);
     await page.getByText("You earned 0.75 of 1 point. Your score is 75%.").waitFor();
   },
 };
@@ -89,6 +92,7 @@ for (const { path, release } of samples("browser/clicked-lesson.json")) {
   // The student has solved the exercise with its tip.
   withStorage(`a lesson that was clicked in ${release} keeps its score`, json(path).local, async ({ page, visit }) => {
     await visit(json(path).hash);
+    await continueAttempt(page);
     await page.getByText("You earned 0.75 of 1 point. Your score is 75%.").waitFor();
   });
 }
@@ -97,6 +101,7 @@ for (const { path, release } of samples("browser/clicked-attempt.json")) {
   // The student has opened the tip, and has read through a replica that is not stale.
   withStorage(`an unfinished exercise of a lesson that was clicked in ${release} continues`, json(path).local, async ({ page, visit }) => {
     await visit(json(path).hash);
+    await continueAttempt(page);
     await page.getByText("Which replica does not have B yet?").waitFor();
     assert.match(await text(page), /c1\.3 get basket via n1/);
     await page.getByLabel("Client", { exact: true }).selectOption("c1");

@@ -1,8 +1,10 @@
-//! The library of documents in the browser's storage.
+//! The library of documents, and homework, in the browser's storage.
 
+use dynamo_session::storage::homework::{Address, Homework, Setting};
 use dynamo_session::storage::library::{Library, Scope, Storage};
-use dynamo_session::storage::workspace::{Address, Workspace};
+use dynamo_session::storage::workspace::Workspace;
 
+use crate::platform::location::Form;
 use crate::platform::storage::Area;
 use crate::platform::{frame, location};
 
@@ -46,22 +48,38 @@ impl Storage for Browser {
 
 /// The workspace of this window, which is not started yet.
 pub fn workspace() -> Workspace {
-    let workspace = Workspace::new(open());
-    // A preview and a slide have no student, and are to begin at their first page each time.
-    let is_homework =
-        location::is_embedded() && !frame::is_preview() && location::parameter("clicker").is_none();
-    if !is_homework {
-        return workspace;
+    let mut workspace = Workspace::new(open());
+    if let Some(setting) = homework_setting() {
+        let storage = Browser([Area::homework(), Area::homework_of_tab()]);
+        workspace.homework = Homework::new(Box::new(storage), nonce(), setting);
     }
+    workspace
+}
+
+/// Where this window's lessons are read, if a student reads them.
+fn homework_setting() -> Option<Setting> {
+    let has_clicker = location::parameter("clicker").is_some();
+    match Form::of_the_address() {
+        Form::Paper => None,
+        // A preview and a slide have no student, and are to begin at their first page each time.
+        Form::Embed if has_clicker || frame::is_preview() => None,
+        Form::Embed => Some(Setting::Embed(embed_address())),
+        Form::Page if has_clicker || location::is_ungraded() => Some(Setting::Ungraded),
+        Form::Page => Some(Setting::Page),
+    }
+}
+
+fn embed_address() -> Address {
     // An entry of the history gets a state when the embed writes its address.
     let state = gloo_utils::window().history().and_then(|history| history.state());
-    let has_state = state.is_ok_and(|state| !state.is_null());
-    let address = if has_state { Address::Rewritten } else { Address::Given };
-    workspace.for_embed(Box::new(Browser([Area::browser(), Area::embed()])), address)
+    if state.is_ok_and(|state| !state.is_null()) { Address::Rewritten } else { Address::Given }
+}
+
+fn nonce() -> u32 {
+    (js_sys::Math::random() * f64::from(u32::MAX)) as u32
 }
 
 /// Opens the library.
 pub fn open() -> Library {
-    let nonce = (js_sys::Math::random() * f64::from(u32::MAX)) as u32;
-    Library::new(Box::new(Browser([Area::browser(), Area::tab()])), nonce)
+    Library::new(Box::new(Browser([Area::browser(), Area::tab()])), nonce())
 }

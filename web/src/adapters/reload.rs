@@ -95,7 +95,7 @@ pub fn resumed(
     }
     let session = with_address(session.reduce(Select::Tool(section)));
     match stored_merge() {
-        Some((read, draft)) if is_restored || is_same && session.homework().is_some() => session
+        Some((read, draft)) if is_restored || is_same && session.is_at_homework() => session
             .reduce(Action::Merge(Merge::Choose(draft)))
             .reduce(Action::Merge(Merge::Open(read))),
         _ => session,

@@ -14,10 +14,10 @@ use yew::prelude::*;
 use super::hand_in::HAND_IN;
 use super::onward;
 use super::options::Options;
-use super::score::{self, Credit, Keeping};
+use super::score::{self, Credit};
 use super::text::Text;
 use crate::kit::tag;
-use crate::platform::{frame, progress};
+use crate::platform::progress;
 use crate::state::dialogs::Open;
 use crate::state::store::Dispatch;
 use crate::state::surface::Surface;
@@ -48,7 +48,8 @@ pub fn ending(
         (None, true) => say::lesson::DONE_TITLE,
         (None, false) => say::lesson::QUESTIONS,
     };
-    let owner = dispatch.workspace().owner();
+    let owner = dispatch.workspace().homework.owner();
+    let keeping = dispatch.workspace().homework.keeping();
     let question = |(index, question): (usize, &Question)| {
         let (task, options) = (Task::of_question(index), question.options());
         let submitted = results.responses.get(&task).map(|it| selected(it, options.len()));
@@ -62,9 +63,9 @@ pub fn ending(
         let is_only_reason = submitted.is_some() && options.iter().all(|it| it.why.is_empty());
         let is_ungraded = has_points && options.is_empty();
         html! {
-            <li key={format!("{owner}{} {index}", study.id)} data-say-id={index.to_string()}>
+            <li key={format!("{owner} {} {index}", study.id)} data-say-id={index.to_string()}>
                 <div id={prompt.clone()}><Text blocks={question.prompt()} /></div>
-                if !options.is_empty() { <Options prompt={prompt.clone()} draft_name={study.task_id(task)} {options} {submitted} is_judged=true is_graded=true is_single_choice={question.is_single_choice()} {has_points} {on_submit} /> }
+                if !options.is_empty() { <Options prompt={prompt.clone()} {task} {options} {submitted} is_judged=true is_graded=true is_single_choice={question.is_single_choice()} {has_points} {on_submit} /> }
                 if !question.answer.is_empty() && !is_open {
                     <details data-say="text" open={is_only_reason}><summary data-say="off" aria-describedby={prompt}>{ say::lesson::ANSWER }{ is_ungraded.then_some(" (not graded)") }</summary><Text blocks={question.answer.clone()} /></details>
                 }
@@ -82,7 +83,7 @@ pub fn ending(
         <>
             <h2 tabindex="-1" data-focus="end">{ title }</h2>
             if !questions.is_empty() { <ol class="lesson-questions" data-say="off" data-next={(!is_answered).then_some("answer the review questions")}>{ for questions.iter().enumerate().map(question) }</ol> }
-            if let Some(credit) = credit { { score::summary(study, results, credit, keeping(dispatch), hand_in_at(Place::Score)) } }
+            if let Some(credit) = credit { { score::summary(study, results, credit, keeping, hand_in_at(Place::Score)) } }
         </>
     };
     let buttons = html! {
@@ -131,26 +132,17 @@ fn hand_in_button(dispatch: &Dispatch, is_main: bool) -> Html {
     }
 }
 
-fn keeping(dispatch: &Dispatch) -> Keeping {
-    let session = dispatch.session();
-    if session.is_trial() || frame::is_preview() || dispatch.workspace().is_storage_refused() {
-        Keeping::Nowhere
-    } else if Surface::of(&session).stores {
-        Keeping::Device
-    } else {
-        Keeping::Tab
-    }
-}
-
 /// The button for a lesson's drill, or for more problems of the open set.
 fn drill_button(dispatch: &Dispatch, study: &Study) -> Option<Html> {
-    let (label, set) = match &study.practice {
+    let (label, onclick) = match &study.practice {
         // An embed grades only the problems that it assigned.
         _ if !Surface::of(&dispatch.session()).navigation => return None,
-        Some(practice) => ("New problems", practice.set),
-        None => ("Practise this", drill::of(&[study.name.as_deref()?])?),
+        Some(practice) => ("New problems", onward::practise_again(dispatch, practice.set)),
+        None => {
+            ("Practise this", onward::practise(dispatch, drill::of(&[study.name.as_deref()?])?))
+        }
     };
-    Some(tag::button("button", label, onward::practise(dispatch, set)))
+    Some(tag::button("button", label, onclick))
 }
 
 /// After a practice set with mistakes, the button leads to the lesson that explains them.

@@ -3,7 +3,7 @@
 //! perfect score, and the final score for a host that never responds. The state is read again when
 //! the student returns to the tab, because another tab may have added to it.
 //!
-//! Until a host responds, the embed has what its tab has stored; see `workspace/embedded.rs`.
+//! Until a host responds, the embed has what the device has stored; see `homework/embed.rs`.
 
 use std::rc::Rc;
 
@@ -42,7 +42,7 @@ struct Grade {
     losses: u32,
     /// Whether the host has said that it records nothing, as in a preview.
     is_ungraded: bool,
-    /// Whether the tab's storage has supplied work, which may be another student's.
+    /// Whether the device has supplied work, which may be another student's.
     has_restored_work: bool,
     is_loaded: bool,
     has_failed: bool,
@@ -72,13 +72,15 @@ impl Grade {
             self.load(message, dispatch);
             return;
         }
-        // Loading merges, so what the tab has restored has to go first.
-        self.has_restored_work = false;
-        dispatch.change(&|workspace, session| workspace.defer_to_host(session));
+        // Loading merges, so what the device has supplied has to go first.
+        dispatch.change(&|workspace, session| workspace.homework.defer_to_host(session));
         self.load(message, dispatch);
         // Turning to the stored step would drop an attempt that was resumed before.
         let student = student(message).unwrap_or_default();
-        dispatch.change(&|workspace, session| workspace.name_student(session, &student));
+        dispatch.change(&|workspace, session| {
+            workspace.homework.name_student(&student);
+            session.clone()
+        });
     }
 
     /// Whether to go on asking for the stored state. A host that has failed may still record scores.
@@ -218,11 +220,15 @@ pub fn use_grading(session: &Session) -> Credit {
     });
     use_window_event("focus", move |_| refresh());
     let mut grade = shared.borrow_mut();
-    if grade.assigned.is_none() {
-        let workspace = dispatch.workspace();
-        grade.assigned = workspace.assigned_lesson().or_else(|| session.document.study().cloned());
-        grade.has_restored_work = workspace.has_restored_work();
+    // Until a host responds, the student's choice of an attempt can change both.
+    if let Some(assigned) = dispatch.workspace().homework.assigned_lesson() {
+        grade.assigned = Some(assigned);
     }
+    grade.has_restored_work = dispatch.workspace().homework.has_restored_work();
+    if grade.assigned.is_none() {
+        grade.assigned = session.document.study().cloned();
+    }
+    let is_asking = dispatch.workspace().homework.question(session).is_some();
     let counted = shared.clone();
     use_effect_with(grade.is_waiting(), move |is_waiting| {
         let retries = is_waiting.then(|| {
@@ -235,7 +241,7 @@ pub fn use_grading(session: &Session) -> Credit {
         });
         move || drop(retries)
     });
-    let now = grade.assigned.as_ref().map(|assigned| {
+    let now = grade.assigned.as_ref().filter(|_| !is_asking).map(|assigned| {
         let results = session.results(assigned);
         (grade.is_reportable(assigned, &results), results, grade.losses)
     });

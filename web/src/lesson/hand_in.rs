@@ -1,6 +1,5 @@
 //! The dialog in which a student gets their work as a text, to give it to a teacher.
 
-use dynamo_session::course::hand_in::HandIn;
 use dynamo_session::course::study::Study;
 use dynamo_session::session::Action;
 use dynamo_words as say;
@@ -16,7 +15,7 @@ use crate::state::store::{Dispatch, use_dispatch};
 
 /// The label of the button, and the title of the dialog.
 pub const HAND_IN: &str = "Hand in";
-/// The ID of the field for the student's name, and its name in storage.
+/// The ID of the field for the student's name.
 const NAME: &str = "student-name";
 const ABOUT: &str =
     "Nothing is sent from here. Copy or save this text, and give it to your teacher.";
@@ -45,7 +44,7 @@ enum Outcome {
 #[component]
 pub fn HandInDialog(HandInProps { study, on_close }: &HandInProps) -> Html {
     let dispatch = use_dispatch();
-    let name = use_state_eq(|| dispatch.workspace().entered(NAME));
+    let name = use_state_eq(|| dispatch.workspace().homework.name());
     let outcome = use_state_eq(|| Outcome::Nothing);
     let text_area = use_node_ref();
     let text = text(&dispatch, study, &name);
@@ -55,7 +54,7 @@ pub fn HandInDialog(HandInProps { study, on_close }: &HandInProps) -> Html {
         let name = name.setter();
         let outcome = outcome.setter();
         move |typed| {
-            dispatch.workspace().keep_entered(NAME, &typed);
+            dispatch.workspace().homework.keep_name(&typed);
             name.set(typed);
             outcome.set(Outcome::Nothing);
         }
@@ -68,6 +67,7 @@ pub fn HandInDialog(HandInProps { study, on_close }: &HandInProps) -> Html {
             copy_handler(text_area.clone(), outcome.setter()),
             save_handler(file_title, text.clone(), outcome.setter()),
         ]
+        .map(|handler| noting_name(handler, &dispatch, &name))
     };
     let error = (*outcome == Outcome::NameMissing).then_some(NAME_MISSING);
     let name_field = Field { id: NAME, label: "Your name", error, ..Field::default() }.around(html! {
@@ -93,10 +93,23 @@ pub fn HandInDialog(HandInProps { study, on_close }: &HandInProps) -> Html {
 
 fn text(dispatch: &Dispatch, study: &Study, name: &str) -> String {
     let results = dispatch.session().results(study);
-    let moves = |task| dispatch.workspace().moves(study, task);
     // A teacher cannot follow a link into a student's own file.
     let page = location::is_hosted().then(location::base);
-    HandIn { name, study, results: &results, moves: &moves, page: page.as_deref() }.text()
+    dispatch.workspace().homework.text_to_hand_in(name, study, &results, page.as_deref())
+}
+
+/// The same click handler, which also notes that the work is handed in with this name.
+fn noting_name(
+    handler: Callback<MouseEvent>,
+    dispatch: &Dispatch,
+    name: &str,
+) -> Callback<MouseEvent> {
+    let dispatch = dispatch.clone();
+    let name = name.to_string();
+    Callback::from(move |event| {
+        dispatch.workspace().homework.hand_in(&name);
+        handler.emit(event);
+    })
 }
 
 /// The warning for a student who is not finished.

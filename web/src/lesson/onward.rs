@@ -5,6 +5,7 @@ mod link;
 use dynamo_lessons::practice::Set;
 use dynamo_session::address::{self, practice_link};
 use dynamo_session::course::progress::Next;
+use dynamo_session::course::study::Study;
 use dynamo_session::session::{Action, Navigate, Touring};
 use yew::prelude::*;
 
@@ -48,20 +49,36 @@ pub fn open(dispatch: &Dispatch, next: Next) -> Callback<MouseEvent> {
 pub fn link_to_practice(dispatch: &Dispatch, set: Set) -> Link {
     let dispatch = dispatch.clone();
     let on_open = Callback::from(move |_| {
-        dispatch.dispatch(match progress::unfinished_practice(Some(set)) {
-            Some((study, step)) => Navigate::Study(Box::new(study), step),
-            None => new_problems(set),
-        });
+        let unfinished = dispatch.workspace().homework.unfinished_practice(Some(set));
+        match unfinished {
+            Some((study, step)) => dispatch.dispatch(Navigate::Study(Box::new(study), step)),
+            None => open_new_problems(&dispatch, set),
+        }
     });
     Link { fragment: format!("practice={set}"), on_open }
 }
 
-/// Opens new problems of a set.
-pub fn practise(dispatch: &Dispatch, set: Set) -> Callback<MouseEvent> {
-    let dispatch = dispatch.clone();
-    Callback::from(move |_| dispatch.dispatch(new_problems(set)))
+/// Opens new problems of a set, as the reader's own practice.
+pub fn open_new_problems(dispatch: &Dispatch, set: Set) {
+    dispatch.change(&|workspace, session| workspace.homework.practise(session, new_problems(set)));
 }
 
-fn new_problems(set: Set) -> Navigate {
-    Navigate::Study(Box::new(practice_link::fresh(set, random::seed(), 0)), 0)
+/// The same as a click handler.
+pub fn practise(dispatch: &Dispatch, set: Set) -> Callback<MouseEvent> {
+    let dispatch = dispatch.clone();
+    Callback::from(move |_| open_new_problems(&dispatch, set))
+}
+
+/// Opens new problems of the open set.
+pub fn practise_again(dispatch: &Dispatch, set: Set) -> Callback<MouseEvent> {
+    let dispatch = dispatch.clone();
+    Callback::from(move |_| {
+        dispatch.change(&|workspace, session| {
+            workspace.homework.practise_again(session, new_problems(set))
+        });
+    })
+}
+
+fn new_problems(set: Set) -> Study {
+    practice_link::fresh(set, random::seed(), 0)
 }

@@ -2,6 +2,7 @@
 
 use dynamo_lessons::Answer;
 use dynamo_session::course::task::{letters, right_options, selected};
+use dynamo_session::storage::homework::Note;
 use dynamo_words as say;
 
 use super::text::{Text, inlines};
@@ -27,20 +28,20 @@ pub struct OptionsProps {
     /// The ID of the question, where a page has several.
     #[prop_or_default]
     pub prompt: Option<AttrValue>,
-    /// The name under which the tab keeps ticks that are not submitted yet.
-    pub draft_name: AttrValue,
+    /// The number of its step or question, under which the attempt keeps ticks that are not submitted.
+    pub task: usize,
     pub on_submit: Callback<Vec<usize>>,
 }
 
 /// The ticked options, and the way to change them. They survive a reload or a turn of the page.
 #[hook]
-fn use_ticks(name: &AttrValue, count: usize) -> (Vec<usize>, Callback<Vec<usize>>) {
+fn use_ticks(task: usize, count: usize) -> (Vec<usize>, Callback<Vec<usize>>) {
     let dispatch = use_dispatch();
-    let name = format!("ticks.{name}");
-    let ticked = use_state_eq(|| selected(&dispatch.workspace().entered(&name), count));
+    let ticked =
+        use_state_eq(|| selected(&dispatch.workspace().homework.note(Note::Ticks, task), count));
     let setter = ticked.setter();
     let on_change = Callback::from(move |options: Vec<usize>| {
-        dispatch.workspace().keep_entered(&name, &letters(&options));
+        dispatch.workspace().homework.keep_note(Note::Ticks, task, &letters(&options));
         setter.set(options);
     });
     (Vec::clone(&ticked), on_change)
@@ -71,7 +72,7 @@ pub fn Options(props: &OptionsProps) -> Html {
     } = props;
     let is_single_choice = props.is_single_choice;
     let dispatch = use_dispatch();
-    let (ticked, on_tick) = use_ticks(&props.draft_name, options.len());
+    let (ticked, on_tick) = use_ticks(props.task, options.len());
     let right = right_options(options);
     let needs_submit = *is_graded || right.len() > 1;
     let is_multiple = needs_submit && !is_single_choice;

@@ -1,13 +1,12 @@
 //! The form for a practice set: how many problems of each kind.
 
 use dynamo_lessons::practice::{Kind, MAX_PER_KIND, Set};
-use dynamo_session::address::practice_link;
 use dynamo_session::session::Navigate;
 
+use super::onward;
 use crate::kit::fields::on_choose;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::platform::{progress, random};
 use crate::state::store::{Dispatch, use_dispatch};
 
 /// The props of [`PracticeForm`].
@@ -35,10 +34,7 @@ pub fn PracticeForm(props: &PracticeFormProps) -> Html {
     let button = |name: &'static str, class: &'static str, then: Callback<()>| {
         let (dispatch, set) = (dispatch.clone(), *set);
         let onclick = move |_| {
-            dispatch.dispatch(Navigate::Study(
-                Box::new(practice_link::fresh(set, random::seed(), 0)),
-                0,
-            ));
+            onward::open_new_problems(&dispatch, set);
             then.emit(());
         };
         html! { <button type="button" {class} disabled={set.entries().next().is_none()} {onclick}>{ name }</button> }
@@ -66,7 +62,7 @@ pub fn PracticeForm(props: &PracticeFormProps) -> Html {
 
 /// The way back to a set that was left half done.
 fn continue_button(dispatch: &Dispatch) -> Option<Html> {
-    let (study, step) = progress::unfinished_practice(None)?;
+    let (study, step) = dispatch.workspace().homework.unfinished_practice(None)?;
     let label = format!("Continue: problem {} of {}", step + 1, study.tasks.len());
     let onclick = dispatch.callback::<MouseEvent>(Navigate::Study(Box::new(study), step));
     Some(tag::button("button is-main", label, onclick))

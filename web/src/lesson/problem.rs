@@ -53,7 +53,8 @@ pub fn ProblemForm(props: &ProblemFormProps) -> Html {
     let (_, problem) = &props.practice.problems[props.step];
     let dispatch = use_dispatch();
     let render = use_force_update();
-    let draft = use_mut_ref(|| Draft::load(&dispatch.workspace(), &props.practice, props.step));
+    let draft =
+        use_mut_ref(|| Draft::load(&dispatch.workspace().homework, &props.practice, props.step));
     let incomplete_submits = use_state_eq(|| 0_u32);
     // Errors appear from the first incomplete Submit on. Each one moves the focus to the first
     // error, which may be out of view, so a flag would not do.
@@ -70,7 +71,7 @@ pub fn ProblemForm(props: &ProblemFormProps) -> Html {
             let Some(answer) = complete_answer(&parts, &draft.borrow()) else {
                 return incomplete_submits.set(*incomplete_submits + 1);
             };
-            draft.borrow().forget(&dispatch.workspace());
+            draft.borrow().forget(&mut dispatch.workspace().homework);
             dispatch.dispatch(Action::Read(Reader::Answers(task, answer)));
         }
     });
@@ -80,7 +81,7 @@ pub fn ProblemForm(props: &ProblemFormProps) -> Html {
         let render = render.clone();
         let dispatch = dispatch.clone();
         let set = Callback::from(move |response| {
-            draft.borrow_mut().set(&dispatch.workspace(), index, response);
+            draft.borrow_mut().set(&mut dispatch.workspace().homework, index, response);
             render.force_update();
         });
         field(part, index, &responses[index], *incomplete_submits > 0, set)

@@ -1,14 +1,12 @@
-//! The score and its rule as the student sees them, and their storage on the device.
+//! The score and its rule as the student sees them.
 
 use dynamo_session::course::results::{HINT_COST, Results};
 use dynamo_session::course::standing::Standing;
 use dynamo_session::course::study::Study;
 use dynamo_session::course::task::TaskKind;
-use dynamo_session::session::{Action, Session};
+use dynamo_session::storage::homework::Keeping;
 
 use crate::kit::prelude::*;
-use crate::platform::progress;
-use crate::state::store::use_dispatch;
 
 /// Who receives the score of a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,51 +22,12 @@ pub enum Credit {
 }
 
 /// Where a score stays that no platform records.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Keeping {
-    /// In the browser's storage.
-    Device,
-    /// In the tab's storage, as in an embed.
-    Tab,
-    /// Only in memory.
-    Nowhere,
-}
-
-impl Keeping {
-    fn sentence(self) -> &'static str {
-        match self {
-            Keeping::Device => " This score stays on this device, unless you hand it in.",
-            Keeping::Tab => {
-                " No learning platform has confirmed that it records this score. Hand it in before \
-                 you close this tab."
-            }
-            Keeping::Nowhere => " This score is not stored.",
-        }
+fn keeping_sentence(keeping: Keeping) -> &'static str {
+    match keeping {
+        Keeping::Device => " This score stays on this device, unless you hand it in.",
+        Keeping::Tab => " This score stays only in this tab. Hand it in before you close the tab.",
+        Keeping::Nowhere => " This score is not stored.",
     }
-}
-
-/// The query parameter of a page that was opened from a graded activity.
-pub const UNGRADED: &str = "ungraded";
-
-/// Restores the open lesson's results from the device, and stores each change of them.
-#[hook]
-pub fn use_stored_results(session: &Session) {
-    let (dispatch, study) = (use_dispatch(), session.document.study().cloned());
-    let study = study.filter(|_| !session.is_trial());
-    let now = study.as_ref().map(|it| (it.id.clone(), session.results(it)));
-    use_effect_with(now, move |now| {
-        let (Some(study), Some((id, results))) = (study, now) else { return };
-        let stored = progress::results(id).and_then(|it| Results::read(&it, &study));
-        match stored {
-            // Another tab may have added to them.
-            Some(stored) if results.after(stored.clone()) != **results => {
-                dispatch.dispatch(Action::Restore(id.clone(), Box::new(stored)));
-            }
-            Some(stored) if stored == **results => {}
-            _ if !results.has_work() => {}
-            _ => progress::keep_results(id, &results.written(&study)),
-        }
-    });
 }
 
 /// What the step's exercise or problem is worth, or what it has earned.
@@ -166,7 +125,7 @@ pub fn summary(
                 }
                 if credit == Credit::Reported && standing.open > 0 { { format!(" Your course counts a task as 0 until you answer it, so it has {reported}% for now.") } }
                 if is_kept { { " Your higher score from an earlier visit is kept." } }
-                if credit == Credit::Private { { keeping.sentence() } }
+                if credit == Credit::Private { { keeping_sentence(keeping) } }
             </p>
             { hand_in }
         </section>

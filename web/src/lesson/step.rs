@@ -8,6 +8,7 @@ use dynamo_session::course::results::Results;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::session::Action;
 use dynamo_session::shown::exercise::has_blind_write;
+use dynamo_session::storage::homework::Keeping;
 use dynamo_words as say;
 
 use super::ending::ending;
@@ -61,7 +62,7 @@ pub fn LessonStep(props: &StepProps) -> Html {
     let is_first_lesson = *use_memo(study.name.clone(), |name| {
         name.as_ref() == lessons().first().map(|first| &first.name)
     });
-    let is_copy = *use_memo((), |()| location::parameter(score::UNGRADED).is_some());
+    let is_copy = *use_memo((), |()| location::is_ungraded());
     let credit = if is_copy { Credit::None } else { props.credit };
     let node = use_node_ref();
     let has_response = results.responses.contains_key(&(study.step + 1));
@@ -139,9 +140,9 @@ impl Drawing<'_> {
         let task = study.step + 1;
         if !results.is_graded(task) {
             let head = html! { <>{ self.head() }{ title }</> };
-            let owner = self.dispatch.workspace().owner();
+            let owner = self.dispatch.workspace().homework.owner();
             return Some(self.article(html! {
-                <ProblemForm key={format!("{owner}{}", self.place)} {practice} step={study.step} points={self.points()} {head} exit={self.exit()}>{ self.back().unwrap_or_default() }</ProblemForm>
+                <ProblemForm key={format!("{owner} {}", self.place)} {practice} step={study.step} points={self.points()} {head} exit={self.exit()}>{ self.back().unwrap_or_default() }</ProblemForm>
             }));
         }
         let response = results.responses.get(&task).map_or("", String::as_str);
@@ -245,20 +246,27 @@ impl Drawing<'_> {
             </div>
             if self.credit == Credit::None && !study.tasks.is_empty() {
                 <p class="lesson-ungraded"><b>{ "Not graded." }</b>{ " Work in this copy is not sent to your course." }</p>
-            } else if self.warns_of_loss() {
-                <p class="lesson-ungraded"><b>{ "This browser does not save your answers here." }</b>{ " Hand them in before you reload or leave this page." }</p>
+            } else if let Some(warning) = self.loss_warning() {
+                { warning }
             }
             </>
         }
     }
 
-    /// Whether the answers would not survive a reload. Once a task is graded, the room is needed.
-    fn warns_of_loss(&self) -> bool {
-        let StepProps { study, results, .. } = self.props;
-        let is_graded =
-            self.credit == Credit::Private && self.has_points() && !study.tasks.is_empty();
-        let has_result = study.tasks.iter().any(|task| results.is_graded(task.number));
-        is_graded && !has_result && self.dispatch.workspace().is_storage_refused()
+    /// The warning of an embed in which the browser does not keep the answers on the device.
+    fn loss_warning(&self) -> Option<Html> {
+        let workspace = self.dispatch.workspace();
+        let has_tasks = !self.props.study.tasks.is_empty();
+        if self.credit != Credit::Private || !has_tasks || !workspace.homework.is_embed_refused() {
+            return None;
+        }
+        let (fact, advice) = match workspace.homework.keeping() {
+            Keeping::Tab => ("This browser saves your answers only in this tab.", "close the tab."),
+            _ => ("This browser does not save your answers here.", "reload or leave this page."),
+        };
+        Some(
+            html! { <p class="lesson-ungraded"><b>{ fact }</b>{ " Hand them in before you " }{ advice }</p> },
+        )
     }
 
     fn heading(&self, text: &str) -> Html {
@@ -347,12 +355,12 @@ fn prediction(
     // Once the run has shown the answer, the options close even if none was chosen.
     let is_revealed = is_over && step.act != Act::Read;
     let submitted = study.prediction.clone().or(is_revealed.then(Vec::new));
-    let owner = dispatch.workspace().owner();
-    let task = study.task_id(study.step + 1);
+    let owner = dispatch.workspace().homework.owner();
+    let task = study.step + 1;
     let dispatch = dispatch.clone();
     let on_submit = move |options| dispatch.dispatch(Action::Read(Reader::Predicts(options)));
     html! {
-        <><Options key={format!("{owner}{task}")} draft_name={task.clone()} options={step.prediction.clone()} {submitted} {is_judged} is_graded=false {has_points} {on_submit} /></>
+        <><Options key={format!("{owner} {}", study.task_id(task))} {task} options={step.prediction.clone()} {submitted} {is_judged} is_graded=false {has_points} {on_submit} /></>
     }
 }
 

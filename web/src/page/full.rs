@@ -21,7 +21,6 @@ use super::tools::{self, Tools};
 use crate::adapters::files;
 use crate::kit::hooks::{WIDE, find, use_media, use_readable};
 use crate::kit::prelude::*;
-use crate::lesson::score::use_stored_results;
 use crate::platform::theme;
 use crate::stage::replay;
 use crate::state::store::use_dispatch;
@@ -42,7 +41,6 @@ pub fn Page(PageProps { session, shown, open }: &PageProps) -> Html {
     let dispatch = &use_dispatch();
     let surface = use_surface(session);
     let theme = theme::use_theme();
-    use_stored_results(session);
     use_unstored_progress(session);
     let is_file_held_over = files::use_dropped_files();
     use_crash_key(dispatch, shown, surface);

@@ -14,6 +14,7 @@ use crate::adapters::address::Form;
 use crate::kit::fields::{is_within, keeps_all_keys};
 use crate::kit::hooks::{find, use_window_event};
 use crate::kit::prelude::*;
+use crate::lesson::earlier_work;
 use crate::platform::{presentation, shortcuts};
 use crate::state::store::Dispatch;
 use crate::state::surface::Surface;
@@ -151,7 +152,8 @@ pub fn use_keys(dispatch: &Dispatch, form: Form) {
     });
     use_window_event("keydown", move |event| {
         let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
-        if event.default_prevented() {
+        let is_lesson_hidden = earlier_work::question(&dispatch, &dispatch.session()).is_some();
+        if event.default_prevented() || is_lesson_hidden {
             return;
         }
         match asked(event, &dispatch.session()) {

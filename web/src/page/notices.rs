@@ -2,6 +2,7 @@
 
 use dynamo_session::course::results::Results;
 use dynamo_session::session::{Action, Notice, Session};
+use dynamo_session::storage::homework::Keeping;
 use dynamo_session::storage::workspace::UNSTORED;
 use dynamo_words as say;
 use gloo_timers::callback::Timeout;
@@ -75,7 +76,9 @@ pub fn use_unstored_progress(session: &Session) {
     let (dispatch, warned) = (use_dispatch(), use_mut_ref(|| None));
     let study = session.document.study().filter(|_| !session.is_trial() && !session.is_lecture());
     use_effect_with(study.map(|study| (study.id.clone(), session.results(study))), move |now| {
-        let Some((id, results)) = now.as_ref().filter(|_| storage::take_refusal()) else { return };
+        let is_homework_refused = dispatch.workspace().homework.keeping() != Keeping::Device;
+        let is_refused = storage::take_refusal() || is_homework_refused;
+        let Some((id, results)) = now.as_ref().filter(|_| is_refused) else { return };
         let has_begun = **results != Results { step: 1, ..Results::default() };
         if has_begun && warned.replace(Some(id.clone())).as_ref() != Some(id) {
             dispatch.dispatch(Action::Fail(TEXT.into()));

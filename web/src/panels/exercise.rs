@@ -7,8 +7,10 @@ use dynamo_lessons::{Act, Lesson};
 use dynamo_session::session::{Action, Input, Session};
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::exercise::{self, Control, Entries};
+use dynamo_session::storage::homework::Note;
 use dynamo_sim::Place;
 use dynamo_words as say;
+use itertools::Itertools;
 
 use super::answer::Answer;
 use super::merge;
@@ -20,10 +22,10 @@ use crate::state::store::{Dispatch, use_dispatch};
 pub fn controls(session: &Session, shown: &Shown, dispatch: &Dispatch) -> Html {
     let Some(study) = session.document.study() else { return html! {} };
     let (lesson, step) = (study.lesson.clone(), study.step);
-    let owner = dispatch.workspace().owner();
+    let owner = dispatch.workspace().homework.owner();
     html! {
         if lesson.steps.get(step).is_some_and(|it| matches!(it.act, Act::Goal(_))) {
-            <Exercise key={format!("{owner}{} {step}", study.id)} {lesson} {step} homework={session.homework()} shown={shown.clone()} />
+            <Exercise key={format!("{owner} {} {step}", study.id)} {lesson} {step} is_homework={session.is_at_homework()} shown={shown.clone()} />
         }
     }
 }
@@ -32,49 +34,35 @@ pub fn controls(session: &Session, shown: &Shown, dispatch: &Dispatch) -> Html {
 struct ExerciseProps {
     lesson: Rc<Lesson>,
     step: usize,
-    /// The name under which its fields are stored, if they are.
-    homework: Option<String>,
+    /// Whether its fields are stored.
+    is_homework: bool,
     shown: Shown,
 }
 
-/// In the tab's storage: the open exercise, then each label and its text, all separated by NUL.
-const FIELDS: &str = "exercise-fields";
-
-/// What the student has chosen or typed, which survives a reload.
+/// What the student has chosen or typed. The attempt keeps it under `task`: each label and its text,
+/// all separated by NUL.
 #[hook]
-fn use_entries(homework: &Option<String>) -> UseStateHandle<Entries> {
+fn use_entries(task: Option<usize>) -> UseStateHandle<Entries> {
     let dispatch = use_dispatch();
     let entries = use_state_eq(|| {
-        let stored = dispatch.workspace().entered(FIELDS);
-        let (mut parts, mut entries) = (stored.split('\0'), Entries::new());
-        if parts.next() == homework.as_deref() {
-            while let Some((label, text)) = parts.next().zip(parts.next()) {
-                entries.push((label.into(), text.into()));
-            }
-        }
-        entries
+        let stored = task.map(|task| dispatch.workspace().homework.note(Note::Fields, task));
+        let stored = stored.unwrap_or_default();
+        stored.split('\0').map(String::from).tuples().collect::<Entries>()
     });
-    let print =
-        |name| entries.iter().fold(name, |all, (label, text)| format!("{all}\0{label}\0{text}"));
-    // An exercise without entries leaves those of another embed in this tab alone.
-    let text = homework.clone().filter(|_| !entries.is_empty()).map(print);
+    let text = entries.iter().flat_map(|(label, text)| [label, text]).join("\0");
     use_effect_with(text, move |text| {
-        let is_stored = text.is_some();
-        if let Some(text) = text {
-            dispatch.workspace().keep_entered(FIELDS, text);
-        }
-        move || {
-            if is_stored {
-                dispatch.workspace().keep_entered(FIELDS, "");
-            }
+        // An exercise without entries leaves those of another embed or tab alone.
+        if let Some(task) = task.filter(|_| !text.is_empty()) {
+            dispatch.workspace().homework.keep_note(Note::Fields, task, text);
         }
     });
     entries
 }
 
 #[component]
-fn Exercise(ExerciseProps { lesson, step, homework, shown }: &ExerciseProps) -> Html {
-    let (dispatch, entries) = (use_dispatch(), use_entries(homework));
+fn Exercise(ExerciseProps { lesson, step, is_homework, shown }: &ExerciseProps) -> Html {
+    let dispatch = use_dispatch();
+    let entries = use_entries(is_homework.then_some(step + 1));
     let enter = {
         let entries = entries.clone();
         Callback::from(move |new: Entries| {

@@ -33,6 +33,14 @@ pub fn is_embedded() -> bool {
     parameter("embed").is_some()
 }
 
+/// The query parameter of a page that was opened from a graded activity.
+pub const UNGRADED: &str = "ungraded";
+
+/// Whether this page has that parameter.
+pub fn is_ungraded() -> bool {
+    parameter(UNGRADED).is_some()
+}
+
 /// Whether the page is part of a site, and not a single file.
 pub fn is_hosted() -> bool {
     let program = gloo_utils::document().query_selector("meta[name=program][data-wasm$=wasm]");

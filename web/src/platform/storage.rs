@@ -1,5 +1,5 @@
-//! The browser's storage. The whole site shares it, so names have a prefix. An embed has only
-//! [`Area::embed`].
+//! The browser's storage. The whole site shares it, so names have a prefix. An embed stores only
+//! homework.
 
 use std::cell::Cell;
 
@@ -33,10 +33,17 @@ impl Area {
         Area { storage: window.and_then(|it| it.session_storage().ok()?), prefix: PREFIX }
     }
 
-    /// The part of this tab's storage in which embeds keep their lessons.
-    pub fn embed() -> Area {
-        let storage = web_sys::window().and_then(|it| it.session_storage().ok()?);
-        Area { storage, prefix: EMBED_PREFIX }
+    /// The storage that all tabs share, which an embed has too. In a frame, the browser gives each
+    /// course's site one of its own.
+    pub fn homework() -> Area {
+        let storage = web_sys::window().and_then(|window| window.local_storage().ok()?);
+        Area { storage, prefix: PREFIX }
+    }
+
+    /// This tab's storage. Embeds have a part of their own, because the page around them may be ours.
+    pub fn homework_of_tab() -> Area {
+        let storage = web_sys::window().and_then(|window| window.session_storage().ok()?);
+        Area { storage, prefix: if location::is_embedded() { EMBED_PREFIX } else { PREFIX } }
     }
 
     fn key(&self, name: &str) -> String {

@@ -31,7 +31,7 @@ pub fn of(lessons: &[&str]) -> Option<Set> {
     Some(kinds.fold(empty, |set, kind| set.with(kind, PROBLEMS))).filter(|set| *set != empty)
 }
 
-/// The problems that were answered last, if they are half done, and the step of the first open one.
+/// The problems that were worked on last, if they are half done, and the step of the first open one.
 /// `stored` has the ID and the results of each lesson, the latest first. With `wanted`, only that
 /// set counts.
 pub fn unfinished<'a>(
@@ -44,7 +44,8 @@ pub fn unfinished<'a>(
         Some((set, seed.parse().ok()?, json))
     })?;
     let study = Study::of_practice(Practice::new(set, seed, None));
-    let step = Results::read(json, &study)?.open_step(&study)?;
+    // An answer that is typed and not submitted has no results yet.
+    let step = Results::read(json, &study).unwrap_or_default().open_step(&study)?;
     Some((study, step))
 }
 

@@ -33,6 +33,10 @@ fn short_hash(text: &str) -> String {
 pub struct HandIn<'a> {
     /// The student's name.
     pub name: &'a str,
+    /// The name with which this work was first handed in, if it has been.
+    pub handed_in_as: Option<&'a str>,
+    /// Which attempt on the student's device it is, if the device keeps it.
+    pub attempt: Option<usize>,
     /// The lesson.
     pub study: &'a Study,
     /// What they have achieved in it.
@@ -59,6 +63,13 @@ impl HandIn<'_> {
             format!("Code: {}", code(self.study)),
             format!("Score: {}", self.score()),
         ];
+        if let Some(number) = self.attempt {
+            lines.push(format!("Attempt: {number} on this device"));
+        }
+        // A student can correct their name, but cannot pass off another's work without a trace.
+        if let Some(first) = self.handed_in_as.filter(|first| *first != self.name.trim()) {
+            lines.push(format!("First handed in as: {first}"));
+        }
         if let Some(practice) = &self.study.practice {
             // The answers mean nothing without the problems that this student has drawn.
             let link = self.link(&practice.fragment());

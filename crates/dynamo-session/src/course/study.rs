@@ -179,6 +179,16 @@ impl Study {
         Study { id, tasks, practice: Some(Rc::new(practice)), ..Study::new(None, lesson) }
     }
 
+    /// The same practice set with the problems of a seed. A lesson stays as it is.
+    pub(crate) fn with_seed(&self, seed: u32) -> Study {
+        match self.practice.as_deref() {
+            Some(open) if open.seed != seed => {
+                Study::of_practice(Practice::new(open.set, seed, open.salt))
+            }
+            _ => self.clone(),
+        }
+    }
+
     /// The step's problem, in a practice set.
     pub fn problem(&self) -> Option<&Problem> {
         Some(&self.practice.as_ref()?.problems.get(self.step)?.1)

@@ -8,6 +8,7 @@ use super::Session;
 use crate::course::results::Results;
 use crate::course::study::Study;
 use crate::document::Edit;
+use crate::document::activity::Activity;
 use crate::trace::order;
 
 /// The commands that the shown branch of a file adds to its trunk.
@@ -31,10 +32,25 @@ impl Session {
         self.document_mut().change_study(&|study| study.attempt = branch);
     }
 
-    /// Names the open exercise, unless it is being presented or tried by its author.
-    pub fn homework(&self) -> Option<String> {
-        let study = self.document.followed_lesson().filter(|study| study.is_at_exercise())?;
-        (!self.is_lecture() && !self.is_trial()).then(|| study.task_id(study.step + 1))
+    /// Whether an exercise is open, and is neither presented nor tried by its author.
+    pub fn is_at_homework(&self) -> bool {
+        let is_at_exercise = self.document.followed_lesson().is_some_and(Study::is_at_exercise);
+        is_at_exercise && !self.is_lecture() && !self.is_trial()
+    }
+
+    /// The state in which the open lesson is at a step, possibly with other problems.
+    pub(crate) fn with_lesson_at(&self, study: Study, step: usize) -> Session {
+        self.changed(|next| {
+            next.document_mut().set_activity(Activity::Lesson(study));
+            next.without_undo(|next| next.turn_to(step));
+        })
+    }
+
+    /// The state in which the open step's prediction is answered. Unlike the action, it plays nothing.
+    pub(crate) fn with_prediction(&self, options: Vec<usize>) -> Session {
+        let mut next = self.clone();
+        next.document_mut().change_study(&|study| study.prediction = Some(options.clone()));
+        next
     }
 
     /// The state with stored results merged in. Unlike the action, it lets playback go on.

@@ -283,6 +283,7 @@ impl Session {
 
     pub(super) fn forget_results(&mut self) {
         self.user.grades = Gradebook::default();
+        self.document_mut().change_study(&|study| study.prediction = None);
         // Otherwise a solution on screen would earn its point at once.
         if self.document.exercise().is_some() {
             self.read(Reader::StartsOver);

@@ -4,15 +4,11 @@
 //! A stored document can be written only through its `Binding`. One with a text of the user's gets a
 //! binding only when the user opens it, writes that text, or reloads a tab that had the binding.
 
-mod attempts;
 mod draft;
 mod embed_choices;
-mod embedded;
 pub mod file;
 mod homework;
 mod labels;
-mod moves;
-mod open_merge;
 mod reminders;
 mod start;
 mod step_edits;
@@ -26,9 +22,9 @@ use crate::course::study::Study;
 use crate::document::{Document, Handle};
 use crate::selection::tool::Tool;
 use crate::session::{Action, Navigate, Notice, Select, Session};
+use crate::storage::homework::Homework;
 use crate::storage::library::{Content, Entry, FREE_PLAY, Kind, Library, Scope, Version};
 pub use draft::Draft;
-pub use embedded::Address;
 pub use start::Arrival;
 
 /// In the tab's storage: whether free play is open, and the ID of the open document.
@@ -80,11 +76,8 @@ pub struct Workspace {
     /// The document with the last warning, and that warning until it is dismissed.
     warning: Option<(Handle, Option<Notice>)>,
     draft: Option<Draft>,
-    exercise: Option<attempts::OpenExercise>,
-    open_merge: Option<open_merge::OpenMerge>,
-    recorder: moves::Recorder,
-    /// Where an embed keeps its lesson.
-    embedded: Option<embedded::Embedded>,
+    /// A student's work on lessons.
+    pub homework: Homework,
     reminders: reminders::StoredReminders,
     /// The last document that was given the stored names of its versions.
     labelled: Option<Handle>,
@@ -101,10 +94,7 @@ impl Workspace {
             last: None,
             warning: None,
             draft: None,
-            exercise: None,
-            open_merge: None,
-            recorder: Default::default(),
-            embedded: None,
+            homework: Homework::default(),
             reminders: Default::default(),
             labelled: None,
             unstored_choices: BTreeMap::new(),
@@ -138,7 +128,7 @@ impl Workspace {
             (Action::Quiet(number), Some((_, warning))) => {
                 drop(warning.take_if(|it| it.number == *number))
             }
-            (Action::ForgetResults, _) => self.forget_homework(),
+            (Action::ForgetResults, _) => self.homework.erase(),
             (Action::Undo, _) if session.selection.tool == Some(Tool::Work) => {
                 return self.library.last_deleted().map(|id| self.restore(&id)).is_some();
             }
@@ -148,13 +138,8 @@ impl Workspace {
     }
 
     /// Stores what has changed, and returns the state to show.
-    pub fn commit(&mut self, mut session: Session) -> Session {
-        if let Some(embedded) = &mut self.embedded {
-            session = embedded.restore_and_store(session);
-        }
-        let session = self.follow_attempt(session);
-        let session = self.follow_merge(session);
-        self.follow_moves(&session);
+    pub fn commit(&mut self, session: Session) -> Session {
+        let session = self.homework.follow(session);
         if !self.is_started() {
             return session;
         }

@@ -6,7 +6,7 @@ use dynamo_session::course::progress::lessons;
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::Reader;
 use dynamo_session::session::{Action, Playback, Session};
-use dynamo_session::storage::library::{Scope, Storage};
+use dynamo_session::storage::homework::Note;
 use dynamo_session::storage::workspace::Arrival;
 use dynamo_sim::Place;
 
@@ -22,10 +22,11 @@ fn student(hash: &str) -> Tab {
     Tab::load(Fake::default(), hash, Arrival::Visit)
 }
 
+/// The keys under which the device has the moves of an unfinished exercise.
 fn stored(tab: &Tab) -> Vec<String> {
-    let mut names = tab.storage.names(Scope::Browser);
-    names.retain(|name| name.starts_with("attempt."));
-    names
+    let mut texts = tab.storage.shared();
+    texts.retain(|_, text| text.contains("\"exercise."));
+    texts.into_keys().collect()
 }
 
 fn results(tab: &Tab) -> Results {
@@ -65,7 +66,7 @@ fn an_attempt_returns_with_its_exercise_and_is_no_document() {
     tab.act(Action::Read(Reader::Turns(3))).act(Action::Read(Reader::Turns(4)));
     assert_eq!(script(&tab.session), attempt);
     assert_eq!(script(&tab.act(PRESENT).act(NEXT).act(NEXT).follow(MERGE).session), attempt);
-    assert_eq!((tab.list(), results(&tab)), (Vec::new(), results(&student(MERGE))));
+    assert!(tab.list().is_empty() && !results(&tab).has_work());
 }
 
 #[test]
@@ -107,8 +108,7 @@ fn a_solution_a_slide_and_a_trial_are_not_stored() {
 fn a_damaged_attempt_is_ignored() {
     for text in ["?", "at 3s crash n1\n", "branch a at 3s\nat 3s crash n99\n"] {
         let mut tab = student(MERGE);
-        let name = stored(tab.command(GET)).remove(0);
-        tab.storage.write(Scope::Browser, &name, text);
+        tab.command(GET).workspace.homework.keep_note(Note::Exercise, 5, text);
         assert_eq!(script(&tab.reload(Arrival::Reload).session), script(&student(MERGE).session));
     }
 }

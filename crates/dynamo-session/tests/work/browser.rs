@@ -9,6 +9,7 @@ use dynamo_lab::risks::{Demonstration, Risk, demonstrate};
 use dynamo_session::commands::plan::Plan;
 use dynamo_session::files;
 use dynamo_session::session::{Action, Input, Session};
+use dynamo_session::storage::homework::{Homework, Setting};
 use dynamo_session::storage::library::{Library, Listed, Scope, Storage};
 use dynamo_session::storage::workspace::{Arrival, Workspace, file};
 
@@ -23,6 +24,11 @@ pub struct Fake {
 }
 
 impl Fake {
+    /// The storage of a new tab in the same browser.
+    pub fn new_tab(&self) -> Fake {
+        Fake { areas: [self.areas[0].clone(), Rc::default()], ..self.clone() }
+    }
+
     /// All that the tabs share.
     pub fn shared(&self) -> BTreeMap<String, String> {
         self.areas[Scope::Browser as usize].borrow().clone()
@@ -80,12 +86,12 @@ impl Tab {
 
     /// Free play in a new tab of the same browser.
     pub fn another(&self) -> Tab {
-        let areas = [self.storage.areas[0].clone(), Rc::default()];
-        Tab::load(Fake { areas, ..self.storage.clone() }, "#free", Arrival::Visit)
+        Tab::load(self.storage.new_tab(), "#free", Arrival::Visit)
     }
 
     pub fn load(storage: Fake, hash: &str, arrival: Arrival) -> Tab {
         let mut workspace = Workspace::new(Library::new(Box::new(storage.clone()), 0));
+        workspace.homework = Homework::new(Box::new(storage.clone()), 0, Setting::Page);
         let begun =
             asked(hash).into_iter().fold(Session::default(), |it, action| it.begun_by(action));
         let (session, _) = workspace.start(begun, hash, arrival);

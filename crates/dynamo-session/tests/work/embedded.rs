@@ -1,4 +1,4 @@
-//! An embedded lesson lasts as long as its tab, unless its host stores it.
+//! An embedded lesson stays on the device, unless its host stores it.
 
 use std::rc::Rc;
 
@@ -8,8 +8,9 @@ use dynamo_session::course::results::Results;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::merge::Draft;
 use dynamo_session::session::{Action, Merge, Session};
+use dynamo_session::storage::homework::{Address, Homework, Setting};
 use dynamo_session::storage::library::{Library, Scope, Storage};
-use dynamo_session::storage::workspace::{Address, Workspace};
+use dynamo_session::storage::workspace::Workspace;
 
 use super::browser::{Fake, Tab};
 use crate::integration::driver::{script, view};
@@ -20,23 +21,24 @@ const GET: &str = "c1 get basket";
 const SOLVING_PUT: &str = "c1 put basket \"eggs, jam\"";
 const QUESTION: usize = 101;
 
-fn load(storage: &Fake, hash: &str, address: Address, new_seed: fn() -> u32) -> Tab {
+pub fn load(storage: &Fake, hash: &str, address: Address, new_seed: fn() -> u32) -> Tab {
     let library = Library::new(Box::new(storage.clone()), 0);
-    let mut workspace = Workspace::new(library).for_embed(Box::new(storage.clone()), address);
+    let mut workspace = Workspace::new(library);
+    workspace.homework = Homework::new(Box::new(storage.clone()), 0, Setting::Embed(address));
     let begun = Session::default().begun_by(address::asked(hash, new_seed).expect(hash));
     let session = workspace.commit(begun);
     Tab { storage: storage.clone(), workspace, session }
 }
 
-fn embed(storage: &Fake, hash: &str) -> Tab {
+pub fn embed(storage: &Fake, hash: &str) -> Tab {
     load(storage, hash, Address::Given, || 1)
 }
 
-fn study(tab: &Tab) -> &Study {
+pub fn study(tab: &Tab) -> &Study {
     tab.session.document.study().expect("a lesson")
 }
 
-fn results(tab: &Tab) -> Rc<Results> {
+pub fn results(tab: &Tab) -> Rc<Results> {
     tab.session.results(study(tab))
 }
 
@@ -44,24 +46,24 @@ fn merging(tab: &Tab) -> Option<Rc<Draft>> {
     tab.session.selection.merging.as_ref().map(|merging| merging.draft.clone())
 }
 
-fn turn(step: usize) -> Action {
+pub fn turn(step: usize) -> Action {
     Action::Read(Reader::Turns(step))
 }
 
-fn answer(task: usize, response: &str) -> Action {
+pub fn answer(task: usize, response: &str) -> Action {
     Action::Read(Reader::Answers(task, response.into()))
 }
 
 /// What `Grade::load` does when the host responds with a student and their step.
-fn respond(tab: &mut Tab, student: &str, step: usize) {
-    let own = tab.workspace.defer_to_host(&tab.session);
+pub fn respond(tab: &mut Tab, student: &str, step: usize) {
+    let own = tab.workspace.homework.defer_to_host(&tab.session);
     tab.change(|_| own).act(turn(step));
-    let named = tab.workspace.name_student(&tab.session, student);
-    tab.change(|_| named);
+    tab.workspace.homework.name_student(student);
+    tab.change(Session::clone);
 }
 
 #[test]
-fn a_reload_keeps_the_page_the_moves_and_the_first_answer_in_this_tab_only() {
+fn a_reload_keeps_the_page_the_moves_and_the_first_answer() {
     let storage = Fake::default();
     let attempt = script(&embed(&storage, LESSON).act(turn(EXERCISE)).command(GET).session);
     let mut tab = embed(&storage, LESSON);
@@ -74,8 +76,7 @@ fn a_reload_keeps_the_page_the_moves_and_the_first_answer_in_this_tab_only() {
     tab.act(answer(QUESTION, &solution));
     assert_eq!(results(&tab).right, [EXERCISE + 1]);
     assert_eq!(results(&tab).wrong, [QUESTION]);
-    assert_eq!(tab.workspace.moves(study(&tab), EXERCISE + 1).expect("moves").commands.len(), 2);
-    assert!(storage.shared().is_empty());
+    assert_eq!(tab.workspace.homework.moves(EXERCISE + 1).expect("moves").commands.len(), 2);
 }
 
 #[test]
@@ -100,6 +101,7 @@ fn an_embed_without_work_stores_nothing() {
     embed(&storage, LESSON);
     embed(&storage, "#open=the-write-that-survives").command(GET);
     assert_eq!(storage.names(Scope::Tab), [""; 0]);
+    assert!(storage.shared().is_empty());
 }
 
 #[test]
@@ -146,12 +148,11 @@ fn a_host_that_responds_discards_what_was_restored_but_not_new_answers() {
     let storage = Fake::default();
     embed(&storage, LESSON).act(turn(EXERCISE)).command(GET);
     let mut tab = embed(&storage, LESSON);
-    assert!(tab.workspace.has_restored_work());
+    assert!(tab.workspace.homework.has_restored_work());
     tab.command(SOLVING_PUT).act(turn(99)).act(answer(QUESTION, "z"));
     respond(&mut tab, "ada", EXERCISE);
     assert!(results(&tab).right.is_empty());
     assert_eq!(results(&tab).wrong, [QUESTION]);
-    assert_eq!(storage.names(Scope::Tab), [""; 0]);
 }
 
 #[test]
@@ -174,8 +175,10 @@ fn with_a_host_only_the_same_student_gets_their_moves_back() {
 fn damaged_texts_are_ignored() {
     let storage = Fake::default();
     embed(&storage, "#practice=clocks:2").act(answer(1, "wrong")).act(turn(1));
-    for name in storage.names(Scope::Tab) {
-        storage.write(Scope::Tab, &name, "{?");
+    for scope in [Scope::Tab, Scope::Browser] {
+        for name in storage.names(scope) {
+            storage.write(scope, &name, "{?");
+        }
     }
     let tab = embed(&storage, "#practice=clocks:2");
     assert_eq!(study(&tab).step, 0);

@@ -1,6 +1,6 @@
 //! What a student hands in has their own answers and moves.
 
-use dynamo_session::course::hand_in::{HandIn, code};
+use dynamo_session::course::hand_in::code;
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::Reader;
 use dynamo_session::document::route::Route;
@@ -31,8 +31,7 @@ fn read(reader: Reader) -> Action {
 fn text(tab: &Tab, page: Option<&str>) -> String {
     let study = tab.session.document.study().expect("a lesson");
     let results = &tab.session.results(study);
-    let moves = &|task| tab.workspace.moves(study, task);
-    HandIn { name: " Ada ", study, results, moves, page }.text()
+    tab.workspace.homework.text_to_hand_in(" Ada ", study, results, page)
 }
 
 #[test]
@@ -48,6 +47,7 @@ fn it_has_the_score_each_answer_and_the_moves() {
 Title: Homework 5: a stale read
 Code: {code}
 Score: 38% (0.75 of 2 points)
+Attempt: 1 on this device
 
 Exercise: R = 1 and W = 2. Make a client read an old basket.
 Solved after 1 tip, with these moves:

@@ -6,7 +6,7 @@ use web_sys::HtmlAnchorElement;
 use yew::prelude::*;
 
 use crate::adapters::address::{self, Form};
-use crate::lesson::score::UNGRADED;
+use crate::platform::location::UNGRADED;
 use crate::state::store::{Dispatch, use_dispatch};
 
 #[derive(PartialEq, Properties)]

@@ -18,7 +18,7 @@ use super::picture::Picture;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::onward::{self, Link};
-use crate::platform::{manual, progress};
+use crate::platform::manual;
 use crate::state::store::Dispatch;
 use crate::words;
 
@@ -76,7 +76,7 @@ impl Cards<'_> {
         let step = self.progress.step(&entry.name).unwrap_or(0);
         let on_open = onward::open(self.dispatch, Next::Lesson(entry.clone(), step));
         let link = Link::new(&Route::Lesson(entry.name.clone(), step), on_open);
-        let label = label(&format!("{number}."), &entry.title, status(self.progress, &entry.name));
+        let label = label(&format!("{number}."), &entry.title, status(self, &entry.name));
         link.draw(ROW, Some(words::capital(&entry.aim)), label)
     }
 
@@ -123,13 +123,13 @@ fn progress_badge(text: String, is_done: bool) -> Html {
 }
 
 /// The step and the score of a lesson that was opened.
-fn status(progress: &Progress, name: &str) -> Option<Html> {
+fn status(Cards { dispatch, progress, .. }: &Cards, name: &str) -> Option<Html> {
     let step = progress.step(name);
     if step.is_none() && !progress.is_done(name) {
         return None;
     }
     let lesson = dynamo_lessons::named(name)?.ok()?;
-    let results = progress::results(name).unwrap_or_default();
+    let results = dispatch.workspace().homework.own_results(name).unwrap_or_default();
     let standing = Standing::of_stored(&Task::of_lesson(&lesson), &results);
     let is_complete = standing.open == 0;
     let mut parts = Vec::new();

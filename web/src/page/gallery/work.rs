@@ -2,13 +2,12 @@
 
 use dynamo_session::storage::library::{Kind, Listed, RECENT, Status};
 use dynamo_words as say;
-use js_sys::Date;
 
 use crate::adapters::{files, library};
 use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::platform::frame::object;
+use crate::platform::date;
 use crate::platform::presentation;
 use crate::state::store::{Dispatch, use_dispatch};
 
@@ -109,7 +108,7 @@ fn row(listed: &Listed, dispatch: &Dispatch, on_draft: &Callback<()>) -> Html {
         <li key={id.as_str()} class={classes!("work-row", is_deleted.then_some("is-deleted"))}>
             <div class="work-text">
                 <b id={label.clone()}>{ entry.name() }</b>
-                { tag::hint(if is_deleted { "Deleted".into() } else { entry.details.clone() + &date(entry.changed, !entry.is_kept) }) }
+                { tag::hint(if is_deleted { "Deleted".into() } else { entry.details.clone() + &date::after_dot(entry.changed, !entry.is_kept) }) }
                 if let Some(name) = entry.shown_branch().filter(|_| entry.is_kept && !is_deleted) {
                     { tag::hint(format!("Shows the branch “{name}”, not the original.")) }
                 }
@@ -131,22 +130,4 @@ fn row(listed: &Listed, dispatch: &Dispatch, on_draft: &Callback<()>) -> Html {
             </div>
         </li>
     }
-}
-
-thread_local! {
-    /// Making a format takes much longer than using it.
-    static DAY: js_sys::Function = {
-        let options = object(&[("dateStyle", "long".into())]);
-        js_sys::Intl::DateTimeFormat::new(&js_sys::Array::of1(&"en-GB".into()), &options.into()).format()
-    };
-}
-
-/// " · today, 14:05" or " · 3 December 2026, 14:05". Seconds tell apart runs with the same steps.
-fn date(millis: u64, has_seconds: bool) -> String {
-    let then = Date::new(&(millis as f64).into());
-    let day = |date: &Date| DAY.with(|it| it.call1(it, date).ok()?.as_string());
-    let Some(name) = day(&then).filter(|_| millis > 0) else { return String::new() };
-    let name = if day(&Date::new_0()).as_ref() == Some(&name) { "today" } else { &name };
-    let seconds = if has_seconds { format!(":{:02}", then.get_seconds()) } else { String::new() };
-    format!(" · {name}, {}:{:02}{seconds}", then.get_hours(), then.get_minutes())
 }

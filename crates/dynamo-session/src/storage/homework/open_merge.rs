@@ -1,11 +1,10 @@
-//! Keeps the merge that is open in an exercise of an embed. The full page restores its whole screen
-//! instead, which an embed does not store.
+//! Keeps the merge that is open in an exercise, with its choices.
 
 use std::rc::Rc;
 
 use dynamo_core::RequestId;
 
-use super::Workspace;
+use super::{Homework, Note};
 use crate::merge::Draft;
 use crate::session::{Action, Merge, Session};
 use crate::trace::asked::request_named;
@@ -14,20 +13,15 @@ use crate::trace::asked::request_named;
 /// was open.
 #[derive(PartialEq)]
 pub(super) struct OpenMerge {
-    exercise: String,
+    task: usize,
     merge: Option<(RequestId, Rc<Draft>)>,
 }
 
 impl OpenMerge {
-    fn of(session: &Session) -> Option<OpenMerge> {
+    fn of(session: &Session, task: usize) -> OpenMerge {
         let merge = session.selection.merging.as_ref().map(|it| (it.read, it.draft.clone()));
-        Some(OpenMerge { exercise: session.homework()?, merge })
+        OpenMerge { task, merge }
     }
-}
-
-/// `exercise` is as [`Session::homework`] names it.
-pub(super) fn name(exercise: &str) -> String {
-    format!("merge.{exercise}")
 }
 
 /// Applies the stored choices and tries to open the merge. `None` if the text does not parse.
@@ -37,23 +31,23 @@ fn reopened(session: &Session, text: &str) -> Option<Session> {
     Some(chosen.reduce(Action::Merge(Merge::Open(request_named(read)?))))
 }
 
-impl Workspace {
+impl Homework {
     /// On entering an exercise, reopens its stored merge. Afterwards, stores each change.
     pub(super) fn follow_merge(&mut self, mut session: Session) -> Session {
-        let before = self.open_merge.take();
-        let Some(now) = self.embedded.as_ref().and_then(|_| OpenMerge::of(&session)) else {
-            return session;
-        };
-        let name = name(&now.exercise);
-        match before.filter(|before| before.exercise == now.exercise) {
-            None => session = reopened(&session, &self.entered(&name)).unwrap_or(session),
+        let before = self.work_mut().and_then(|work| work.merge.take());
+        let Some(task) = self.open_exercise(&session) else { return session };
+        let now = OpenMerge::of(&session, task);
+        match before.filter(|before| before.task == task) {
+            None => session = reopened(&session, &self.note(Note::Merge, task)).unwrap_or(session),
             Some(before) if before != now => {
                 let text = now.merge.map(|(read, draft)| format!("{read}\n{}", draft.print()));
-                self.keep_entered(&name, &text.unwrap_or_default());
+                self.keep_note(Note::Merge, task, &text.unwrap_or_default());
             }
             Some(_) => {}
         }
-        self.open_merge = OpenMerge::of(&session);
+        if let Some(work) = self.work_mut() {
+            work.merge = Some(OpenMerge::of(&session, task));
+        }
         session
     }
 }

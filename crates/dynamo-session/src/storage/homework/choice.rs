@@ -1,0 +1,250 @@
+//! Whose attempt an opened lesson is. The first row that applies decides.
+//!
+//! | the lesson | its attempt |
+//! |---|---|
+//! | has a host that stores it | that of the host's student |
+//! | was worked on, or chosen, in this tab | the same one |
+//! | is no assignment | the reader's own progress |
+//! | has graded work on this device | the one that the student chooses |
+//! | any other | a new one |
+
+use std::cmp::Reverse;
+use std::rc::Rc;
+
+use super::attempt::{Attempt, assignment, key_prefix};
+use super::embed::{Address, Host};
+use super::{Homework, State, Work, import};
+use crate::course::results::Results;
+use crate::course::study::Study;
+use crate::session::{Navigate, Session};
+use crate::storage::library::Scope;
+
+/// The question whether to continue earlier work, or to start as another student.
+#[derive(Debug, PartialEq)]
+pub struct Question {
+    /// The lesson, at the step in its address.
+    pub study: Study,
+    /// The attempts on this device, the one that was changed last first.
+    pub attempts: Vec<Attempt>,
+}
+
+impl Homework {
+    /// The question that has to be answered before the open lesson is shown.
+    pub fn question(&self, session: &Session) -> Option<Rc<Question>> {
+        let State::Asking(question) = &self.state else { return None };
+        (session.document.study()?.id == question.study.id).then(|| question.clone())
+    }
+
+    /// Finds the attempt for a lesson that has just opened. `address` is how an embed was loaded, if
+    /// this is its first state.
+    pub(super) fn follow_lesson(&mut self, session: Session, address: Option<Address>) -> Session {
+        let session = self.follow_trial(session);
+        let Some(study) = session.document.study().filter(|_| !session.is_trial()).cloned() else {
+            return session;
+        };
+        if self.open_study(&session).is_some() {
+            return session;
+        }
+        if let Host::Storing(student) = self.host {
+            self.begin_hosted(study, student);
+            return session;
+        }
+        let is_asking = self.question(&session).is_some();
+        // Another embed of this lesson may have asked the same question, and got its answer.
+        if is_asking && self.attempt_of_tab(&study).is_none() {
+            return session;
+        }
+        self.open_embedded(&study, address);
+        match self.known_attempt(&session, &study) {
+            Some(attempt) => self.resume(session, &attempt),
+            None => self.ask_or_begin(session, study),
+        }
+    }
+
+    /// What an author has answered in a trial must not become part of an attempt.
+    fn follow_trial(&mut self, session: Session) -> Session {
+        if let Some(study) = session.document.study().filter(|_| session.is_trial()) {
+            self.state = State::Trial(study.clone());
+        } else if let State::Trial(study) = &self.state {
+            let without_answers = session.with_results(study, Results::default());
+            self.state = State::NoLesson;
+            return without_answers;
+        }
+        session
+    }
+
+    /// The attempt for a lesson, if there is nothing to ask.
+    fn known_attempt(&mut self, session: &Session, study: &Study) -> Option<Attempt> {
+        let attempt = match self.attempt_of_tab(study) {
+            Some(attempt) => attempt,
+            None if self.is_own_progress(session, study) => Attempt::own(study),
+            None => return self.attempt_of_older_embed(study),
+        };
+        if attempt.is_own() {
+            import::from_device(&mut self.store, &attempt, study);
+        }
+        Some(attempt)
+    }
+
+    fn attempt_of_tab(&self, study: &Study) -> Option<Attempt> {
+        let key = self.store.chosen(&study.id).or_else(|| self.store.chosen(&assignment(study)))?;
+        let own = Attempt::own(study);
+        // The reader's own progress is stored only once there is some.
+        if key == own.key() { Some(own) } else { self.store.load(&key) }
+    }
+
+    /// Embeds of one lesson each begin with an empty attempt. The first that is stored is the tab's.
+    pub(super) fn join_other_embed(&mut self) {
+        let Some(work) = self.work().filter(|_| self.host == Host::Silent) else { return };
+        let shared = self.attempt_of_tab(&work.study).filter(|it| it.lesson == work.attempt.lesson);
+        if let Some(shared) = shared
+            && let Some(work) = self.work_mut()
+        {
+            work.attempt = shared.emptied();
+        }
+    }
+
+    fn is_own_progress(&self, session: &Session, study: &Study) -> bool {
+        if self.embed.is_some() {
+            return false;
+        }
+        if study.practice.is_some() && self.has_assignments {
+            return self.store.read(Scope::Browser, &Attempt::own(study).key()).is_some();
+        }
+        let identity = session.document.identity;
+        let is_author = identity.is_work || identity.has_source || identity.is_presented;
+        study.text.is_none() || is_author || !self.has_assignments
+    }
+
+    /// An embed of an earlier release has kept its work in the tab, so that is this student's.
+    fn attempt_of_older_embed(&mut self, study: &Study) -> Option<Attempt> {
+        self.embed.as_ref()?;
+        let drawn = import::with_drawn_problems(&self.store, study);
+        let study = drawn.as_ref().unwrap_or(study);
+        let mut attempt = self.new_attempt(study);
+        let has_work = import::from_tab(&mut self.store, "", &mut attempt, study);
+        if !has_work && drawn.is_none() {
+            return None;
+        }
+        self.store.choose(&attempt);
+        self.store.save(attempt.clone(), study);
+        Some(attempt)
+    }
+
+    fn ask_or_begin(&mut self, session: Session, study: Study) -> Session {
+        // What earlier releases have of a built-in lesson is the reader's own progress.
+        if study.name.is_none() {
+            let earlier = Attempt::new(&study, import::EARLIER.into());
+            import::from_device(&mut self.store, &earlier, &study);
+        }
+        let new = self.new_attempt(&study);
+        let mut attempts = self.store.on_device(&key_prefix(&study));
+        attempts.retain(|attempt| attempt.is_at_same_assignment(&new));
+        if attempts.is_empty() {
+            return self.resume(session, &new);
+        }
+        attempts.sort_by_key(|attempt| Reverse(attempt.changed));
+        self.state = State::Asking(Rc::new(Question { study, attempts }));
+        session
+    }
+
+    fn new_attempt(&mut self, study: &Study) -> Attempt {
+        self.nonce = self.nonce.wrapping_add(1);
+        Attempt::new(study, format!("a{}-{}", self.store.now(), self.nonce))
+    }
+
+    /// Makes it the attempt that this tab works on.
+    pub(super) fn begin(&mut self, study: Study, attempt: &Attempt) {
+        self.begun += 1;
+        self.state = State::Working(Box::new(Work {
+            study,
+            attempt: attempt.emptied(),
+            results: None,
+            exercise: None,
+            merge: None,
+            prediction: None,
+            unsolved: None,
+        }));
+    }
+
+    /// The state in which the open lesson has the problems, the results and the page of an attempt.
+    fn resume(&mut self, mut session: Session, attempt: &Attempt) -> Session {
+        let Some(open) = session.document.study().cloned() else { return session };
+        let study = attempt.study(&open);
+        self.begin(study.clone(), attempt);
+        // A reload has to find the problems that were drawn, even if none is answered.
+        if study.practice.is_some() {
+            self.remember(attempt);
+        }
+        let mut stored = self.store.latest(attempt);
+        if import::from_tab(&mut self.store, "", &mut stored, &study) {
+            self.change(&mut |attempt| attempt.clone_from(&stored));
+        }
+
+        let step = self.resume_embedded(&study, &stored).unwrap_or(open.step);
+        if study.id != open.id || step != open.step {
+            session = session.with_lesson_at(study, step);
+        }
+        let session = self.follow_results(session);
+        self.resume_prediction(session)
+    }
+
+    fn remember(&mut self, attempt: &Attempt) {
+        self.store.choose(attempt);
+        if !attempt.is_own() && self.store.load(&attempt.key()).is_none() {
+            self.store.save_in_tab(attempt);
+        }
+    }
+
+    /// Answers the question: the state in which one of its attempts continues.
+    pub fn continue_attempt(&mut self, session: &Session, attempt: &Attempt) -> Session {
+        let Some(question) = self.question(session) else { return session.clone() };
+        let session = self.answer(session, &question, attempt);
+        // An address that names a later step has been followed in order to get there.
+        let Some(study) = session.document.study().filter(|study| study.step == 0) else {
+            return session;
+        };
+        let left_at = attempt.results(study).map_or(0, |results| results.step - 1);
+        session.with_lesson_at(study.clone(), left_at)
+    }
+
+    /// Answers the question: the state in which another student starts.
+    pub fn start_as_another_student(&mut self, session: &Session) -> Session {
+        let Some(question) = self.question(session) else { return session.clone() };
+        let attempt = self.new_attempt(&question.study);
+        self.answer(session, &question, &attempt)
+    }
+
+    fn answer(&mut self, session: &Session, question: &Question, attempt: &Attempt) -> Session {
+        let study = &question.study;
+        self.remember(attempt);
+        // A host's commands reach the lesson behind the question, and are nobody's work.
+        let untouched = session.with_results(study, Results::default());
+        self.resume(untouched.with_lesson_at(study.clone(), study.step), attempt)
+    }
+
+    /// The state in which the reader practises with newly drawn problems.
+    pub fn practise(&mut self, session: &Session, study: Study) -> Session {
+        let attempt =
+            if self.embed.is_some() { self.new_attempt(&study) } else { Attempt::own(&study) };
+        self.open_problems(session, study, &attempt)
+    }
+
+    /// The same for more problems of the open set. If that was assigned, they are a further attempt.
+    pub fn practise_again(&mut self, session: &Session, study: Study) -> Session {
+        let open = self.work().map(|work| work.attempt.clone());
+        // A link that fixes its problems has assigned no others.
+        let Some(open) = open.filter(|open| !open.is_own() && open.assignment != open.lesson)
+        else {
+            return self.practise(session, study);
+        };
+        let mut attempt = self.new_attempt(&study);
+        attempt.assignment = open.assignment;
+        self.open_problems(session, study, &attempt)
+    }
+
+    fn open_problems(&mut self, session: &Session, study: Study, attempt: &Attempt) -> Session {
+        self.remember(attempt);
+        session.reduce(Navigate::Study(Box::new(study), 0))
+    }
+}

@@ -1,0 +1,164 @@
+//! Where attempts are kept. One with graded work is on the device. Before that it is only in its tab,
+//! so that a mere visit is no attempt. What the device refuses stays in the tab, and what the tab
+//! refuses stays in memory.
+
+use std::collections::BTreeMap;
+
+use super::attempt::{ATTEMPT, Attempt, key_prefix};
+use crate::course::study::Study;
+use crate::storage::library::{Scope, Storage};
+
+/// In the tab's storage, before a lesson's ID or an assignment: the key of this tab's attempt at it.
+const CHOSEN: &str = "homework.of-tab.";
+
+/// How long a student's work lasts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Keeping {
+    /// Until they erase it.
+    Device,
+    /// Until the tab closes.
+    Tab,
+    /// Until the page is left or reloaded.
+    Nowhere,
+}
+
+/// The browser's storage, as homework uses it. Without one, everything stays in memory.
+#[derive(Default)]
+pub(super) struct Store {
+    storage: Option<Box<dyn Storage>>,
+    /// The texts that the tab's storage has refused.
+    memory: BTreeMap<String, String>,
+    is_device_refused: bool,
+    is_tab_refused: bool,
+}
+
+impl Store {
+    pub fn new(storage: Box<dyn Storage>) -> Store {
+        Store { storage: Some(storage), ..Store::default() }
+    }
+
+    pub fn keeping(&self) -> Keeping {
+        if self.storage.is_none() || self.is_device_refused && self.is_tab_refused {
+            Keeping::Nowhere
+        } else if self.is_device_refused {
+            Keeping::Tab
+        } else {
+            Keeping::Device
+        }
+    }
+
+    /// Finds out what the browser refuses, before the student has anything to lose.
+    pub fn probe(&mut self) {
+        let name = format!("{ATTEMPT}probe");
+        self.is_device_refused = !self.write(Scope::Browser, &name, "probe");
+        self.is_tab_refused = !self.write(Scope::Tab, &name, "probe");
+        self.remove(Scope::Browser, &name);
+        self.remove(Scope::Tab, &name);
+    }
+
+    pub fn now(&self) -> u64 {
+        self.storage.as_ref().map_or(0, |storage| storage.now())
+    }
+
+    pub fn read(&self, scope: Scope, name: &str) -> Option<String> {
+        if scope == Scope::Tab
+            && let Some(text) = self.memory.get(name)
+        {
+            return Some(text.clone());
+        }
+        self.storage.as_ref()?.read(scope, name)
+    }
+
+    fn write(&self, scope: Scope, name: &str, text: &str) -> bool {
+        self.storage.as_ref().is_some_and(|storage| storage.write(scope, name, text))
+    }
+
+    pub fn keep_in_tab(&mut self, name: &str, text: &str) {
+        self.memory.remove(name);
+        self.is_tab_refused = !self.write(Scope::Tab, name, text);
+        if self.is_tab_refused {
+            self.memory.insert(name.into(), text.into());
+        }
+    }
+
+    pub fn remove(&mut self, scope: Scope, name: &str) {
+        if scope == Scope::Tab {
+            self.memory.remove(name);
+        }
+        if let Some(storage) = &self.storage {
+            storage.remove(scope, name);
+        }
+    }
+
+    /// The names that start with `prefix`.
+    pub fn names(&self, scope: Scope, prefix: &str) -> Vec<String> {
+        let mut names = self.storage.as_ref().map_or(Vec::new(), |storage| storage.names(scope));
+        if scope == Scope::Tab {
+            names.extend(self.memory.keys().cloned());
+        }
+        names.retain(|name| name.starts_with(prefix));
+        names
+    }
+
+    /// Removes all texts whose names start with `prefix`.
+    pub fn remove_all(&mut self, scope: Scope, prefix: &str) {
+        for name in self.names(scope, prefix) {
+            self.remove(scope, &name);
+        }
+    }
+
+    pub fn load(&self, key: &str) -> Option<Attempt> {
+        // The tab has a copy only while the device lacks the latest state.
+        let json = self.read(Scope::Tab, key).or_else(|| self.read(Scope::Browser, key))?;
+        serde_json::from_str(&json).ok()
+    }
+
+    /// The stored state of an attempt. It is empty if nothing is stored yet, or any more.
+    pub fn latest(&self, attempt: &Attempt) -> Attempt {
+        self.load(&attempt.key()).unwrap_or_else(|| attempt.emptied())
+    }
+
+    /// Stores an attempt, and gives it its number once it has graded work.
+    pub fn save(&mut self, mut attempt: Attempt, study: &Study) {
+        if attempt.number.is_none() && !attempt.begun_tasks(study).is_empty() {
+            attempt.number = Some(self.last_number(&attempt, study) + 1);
+        }
+        if attempt.number.is_some() || attempt.is_own() {
+            let json = serde_json::to_string(&attempt).unwrap_or_default();
+            self.is_device_refused = !self.write(Scope::Browser, &attempt.key(), &json);
+            if !self.is_device_refused {
+                return self.remove(Scope::Tab, &attempt.key());
+            }
+        }
+        self.save_in_tab(&attempt);
+    }
+
+    pub fn save_in_tab(&mut self, attempt: &Attempt) {
+        self.keep_in_tab(&attempt.key(), &serde_json::to_string(attempt).unwrap_or_default());
+    }
+
+    fn last_number(&self, attempt: &Attempt, study: &Study) -> usize {
+        let others = self.on_device(&key_prefix(study));
+        let rivals = others.iter().filter(|other| other.is_at_same_assignment(attempt));
+        rivals.filter_map(|other| other.number).max().unwrap_or(0)
+    }
+
+    /// The attempts on the device whose keys start with `prefix`.
+    pub fn on_device(&self, prefix: &str) -> Vec<Attempt> {
+        self.names(Scope::Browser, prefix).iter().filter_map(|key| self.load(key)).collect()
+    }
+
+    /// Makes it this tab's attempt, so that a reload and Back ask nothing.
+    pub fn choose(&mut self, attempt: &Attempt) {
+        // The page's address gains the seed of a practice set, and an embed's does not.
+        self.keep_in_tab(&format!("{CHOSEN}{}", attempt.lesson), &attempt.key());
+        if !attempt.is_own() {
+            self.keep_in_tab(&format!("{CHOSEN}{}", attempt.assignment), &attempt.key());
+        }
+    }
+
+    /// The key of this tab's attempt at a lesson or an assignment.
+    pub fn chosen(&self, name: &str) -> Option<String> {
+        self.read(Scope::Tab, &format!("{CHOSEN}{name}"))
+    }
+}
