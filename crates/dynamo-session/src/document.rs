@@ -18,6 +18,8 @@ pub mod replay;
 pub mod revision;
 pub mod route;
 mod shelved;
+pub mod step_ids;
+pub mod unapplied;
 
 use std::ops::Deref;
 use std::rc::Rc;
@@ -35,6 +37,8 @@ pub use comparison::Comparison;
 pub use edit::Edit;
 use labels::Labelling;
 pub use shelved::Shelved;
+use step_ids::StepIds;
+use unapplied::Unapplied;
 
 /// What the user has opened and changed. Undo restores it.
 #[derive(Clone, Debug, PartialEq)]
@@ -61,6 +65,10 @@ pub struct Contents<Run = SharedRun, Other = Comparison> {
     pub identity: Identity,
     /// The labels that named its versions when it was opened.
     labelling: Rc<Labelling>,
+    /// The identity of its steps.
+    step_ids: Rc<StepIds>,
+    /// The changes of its steps that are typed, but not applied.
+    unapplied: Unapplied,
 }
 
 /// Names a document for as long as the page is loaded. The workspace knows its stored ID and revision.
@@ -113,6 +121,7 @@ impl Document {
     pub(super) fn open(tree: Tree, place: Place, activity: Activity, opened: u32) -> Self {
         let (run, tree) = (simulate(tree.script(place), Time::ZERO, &activity), Rc::new(tree));
         let labelling = Rc::new(Labelling::of(&tree, place, &activity));
+        let step_ids = Rc::new(StepIds::new(&tree));
         let document = Document(Contents {
             tree,
             place,
@@ -123,6 +132,8 @@ impl Document {
             is_edited: false,
             identity: Identity::new(opened),
             labelling,
+            step_ids,
+            unapplied: Unapplied::default(),
         });
         document.label_versions();
         document

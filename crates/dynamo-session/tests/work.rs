@@ -14,6 +14,7 @@ mod random;
 mod released;
 mod removal;
 mod students;
+mod unapplied;
 
 use browser::{Fake, Tab};
 use dynamo_session::course::loose_notes::LooseNote;

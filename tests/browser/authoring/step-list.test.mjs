@@ -304,6 +304,9 @@ journey("a deleted step does not pass its edit on to an equal one", FREE, async 
   await expect(labels(page)).toHaveText(["rejected", "crash n3"]);
   await row(page, 2).click();
   await expect(page.locator("#step-text")).toHaveValue("crash n3");
+  await button(page, "Undo").click();
+  await row(page, 1).click();
+  await expect(page.locator("#step-text")).toHaveValue("crash n9");
 });
 
 journey("an edit that is not applied outlasts the first change of an example", { hash: "#open=the-read-that-missed" }, async ({ page }) => {
@@ -322,22 +325,21 @@ journey("an edit that is not applied outlasts the first change of an example", {
   await expect(row(page, 1)).toContainText("Edit not applied");
 });
 
-journey("the first change of an example leaves another example's edit alone", { hash: "#open=the-read-that-missed" }, async ({ page }) => {
-  const openExample = async (name, title) => {
-    await page.evaluate((hash) => { location.hash = hash; }, `#open=${name}`);
-    await expect.poll(() => text(page)).toContain(title);
-    if (!await list(page).isVisible()) await tool(page, "Edit steps");
-    await row(page, 1).click();
-  };
+journey("an unapplied edit of an example is kept in a copy", { hash: "#open=the-read-that-missed" }, async ({ page }) => {
   await tool(page, "Edit steps");
   await row(page, 1).click();
   await list(page).getByText("Change this step").click();
-  await page.locator("#step-text").fill("crsh n2");
-  await openExample("two-carts-merged-by-hand", "Two carts");
-  await field(page, "Caption").fill("Mine");
-  await expect(caption(page)).toHaveText("Mine");
-  await openExample("the-read-that-missed", "A stale read");
-  await expect(page.locator("#step-text")).toHaveValue("crsh n2");
+  await page.locator("#step-text").fill("");
+  await page.keyboard.type("crsh n2");
+  await expect(page.locator("#step-text")).toBeFocused();
+
+  const later = await page.context().newPage();
+  await later.goto(page.url().replace(/#.*/, "#free"));
+  await tool(later, "Your work");
+  await button(later.getByRole("listitem").filter({ hasText: "your copy" }), "Open").click();
+  await tool(later, "Edit steps");
+  await row(later, 1).click();
+  await expect(later.locator("#step-text")).toHaveValue("crsh n2");
 });
 
 journey("an embed with all controls captions a step, also under traffic on a phone", { hash: "?embed&controls=all#free", viewport: { width: 360, height: 740 } }, async ({ page }) => {

@@ -120,7 +120,6 @@ pub fn StepList(props: &StepListProps) -> Html {
     let (refused, unchecked) = (refusals(run), session.unchecked_answers());
     let render = use_force_update();
     let on_checked = Callback::from(move |()| render.force_update());
-    let mut draft_names = dispatch.workspace().step_edit_names(&session).into_iter();
     let rows = labels::of(run, focus.as_ref()).into_iter().enumerate().map(|(index, label)| {
         let (item, is_open) = (&outline.items[index], open == Some(index));
         let defect = defects.iter().find(|it| it.0 == index).map(|it| it.1);
@@ -128,8 +127,7 @@ pub fn StepList(props: &StepListProps) -> Html {
         let rejection = refused.iter().find(|it| own.contains(&it.line));
         let changed = unchecked.iter().find(|predicted| predicted.step == index);
         let flaw = defect.or(outline.omission(index)).map(|_| "Unfinished").or(changed.map(|_| "Check answer"));
-        let draft_name = draft_names.next().unwrap_or_default();
-        let has_draft = !dispatch.workspace().entered(&draft_name).is_empty();
+        let has_draft = session.document.step_edit(index).is_some();
         let prompt = (item.question.role != Role::Watch).then_some(&item.question.prompt);
         let text = prompt.into_iter().chain([&item.caption]).find(|it| !it.is_empty());
         let automatic = automatic.get(index).map_or("", String::as_str);
@@ -153,12 +151,12 @@ pub fn StepList(props: &StepListProps) -> Html {
                         if let Some(badge) = badge(&outline, index, flaw, has_draft) { { " " }{ badge } }
                     }
                 </button>
-                if is_open && !own.is_empty() { { arrange(&fields, &session, index, &draft_name) } }
+                if is_open && !own.is_empty() { { arrange(&fields, &session, index) } }
                 if let Some(it) = rejection { <p class="error">{ format!("“{}” is impossible here: {}.", it.act, it.why) }</p> }
                 if is_open {
                     if let Some(changed) = changed { { cautions::answer(&fields, changed, on_checked.clone()) } }
                     <QuestionForm fields={fields.clone()} outline={outline.clone()} run={run.clone()} {index} {defect} automatic={automatic.to_string()} />
-                    <Change fields={fields.clone()} {index} commands={session.step_commands(index)} {draft_name} look={item.look} />
+                    <Change fields={fields.clone()} {index} commands={session.step_commands(index)} document={session.handle()} step={session.document.step_id(index)} look={item.look} />
                 }
             </li>
         }
@@ -266,7 +264,7 @@ fn use_open_question(
 }
 
 /// The buttons that move and delete a step.
-fn arrange(fields: &Fields, session: &Session, index: usize, draft_name: &str) -> Html {
+fn arrange(fields: &Fields, session: &Session, index: usize) -> Html {
     let arrow = |way: Way, name: &'static str, icon: Icon, focus: &'static str| {
         let onclick = fields.focusing(focus).callback(Rc::new(move |session| {
             session.with_move(index, way).unwrap_or_else(|| session.clone())
@@ -275,14 +273,10 @@ fn arrange(fields: &Fields, session: &Session, index: usize, draft_name: &str) -
             <button type="button" class="button is-icon" aria-label={name} title={name} disabled={neighbour(&session.document.run, index, way).is_none()} {onclick}>{ icon.html() }</button>
         }
     };
-    let dispatch = fields.dispatch.clone();
-    let draft_name = draft_name.to_string();
     let delete = fields.focusing(".is-open > .step-row,.steps-add").button(
         "Delete",
         "button",
         Rc::new(move |session| {
-            // Otherwise the next step with the same commands would inherit the edit.
-            dispatch.workspace().keep_entered(&draft_name, "");
             session
                 .with_commands(index, &[])
                 .unwrap_or_else(|why| session.reduce(Action::Fail(why)))

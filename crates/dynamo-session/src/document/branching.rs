@@ -58,12 +58,18 @@ impl Document {
             place = tree.fork(place, at, command).map_err(words::unfit)?;
         }
         let (tree, place) = with_lines(&tree, place, self.tree.script(self.place))?;
-        self.apply(Edit::Replace(tree, place))
+        let delayed = self.clone();
+        self.apply(Edit::Replace(tree, place))?;
+        self.follow_steps(old);
+        self.take_step_ids(&delayed);
+        Ok(())
     }
 
     /// Gives the shown branch the lines that another document shows.
     pub(crate) fn take_lines(&mut self, other: &Document) -> Result<(), String> {
         let (tree, place) = with_lines(&self.tree, self.place, other.tree.script(other.place))?;
-        self.apply(Edit::Replace(tree, place))
+        self.apply(Edit::Replace(tree, place))?;
+        self.take_step_ids(other);
+        Ok(())
     }
 }

@@ -76,8 +76,14 @@ impl Document {
         );
         let is_annotation = matches!(edit, Edit::Annotate(_));
         match edit {
-            Edit::Add(commands) => next.add(&commands)?,
-            Edit::Insert(commands) => next.insert(&commands)?,
+            Edit::Add(commands) => {
+                next.add(&commands)?;
+                next.follow_added_steps(self);
+            }
+            Edit::Insert(commands) => {
+                next.insert(&commands)?;
+                next.follow_steps(self);
+            }
             Edit::Comment(line, comments) => {
                 let mut script = self.run.get().script().clone();
                 script.lines[line].comments.extend(comments);
@@ -88,13 +94,19 @@ impl Document {
                 next.0.run = self.run.copy();
                 next.annotate(&script);
             }
-            Edit::Advance(line, to) => next.advance(line, to)?,
+            Edit::Advance(line, to) => {
+                next.advance(line, to)?;
+                next.follow_steps(self);
+            }
             Edit::Postpone(from, by) => {
                 let mut tree = Tree::clone(&self.tree);
                 tree.postpone(from, by);
                 next.replace(tree, self.place);
             }
-            Edit::Replace(tree, place) => next.replace(tree, place),
+            Edit::Replace(tree, place) => {
+                next.replace(tree, place);
+                next.follow_steps(self);
+            }
             Edit::Adopt(activity, opened) => (next.0.activity, next.0.opened) = (activity, opened),
             Edit::Show(place) => next.show(place),
             // The trunk has this name in every list.
@@ -103,8 +115,12 @@ impl Document {
             }
             Edit::Rename(index, name) => {
                 Rc::make_mut(&mut next.0.tree).rename(index, &name).map_err(words::unfit)?;
+                next.follow_renamed_run(Place::Branch(index), self);
             }
-            Edit::Drop(index) => next.drop_branch(index),
+            Edit::Drop(index) => {
+                next.drop_branch(index);
+                next.forget_dropped_runs();
+            }
             Edit::Compare(place) => next.compare(place),
             Edit::Vary(variant) => {
                 // The parser knows which settings exclude each other.
@@ -121,8 +137,10 @@ impl Document {
         }
         // Commands in the tour or in a lesson are part of taking it.
         let is_guided = next.is_lesson() || next.activity.chapter().is_some() && !is_annotation;
-        next.0.identity.is_work |=
-            !is_guided && !self.identity.is_presented && next.tree != self.tree;
+        if !is_guided && !self.identity.is_presented && next.tree != self.tree {
+            next.0.identity.is_work = true;
+            next.0.unapplied.is_only_work = false;
+        }
         next.label_versions();
         *self = next;
         Ok(())

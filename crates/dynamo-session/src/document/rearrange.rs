@@ -112,7 +112,10 @@ impl Document {
     /// Replaces the tree with a single run.
     pub(super) fn isolate(&mut self, script: Script) -> Result<(), String> {
         let tree = if self.tree.is_begun() { Tree::begin } else { Tree::new };
-        self.apply(Edit::Replace(tree(script), Place::Trunk))
+        let whole = self.clone();
+        self.apply(Edit::Replace(tree(script), Place::Trunk))?;
+        self.take_step_ids(&whole);
+        Ok(())
     }
 
     /// `change` gets the shown run without the other branches, and so cannot affect them.
@@ -125,9 +128,10 @@ impl Document {
         change(&mut document)?;
         let new = document.run.clone();
         let (script, missing) = notes.put_back(&new);
-        document.apply(Edit::Annotate(Box::new(script.clone())))?;
+        document.apply(Edit::Annotate(Box::new(script)))?;
         let mut is_new = false;
         if !self.tree.branches().is_empty() {
+            let script = document.run.get().script().clone();
             let until = self.run.get().script().until;
             let end = new.index().steps.all().last().map(|it| it.end.time);
             // All branches share the end, so it moves only if it must.
@@ -136,8 +140,9 @@ impl Document {
             is_new = whole.is_none();
             let (tree, place) =
                 whole.unwrap_or_else(|| (Tree::clone(&document.tree), Place::Trunk));
-            document = self.clone();
+            let isolated = std::mem::replace(&mut document, self.clone());
             document.apply(Edit::Replace(tree, place))?;
+            document.take_step_ids(&isolated);
         }
 
         let (mut rejected, known) = (refusals(&new), refusals(&self.run));

@@ -7,6 +7,8 @@ use dynamo_sim::{Place, Time, Tree};
 
 use super::comparison::Comparison;
 use super::labels::Labelling;
+use super::step_ids::StepIds;
+use super::unapplied::Unapplied;
 use super::{Contents, Document, Identity, simulate};
 use crate::document::activity::Activity;
 
@@ -19,6 +21,8 @@ impl Shelved {
         let (tree, activity) = (Rc::new(tree), Activity::Own);
         let identity = Identity { is_work: true, ..Identity::new(opened) };
         let labelling = Rc::new(Labelling::of(&tree, place, &activity));
+        let step_ids = Rc::new(StepIds::new(&tree));
+        let unapplied = Unapplied::default();
         Shelved {
             tree,
             place,
@@ -29,6 +33,8 @@ impl Shelved {
             is_edited: false,
             identity,
             labelling,
+            step_ids,
+            unapplied,
         }
     }
 
@@ -49,6 +55,8 @@ impl Shelved {
             is_edited,
             identity,
             labelling,
+            step_ids,
+            unapplied,
         } = self.clone();
         let run = simulate(tree.script(place), run, &activity);
         let comparison = comparison.map(|(other, is_first, variant)| match variant {
@@ -65,6 +73,8 @@ impl Shelved {
             is_edited,
             identity,
             labelling,
+            step_ids,
+            unapplied,
         });
         document.label_versions();
         document
@@ -84,9 +94,23 @@ impl Document {
             is_edited,
             identity,
             labelling,
+            step_ids,
+            unapplied,
         } = self.0.clone();
         let comparison = comparison.map(|it| (it.place, it.is_first, it.variant));
         let run = run.known_until();
-        Shelved { tree, place, run, comparison, activity, opened, is_edited, identity, labelling }
+        Shelved {
+            tree,
+            place,
+            run,
+            comparison,
+            activity,
+            opened,
+            is_edited,
+            identity,
+            labelling,
+            step_ids,
+            unapplied,
+        }
     }
 }

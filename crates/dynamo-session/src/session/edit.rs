@@ -7,6 +7,7 @@ use crate::course::loose_notes::LooseNote;
 use crate::course::outline::{self, Outline};
 use crate::document::Edit;
 use crate::document::rearrange::Rearranged;
+use crate::document::unapplied::StepEdit;
 use crate::selection::look::Look;
 use crate::selection::tool::Tool;
 use crate::trace::order::{self, Way};
@@ -29,9 +30,24 @@ impl Session {
         if index >= listed.index().steps.all().len() || commands == self.step_commands(index) {
             return Ok(self.clone());
         }
-        let next = self.editable();
+        let mut next = self.editable();
+        // A deleted step keeps its edit, for Undo to restore both.
+        if !commands.is_empty() {
+            next.document_mut().set_step_edit(index, None);
+        }
         let result = next.document.with_commands(listed, index, commands)?;
         Ok(next.rearranged(result, self.step_look()))
+    }
+
+    /// The state in which a step has this unapplied edit, or none. It adds nothing to undo.
+    pub fn with_step_edit(&self, index: usize, edit: Option<StepEdit>) -> Session {
+        if self.document.step_edit(index) == edit.as_ref() {
+            return self.clone();
+        }
+        self.changed(|next| {
+            next.leave_text();
+            next.document_mut().set_step_edit(index, edit);
+        })
     }
 
     /// The state after a step has traded places with its neighbour.

@@ -89,6 +89,9 @@ impl Session {
         let (opened, mut selection) = (self.document.opened, Selection::clone(&self.selection));
         self.shelve();
         self.restore(&snapshot);
+        if let Some(latest) = self.trail.shelved(snapshot.handle()) {
+            self.document_mut().keep_edits_of(&latest.document);
+        }
         self.trail.own = snapshot.own;
         self.player.set_playing(self.player.is_playing() && self.player.stop().is_some());
         // The open panels and the mode are no change of a document, so they stay.
@@ -248,6 +251,7 @@ impl Session {
             left.checkpoint();
             self.trail = left.trail;
             self.renew_handle();
+            self.document_mut().forget_step_edits();
         }
     }
 

@@ -315,6 +315,7 @@ impl Session {
             self.document_mut().name_versions_like(&before.labelling());
         }
         if is_same {
+            self.document_mut().continue_steps_of(&before);
             let identity = self.document_mut().identity_mut();
             (identity.handle, identity.slide) = (old.handle, old.slide);
             self.note_own();

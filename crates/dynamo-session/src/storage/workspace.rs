@@ -79,6 +79,7 @@ pub struct Workspace {
     /// A student's work on lessons.
     pub homework: Homework,
     reminders: reminders::StoredReminders,
+    step_edits: step_edits::StoredEdits,
     /// The last document that was given the stored names of its versions.
     labelled: Option<Handle>,
     /// Share's choices for documents that have no ID.
@@ -96,6 +97,7 @@ impl Workspace {
             draft: None,
             homework: Homework::default(),
             reminders: Default::default(),
+            step_edits: Default::default(),
             labelled: None,
             unstored_choices: BTreeMap::new(),
         }
@@ -143,10 +145,9 @@ impl Workspace {
         if !self.is_started() {
             return session;
         }
-        // Storing the document can give it another ID.
-        let old_prefix = self.step_edits_prefix(session.handle());
+        let session = self.import_step_edits(session);
         let session = self.follow_document(session);
-        self.move_step_edits(&old_prefix, &session);
+        let session = self.follow_step_edits(session);
         let session = self.follow_labels(session);
         self.follow_reminders(session)
     }

@@ -1,5 +1,7 @@
 //! The part of the open step that changes what happens in it, and how it is shown.
 
+use dynamo_session::document::Handle;
+use dynamo_session::document::step_ids::StepId;
 use dynamo_session::selection::look::Look;
 use dynamo_session::selection::tab::Tab;
 use dynamo_session::selection::topic::Topic;
@@ -17,8 +19,9 @@ pub struct ChangeProps {
     pub fields: Fields,
     pub index: usize,
     pub commands: Vec<Command>,
-    /// The name under which the tab keeps an edit that is not applied.
-    pub draft_name: String,
+    /// Which step it is, so that it is rendered again when an equal one takes its place.
+    pub document: Handle,
+    pub step: Option<StepId>,
     pub look: Look,
 }
 
@@ -33,7 +36,7 @@ fn use_commands_field(props: &ChangeProps) -> (Html, bool) {
     let dispatch = &props.fields.dispatch;
     let index = props.index;
     let setup = dispatch.session().document.tree.trunk().setup.clone();
-    let (draft, on_change) = use_draft(dispatch, &props.draft_name, &props.commands, &setup);
+    let (draft, on_change) = use_draft(dispatch, index, &props.commands, &setup);
     let is_unapplied = draft.is_changed(&setup);
     // Scrolls only while the field has the focus. After a press elsewhere, scrolling would put
     // another control under the pointer.
@@ -52,10 +55,7 @@ fn use_commands_field(props: &ChangeProps) -> (Html, bool) {
             }
             let commands = draft.read(&setup);
             match commands.and_then(|commands| dispatch.session().with_commands(index, &commands)) {
-                Ok(session) => {
-                    on_change.emit(None);
-                    dispatch.replace(session);
-                }
+                Ok(session) => dispatch.replace(session),
                 Err(error) => on_change.emit(Some(Draft { error: Some(error), ..draft.clone() })),
             }
         })

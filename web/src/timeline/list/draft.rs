@@ -1,6 +1,7 @@
 //! A change of a step's commands that is typed, but not applied yet.
 
 use dynamo_core::Value;
+use dynamo_session::document::unapplied::StepEdit;
 use dynamo_sim::script::{OperationCommand, OperationKind};
 use dynamo_sim::{Command, Script, Setup};
 use yew::prelude::*;
@@ -93,45 +94,43 @@ impl Draft {
         }
     }
 
-    /// The stored form: `is_value` in the first line, and then the text.
-    fn stored(&self) -> String {
-        format!("{}\n{}", self.is_value, self.text)
+    /// What the document keeps of it.
+    fn as_edit(&self, setup: &Setup) -> Option<StepEdit> {
+        let edit = StepEdit { text: self.text.clone(), is_value: self.is_value };
+        self.is_changed(setup).then_some(edit)
     }
 
-    /// The draft with a stored text, if there is one. That text always gets an error, so that
-    /// nobody takes it for the step's own.
-    fn restored(self, stored: &str, setup: &Setup) -> Draft {
-        let Some((is_value, text)) = stored.split_once('\n') else { return self };
-        let draft = Draft { text: text.into(), is_value: is_value == "true", ..self };
+    /// The draft with the text of an earlier edit, if there is one. That text always gets an error,
+    /// so that nobody takes it for the step's own.
+    fn restored(self, edit: Option<StepEdit>, setup: &Setup) -> Draft {
+        let Some(StepEdit { text, is_value }) = edit else { return self };
+        let draft = Draft { text, is_value, ..self };
         let error = draft.read(setup).err().unwrap_or_else(|| NOT_APPLIED.into());
         Draft { error: Some(error), ..draft }
     }
 }
 
-/// The draft for a step, and a callback that replaces it, or drops it for `None`. The tab keeps it
-/// while another step is open, and through a reload.
+/// The draft for the step with this index, and a callback that replaces it, or drops it for `None`.
 #[hook]
 pub fn use_draft(
     dispatch: &Dispatch,
-    storage_name: &str,
+    index: usize,
     commands: &[Command],
     setup: &Setup,
 ) -> (Draft, Callback<Option<Draft>>) {
+    // The document has the edit. This adds its error, and a text that changes nothing yet.
     let typed = use_state(|| None::<Draft>);
-    let name = storage_name.to_string();
+    let edit = dispatch.session().document.step_edit(index).cloned();
     let draft = match &*typed {
-        Some(draft) if draft.original == commands => draft.clone(),
-        _ => Draft::new(commands, setup).restored(&dispatch.workspace().entered(&name), setup),
+        Some(draft) if draft.original == commands && draft.as_edit(setup) == edit => draft.clone(),
+        _ => Draft::new(commands, setup).restored(edit, setup),
     };
-    let (dispatch, setup) = (dispatch.clone(), setup.clone());
+    let dispatch = dispatch.clone();
+    let setup = setup.clone();
     let on_change = Callback::from(move |next: Option<Draft>| {
-        let stored = match &next {
-            Some(draft) if draft.is_changed(&setup) => draft.stored(),
-            // An empty text removes the entry.
-            _ => String::new(),
-        };
-        dispatch.workspace().keep_entered(&name, &stored);
+        let edit = next.as_ref().and_then(|draft| draft.as_edit(&setup));
         typed.set(next);
+        dispatch.replace(dispatch.session().with_step_edit(index, edit));
     });
     (draft, on_change)
 }

@@ -1,57 +1,200 @@
-//! Keeps the unapplied edits of a document's steps with that document. They are stored under its
-//! ID, which changes when an example gets its first edit, when that is undone, and at a fork.
+//! Stores the unapplied edits of a document's steps beside that document, each with the location of
+//! its step. Locations hold for one revision, so they are written again whenever the document is.
 
-use std::collections::BTreeMap;
+mod import;
 
-use dynamo_core::wire;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
-use super::Workspace;
+use serde::{Deserialize, Serialize};
+
+use super::{FORKED, Workspace};
 use crate::document::Handle;
+use crate::document::step_ids::{StepIds, StepLocation};
+use crate::document::unapplied::{StepEdit, StepEdits};
 use crate::session::Session;
-use crate::storage::library::Scope;
+use crate::storage::library::{Entry, Revision, Scope, Version};
 
-/// A key for each step. Steps move, so it has the step's commands and the number of equal steps
-/// before it, and not its position.
-fn step_keys(session: &Session) -> Vec<String> {
-    let setup = &session.document.tree.trunk().setup;
-    let mut counts = BTreeMap::new();
-    let mut keys = Vec::new();
-    for index in 0..session.document.run.index().steps.all().len() {
-        let commands = session.step_commands(index);
-        let text: String = commands.iter().map(|command| setup.print_command(command)).collect();
-        let hash = wire::hash(&text).0;
-        let equal_steps = counts.entry(hash).or_insert(0_usize);
-        keys.push(format!("{hash}.{equal_steps}"));
-        *equal_steps += 1;
+/// Before a document's ID. The tab has this key only while the browser refuses it.
+const EDITS: &str = "edits.";
+
+const REFUSED: &str = "This edit is not saved, because this browser's storage is full or blocked. \
+    To make room, delete a document under Tools, Your work.";
+
+/// The stored form.
+#[derive(Serialize, Deserialize)]
+struct Stored {
+    revision: Revision,
+    steps: Vec<StoredStep>,
+}
+
+#[derive(Serialize, Deserialize)]
+struct StoredStep {
+    locations: Vec<StepLocation>,
+    edit: StepEdit,
+}
+
+/// The steps and edits of a document's version, as this tab last read or wrote them.
+struct Synced {
+    version: Version,
+    ids: Rc<StepIds>,
+    edits: Rc<StepEdits>,
+    is_refused: bool,
+}
+
+/// What a tab knows of stored edits.
+#[derive(Default)]
+pub(super) struct StoredEdits {
+    synced: BTreeMap<Handle, Synced>,
+    /// The last document that was searched for edits of version 0.2.6.
+    imported: Option<Handle>,
+}
+
+impl Synced {
+    /// The text to store, which is empty if no step has an edit.
+    fn print(&self) -> String {
+        let mut steps = Vec::new();
+        for (id, edit) in self.edits.iter() {
+            let locations = self.ids.locations(*id);
+            if !locations.is_empty() {
+                steps.push(StoredStep { locations, edit: edit.clone() });
+            }
+        }
+        if steps.is_empty() {
+            return String::new();
+        }
+        let stored = Stored { revision: self.version.revision, steps };
+        serde_json::to_string(&stored).unwrap_or_default()
     }
-    keys
+
+    /// The edits in a stored text, unless it is about another revision.
+    fn parse(&self, text: &str) -> Option<StepEdits> {
+        let mut edits = StepEdits::new();
+        if text.is_empty() {
+            return Some(edits);
+        }
+        let stored: Stored = serde_json::from_str(text).ok()?;
+        for StoredStep { locations, edit } in stored.steps {
+            let ids = locations.iter().filter_map(|location| self.ids.at(location));
+            edits.extend(ids.map(|id| (id, edit.clone())));
+        }
+        (stored.revision == self.version.revision).then_some(edits)
+    }
+}
+
+/// The IDs of the steps as they are stored, which includes all stages of the playing action.
+fn stored_ids(session: &Session) -> Rc<StepIds> {
+    match session.rest() {
+        Some(rest) => rest.document.step_ids().clone(),
+        None if session.player.has_stages() && !session.document.step_edits().is_empty() => {
+            session.at_result().document.step_ids().clone()
+        }
+        None => session.document.step_ids().clone(),
+    }
 }
 
 impl Workspace {
-    /// For each step, the name under which the tab keeps its unapplied edit.
-    pub fn step_edit_names(&self, session: &Session) -> Vec<String> {
-        let prefix = self.step_edits_prefix(session.handle());
-        step_keys(session).iter().map(|key| format!("{prefix}{key}")).collect()
-    }
-
-    pub(super) fn step_edits_prefix(&self, handle: Handle) -> String {
-        format!("step.{}.", self.id(handle).unwrap_or_default())
-    }
-
-    /// Moves the edits from an earlier prefix of the open document to its current one.
-    pub(super) fn move_step_edits(&self, old_prefix: &str, session: &Session) {
-        let new_prefix = self.step_edits_prefix(session.handle());
-        if new_prefix == old_prefix {
-            return;
+    /// Gives the open document the edits that are stored for it, and stores those that are new.
+    pub(super) fn follow_step_edits(&mut self, mut session: Session) -> Session {
+        let handle = session.handle();
+        let Some(version) = self.bound_version(handle) else { return session };
+        let known = self.step_edits.synced.get(&handle);
+        if let Some(known) = known.filter(|known| known.version == version) {
+            if known.edits == *session.document.step_edits() {
+                return session;
+            }
+            session = self.fork_if_outdated(session, &version);
         }
-        for name in self.library.storage.names(Scope::Tab) {
-            // All documents without an ID share a prefix, so the edit may be another one's.
-            if let Some(key) = name.strip_prefix(old_prefix)
-                && step_keys(session).iter().any(|own| own == key)
-            {
-                self.keep_entered(&format!("{new_prefix}{key}"), &self.entered(&name));
-                self.keep_entered(&name, "");
+        let Some(version) = self.bound_version(handle) else { return session };
+
+        let ids = stored_ids(&session);
+        let known = self.step_edits.synced.remove(&handle);
+        let known = known.filter(|known| known.version.id == version.id).unwrap_or(Synced {
+            version: version.clone(),
+            ids: ids.clone(),
+            edits: Rc::default(),
+            is_refused: false,
+        });
+        // While the browser refuses the edits, it has older ones than this tab.
+        if !known.is_refused {
+            self.merge_stored_edits(&mut session, &known);
+        }
+
+        let edits = session.document.step_edits().clone();
+        let mut synced = Synced { version, ids, edits, is_refused: false };
+        synced.is_refused = !self.write_edits(&synced);
+        // A document that is not stored has a warning of its own.
+        let is_news = !known.is_refused && !self.library.is_unstored(&synced.version.id);
+        if !synced.is_refused {
+            session.notice.take_if(|notice| notice.text == REFUSED);
+        } else if is_news {
+            session.say(REFUSED.into(), true);
+        }
+        self.step_edits.synced.insert(handle, synced);
+        session
+    }
+
+    fn bound_version(&self, handle: Handle) -> Option<Version> {
+        let binding = self.bindings.iter().find(|binding| binding.handle == handle)?;
+        Some(binding.version.clone())
+    }
+
+    /// Another tab may have moved or deleted the step, so an edit of an outdated version is stored
+    /// with a copy of that version, like any other change.
+    fn fork_if_outdated(&mut self, session: Session, version: &Version) -> Session {
+        let latest = self.library.get(&version.id);
+        if latest.as_ref().is_some_and(|entry| entry.revision == version.revision) {
+            return session;
+        }
+        let mut entry = Entry::of(&session);
+        if latest.is_none() {
+            return self.store(session, None, entry);
+        }
+        entry.remark = "second version".into();
+        let mut session = self.store(session, None, entry);
+        if self.id(session.handle()).is_some_and(|id| !self.library.is_unstored(id)) {
+            session.say(FORKED.into(), true);
+        }
+        self.note(&session);
+        session
+    }
+
+    /// Takes over what was stored since `known`, by another tab or before this page was loaded.
+    /// If this tab has changed the same edit, its own text stays, because the user is looking at it.
+    fn merge_stored_edits(&self, session: &mut Session, known: &Synced) {
+        let key = format!("{EDITS}{}", known.version.id);
+        let parse = |text: String| known.parse(&text);
+        let refused = self.read(Scope::Tab, &key).and_then(parse);
+        let shared = || parse(self.read(Scope::Browser, &key).unwrap_or_default());
+        let Some(stored) = refused.or_else(shared) else { return };
+        let all: BTreeSet<_> = stored.keys().chain(known.edits.keys()).collect();
+        for id in all {
+            let base = known.edits.get(id);
+            // The edit of a deleted step is not stored, and has to stay for Undo.
+            let is_changed_there = stored.get(id) != base && known.ids.contains(*id);
+            if is_changed_there && session.document.step_edits().get(id) == base {
+                Rc::make_mut(&mut session.document).set_edit_of(*id, stored.get(id).cloned());
             }
         }
+    }
+
+    /// Stores the edits for all tabs. If that fails, it returns false, and only this tab has them.
+    fn write_edits(&self, synced: &Synced) -> bool {
+        let storage = &self.library.storage;
+        let key = format!("{EDITS}{}", synced.version.id);
+        let text = synced.print();
+        // The edits in the browser's storage must stay those of the revision there.
+        let is_written = if self.library.is_unstored(&synced.version.id) {
+            false
+        } else if text.is_empty() {
+            storage.remove(Scope::Browser, &key);
+            true
+        } else {
+            storage.write(Scope::Browser, &key, &text)
+        };
+        if is_written || text.is_empty() || !storage.write(Scope::Tab, &key, &text) {
+            storage.remove(Scope::Tab, &key);
+        }
+        is_written
     }
 }

@@ -1,0 +1,74 @@
+//! Imports the unapplied edits that version 0.2.6 has left in the tab. It knew a step only by its
+//! commands and the number of equal steps before it: `step.ID.HASH.COUNT`.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use dynamo_core::wire;
+
+use super::Workspace;
+use crate::document::unapplied::StepEdit;
+use crate::session::Session;
+use crate::storage::library::Scope;
+
+const OLD_EDIT: &str = "step.";
+/// Before such a key: the text that was imported from it. The key itself stays for its release.
+const IMPORTED: &str = "imported-";
+
+/// `HASH.COUNT` for each step.
+fn old_step_keys(session: &Session) -> Vec<String> {
+    let setup = &session.document.tree.trunk().setup;
+    let mut counts = BTreeMap::new();
+    let mut keys = Vec::new();
+    for index in 0..session.document.run.index().steps.all().len() {
+        let commands = session.step_commands(index);
+        let text: String = commands.iter().map(|command| setup.print_command(command)).collect();
+        let hash = wire::hash(&text).0;
+        let equal_steps = counts.entry(hash).or_insert(0_usize);
+        keys.push(format!("{hash}.{equal_steps}"));
+        *equal_steps += 1;
+    }
+    keys
+}
+
+impl Workspace {
+    /// Today's ID of the document that version 0.2.6 has stored under an ID.
+    fn current_id(&self, old_id: &str) -> String {
+        old_id.into()
+    }
+
+    /// Gives a document its old edits when the user turns to it. Examples and links had no ID, so
+    /// an edit of theirs goes to the first one that has such a step.
+    pub(in crate::storage::workspace) fn import_step_edits(
+        &mut self,
+        mut session: Session,
+    ) -> Session {
+        let handle = session.handle();
+        if self.step_edits.imported.replace(handle) == Some(handle) {
+            return session;
+        }
+        if session.document.is_lesson() || session.document.identity.is_presented {
+            return session;
+        }
+        for name in self.library.storage.names(Scope::Tab) {
+            let Some((old_id, step_key)) =
+                name.strip_prefix(OLD_EDIT).and_then(|rest| rest.split_once('.'))
+            else {
+                continue;
+            };
+            let owner = (!old_id.is_empty()).then(|| self.current_id(old_id));
+            let mark = format!("{IMPORTED}{name}");
+            if owner.as_deref() == self.id(handle)
+                && let Some(stored) = self.read(Scope::Tab, &name)
+                && self.read(Scope::Tab, &mark).as_ref() != Some(&stored)
+                && let Some((is_value, text)) = stored.split_once('\n')
+                && let Some(index) = old_step_keys(&session).iter().position(|key| key == step_key)
+            {
+                let edit = StepEdit { text: text.into(), is_value: is_value == "true" };
+                Rc::make_mut(&mut session.document).set_step_edit(index, Some(edit));
+                self.library.storage.write(Scope::Tab, &mark, &stored);
+            }
+        }
+        session
+    }
+}
