@@ -18,6 +18,7 @@ pub mod replay;
 pub mod revision;
 pub mod route;
 mod shelved;
+mod solutions;
 pub mod step_ids;
 pub mod unapplied;
 

@@ -7,6 +7,7 @@ mod graded;
 mod lecture;
 mod pages;
 mod released;
+mod solutions;
 mod students;
 
 use dynamo_lessons::Act;

@@ -129,6 +129,7 @@ impl Document {
         let new = document.run.clone();
         let (script, missing) = notes.put_back(&new);
         document.apply(Edit::Annotate(Box::new(script)))?;
+        document.keep_solutions(self)?;
         let mut is_new = false;
         if !self.tree.branches().is_empty() {
             let script = document.run.get().script().clone();
