@@ -325,13 +325,15 @@ journey("an edit that is not applied outlasts the first change of an example", {
   await expect(row(page, 1)).toContainText("Edit not applied");
 });
 
-journey("an unapplied edit of an example is kept in a copy", { hash: "#open=the-read-that-missed" }, async ({ page }) => {
+journey("an unapplied edit of an example is kept in a copy, and Share names it", { hash: "#open=the-read-that-missed" }, async ({ page }) => {
   await tool(page, "Edit steps");
   await row(page, 1).click();
   await list(page).getByText("Change this step").click();
   await page.locator("#step-text").fill("");
   await page.keyboard.type("crsh n2");
   await expect(page.locator("#step-text")).toBeFocused();
+  await button(list(page), "Share").click();
+  await expect(page.getByRole("list", { name: "Warnings" })).toContainText("Your edit of step 1");
 
   const later = await page.context().newPage();
   await later.goto(page.url().replace(/#.*/, "#free"));
@@ -340,6 +342,15 @@ journey("an unapplied edit of an example is kept in a copy", { hash: "#open=the-
   await tool(later, "Edit steps");
   await row(later, 1).click();
   await expect(later.locator("#step-text")).toHaveValue("crsh n2");
+});
+
+journey("Share names an exercise whose step an edit has removed", FREE, async ({ page }) => {
+  await openAt(page, "setup nodes=5 seed=2424\nat 1s crash n3\nat 2s c1 put basket milk\n# [handoff part=task] Bring it home.\nat 4s restart n3", 3_900_000);
+  await tool(page, "Edit steps");
+  await list(page).getByRole("button", { name: /restart n3/ }).click();
+  await button(list(page), "Delete").click();
+  await button(list(page), "Share").click();
+  await expect(page.getByRole("list", { name: "Warnings" })).toContainText("The exercise “Bring it home.” is not in the lesson");
 });
 
 journey("an embed with all controls captions a step, also under traffic on a phone", { hash: "?embed&controls=all#free", viewport: { width: 360, height: 740 } }, async ({ page }) => {

@@ -4,6 +4,7 @@ mod builder;
 mod choices;
 mod copy;
 mod local;
+mod omissions;
 mod remembered;
 mod teaching;
 
@@ -80,6 +81,7 @@ fn shared(session: &Rc<Session>) -> (Rc<Session>, Option<String>) {
 /// What the author may not want to give to students.
 fn warnings(session: &Session) -> Vec<String> {
     let mut all = session.unused_lines();
+    all.extend(omissions::warnings(session));
     let branch = session.document.tree.branch(session.document.place);
     if let Some(branch) = branch.filter(|_| session.outline().has_questions()) {
         all.push(format!(

@@ -2,6 +2,7 @@
 //! stored in the comments of the script, so Undo, links and storage need nothing of their own.
 
 mod check;
+mod dropped;
 mod goal;
 pub mod graded;
 mod lesson;

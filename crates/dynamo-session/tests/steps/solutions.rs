@@ -1,4 +1,4 @@
-//! An edit takes no other step out of an exercise.
+//! An edit takes no other step out of an exercise, and no exercise out of a lesson unnoticed.
 
 use dynamo_session::course::outline::Role;
 use dynamo_session::session::{Action, Session};
@@ -49,4 +49,15 @@ fn the_cause_of_an_automatic_step_stays_when_another_step_comes_between() {
     assert_eq!(solution(&session), ["restart n3", "handoff"]);
     let moved = session.with_move(3, Way::Forward).unwrap();
     assert_eq!(solution(&moved)[0], "restart n3", "{:?}", labels(&moved));
+}
+
+#[test]
+fn an_exercise_whose_step_no_longer_happens_is_found() {
+    let session = with_exercise(&["crash n3", "c1 put basket milk", "restart n3"], 3, 4);
+    let dropped = |session: &Session| -> Vec<String> {
+        let questions = session.outline().dropped_questions(&session.document.run);
+        questions.into_iter().map(|question| question.prompt).collect()
+    };
+    assert!(dropped(&session).is_empty());
+    assert_eq!(dropped(&session.with_commands(3, &[]).unwrap()), ["Do it."]);
 }

@@ -1,0 +1,30 @@
+//! Questions that a script has and its lesson lacks, because an edit has removed their steps.
+
+use dynamo_scene::steps::notes::Note;
+
+use super::{Outline, Question, Role};
+use crate::trace::shared::SharedRun;
+
+impl Outline {
+    /// The exercises and predictions of the run's script that none of its steps asks.
+    pub fn dropped_questions(&self, run: &SharedRun) -> Vec<Question> {
+        // The remaining steps may still come.
+        if run.is_partial() {
+            return Vec::new();
+        }
+        let run = run.get();
+        let comments = run.script().lines.iter().flat_map(|line| &line.comments);
+        let mut dropped: Vec<Question> = comments
+            .filter_map(|comment| Note::parse(comment))
+            .map(|(_, note)| Question::read(&note.question))
+            .filter(|question| question.role != Role::Watch)
+            .collect();
+        for asked in self.items.iter().map(|item| &item.question) {
+            let is_asked = |it: &Question| it.role == asked.role && it.prompt == asked.prompt;
+            if let Some(index) = dropped.iter().position(is_asked) {
+                dropped.remove(index);
+            }
+        }
+        dropped
+    }
+}

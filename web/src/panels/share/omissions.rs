@@ -1,0 +1,41 @@
+//! Warnings about what an author has typed, and others will not get.
+
+use dynamo_session::course::outline::{Question, Role};
+use dynamo_session::session::{Navigate, Session};
+
+/// One for each unapplied edit, and for each question that has lost its step.
+pub fn warnings(session: &Session) -> Vec<String> {
+    // A lesson that its author is trying was made from their steps.
+    let source = session.is_trial().then(|| session.reduce(Navigate::EndTrial));
+    let session = source.as_ref().unwrap_or(session);
+    let document = &session.document;
+    let mut all = Vec::new();
+    for (index, step) in document.run.index().steps.all().iter().enumerate() {
+        if document.step_edit(index).is_some() {
+            all.push(unapplied(index + 1, &step.label));
+        }
+    }
+    // The run of a lesson lacks the steps that its reader has yet to take.
+    if document.study().is_none() {
+        all.extend(session.outline().dropped_questions(&document.run).iter().map(dropped));
+    }
+    all
+}
+
+fn unapplied(number: usize, label: &str) -> String {
+    format!(
+        "Your edit of step {number}, “{label}”, is not applied, so it is not shared. \
+        Apply or discard it under Edit steps."
+    )
+}
+
+fn dropped(question: &Question) -> String {
+    let kind = if question.role == Role::Exercise { "exercise" } else { "prediction" };
+    let name = match question.prompt.as_str() {
+        "" => format!("An unfinished {kind}"),
+        prompt => format!("The {kind} “{prompt}”"),
+    };
+    format!(
+        "{name} is not in the lesson, because its step no longer happens. Undo or reverse the edit that removed it."
+    )
+}
