@@ -353,6 +353,19 @@ journey("Share names an exercise whose step an edit has removed", FREE, async ({
   await expect(page.getByRole("list", { name: "Warnings" })).toContainText("The exercise “Bring it home.” is not in the lesson");
 });
 
+journey("a pasted text that is too long stays whole, and is marked", FREE, async ({ page }) => {
+  await openAt(page, "setup nodes=5\nat 1s crash n3", 1_900_000);
+  await tool(page, "Edit steps");
+  const long = "Down. ".repeat(49) + "Really";
+  await field(page, "Caption").focus();
+  await page.keyboard.insertText(long);
+  await expect(field(page, "Caption")).toHaveValue(long);
+  await expect(field(page, "Caption")).toHaveAccessibleDescription("Too long: 300 of 240 characters");
+  await page.keyboard.insertText("x".repeat(20_000));
+  await page.getByText("This text is not saved, because it has 20300 characters.").first().waitFor();
+  assert.ok((await text(page)).includes(`${long}\n`));
+});
+
 journey("an embed with all controls captions a step, also under traffic on a phone", { hash: "?embed&controls=all#free", viewport: { width: 360, height: 740 } }, async ({ page }) => {
   await openAt(page, "setup nodes=5\nat 0s workload clients=2 rate=20 length=5s\nat 1s crash n3", 1_000_001);
   await button(page, "Edit steps").click();

@@ -33,6 +33,9 @@ journey("the search leads to a term, an example that no card has, and a passage 
   await expect(page).toHaveURL(/#open=two-halves-of-a-cluster$/);
 
   await page.goBack();
+  await field(page).fill("quorum ".repeat(20));
+  await expect(field(page)).toHaveValue("quorum ".repeat(20));
+  await expect(page.locator(".hits > .hint")).toContainText("Searched for the first 100 characters.");
   await field(page).fill("zebra");
   await expect(page.locator(".hits")).toHaveText(/^Nothing found for “zebra”\. Try/);
   await field(page).fill("merkel tree zebra");

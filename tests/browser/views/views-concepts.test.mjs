@@ -54,6 +54,8 @@ journey("any two clocks can be typed and compared", FREE, async ({ page }) => {
   await page.getByLabel("Clock Q").fill("([2,1])");
   await panel(page).getByText("Read as [n1:3, n2:1]").waitFor();
   assert.deepEqual(await rows(page), ["n1 3 > 2", "n2 1 = 1"]);
+  await page.getByLabel("Clock Q").fill("Sx:1, ".repeat(200));
+  await panel(page).getByRole("alert").getByText("This clock is too long").waitFor();
   await page.getByLabel("Clock Q").fill("Sx:1, Sy");
   await panel(page).getByRole("alert").getByText("“Sy” has no counter").waitFor();
   assert.deepEqual(await rows(page), []);

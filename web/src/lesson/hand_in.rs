@@ -71,7 +71,7 @@ pub fn HandInDialog(HandInProps { study, on_close }: &HandInProps) -> Html {
     };
     let error = (*outcome == Outcome::NameMissing).then_some(NAME_MISSING);
     let name_field = Field { id: NAME, label: "Your name", error, ..Field::default() }.around(html! {
-        <input id={NAME} class="input" value={(*name).clone()} {oninput} maxlength="100" autocomplete="name" autocapitalize="words"
+        <input id={NAME} class="input" value={(*name).clone()} {oninput} autocomplete="name" autocapitalize="words"
             spellcheck="false" aria-invalid={error.map(|_| "true")} aria-describedby={format!("{NAME}-more")} />
     });
     let message = if let Outcome::Message(message) = &*outcome { message.as_str() } else { "" };

@@ -17,7 +17,7 @@ use crate::platform::manual;
 use crate::state::store::use_dispatch;
 
 /// Limits the work for each keystroke.
-const MOST_CHARACTERS: &str = "100";
+const MOST_CHARACTERS: usize = 100;
 
 /// The parts of the search.
 pub struct Search {
@@ -30,8 +30,12 @@ pub struct Search {
 pub fn use_search() -> Search {
     let dispatch = use_dispatch();
     let typed = use_state_eq(String::new);
-    let found = use_found(&typed);
-    let status = Option::as_ref(&found).map(status).unwrap_or_default();
+    let query: String = typed.chars().take(MOST_CHARACTERS).collect();
+    let found = use_found(&query);
+    let mut status = Option::as_ref(&found).map(status).unwrap_or_default();
+    if query.len() < typed.len() {
+        status = format!("Searched for the first {MOST_CHARACTERS} characters. {status}");
+    }
     let results = Option::as_ref(&found).map(|found| {
         let rows: Html = found.hits.iter().map(|hit| hit::row(&dispatch, hit)).collect();
         html! { <div class="hits">{ tag::hint(status.clone()) }<ul class="plain">{ rows }</ul></div> }
@@ -101,7 +105,7 @@ fn field(typed: &UseStateHandle<String>, status: String) -> Html {
     html! {
         <div class="search" role="search">
             <input id="search" class="input" type="search" aria-label="Find a term" placeholder="Find a term, or ask a question"
-                maxlength={MOST_CHARACTERS} autocomplete="off" autocapitalize="none" autocorrect="off" value={String::clone(typed)}
+                autocomplete="off" autocapitalize="none" autocorrect="off" value={String::clone(typed)}
                 oninput={on_type(move |text| changed.set(text))} {onkeydown} />
             <span class="hidden" role="status">{ status }</span>
         </div>

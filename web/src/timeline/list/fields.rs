@@ -4,7 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use dynamo_session::course::outline::{Outline, one_line};
-use dynamo_session::session::Session;
+use dynamo_session::session::{Action, Session};
 use yew::prelude::*;
 
 use crate::kit::fields::on_type;
@@ -14,6 +14,8 @@ use crate::state::store::Dispatch;
 const COUNTED: usize = 120;
 /// About the characters of a line, for browsers that cannot fit a field to its text.
 const LINE: usize = 40;
+/// A script has a limit of its own, beyond which it could not be opened again.
+const MOST_STORED: usize = 20_000;
 
 /// The session after a press.
 type Press = Rc<dyn Fn(&Session) -> Session>;
@@ -28,7 +30,7 @@ pub struct Fields {
     typed: Rc<RefCell<(String, String)>>,
     /// Where the focus goes after a press: selectors, the best first.
     focus: &'static str,
-    /// The most characters of a text.
+    /// A text with more characters is marked as too long.
     limit: usize,
     due: Rc<Cell<Option<&'static str>>>,
 }
@@ -101,7 +103,15 @@ impl Fields {
         };
         let value = draft(&self.typed.borrow()).unwrap_or_else(|| value.into());
         let (fields, own) = (self.clone(), id.to_string());
+        let limit = self.limit;
         let oninput = on_type(move |text| {
+            let length = text.chars().count();
+            if length > MOST_STORED {
+                let why = format!(
+                    "This text is not saved, because it has {length} characters. Shorten it to {limit}."
+                );
+                return fields.dispatch.dispatch(Action::Fail(why));
+            }
             let continues = draft(&fields.typed.replace((own.clone(), text.clone()))).is_some();
             fields.dispatch.replace(typing(&fields.dispatch.session(), text, continues));
         });
@@ -111,19 +121,25 @@ impl Fields {
                 key.prevent_default();
             }
         };
-        // As the browser counts.
-        let (length, limit) = (value.encode_utf16().count(), self.limit);
-        let (count, is_full) = ((length > COUNTED).then(|| format!("{id}-count")), length >= limit);
+        let length = value.chars().count();
+        let count_id = (length > COUNTED).then(|| format!("{id}-count"));
         html! {
             <>
-                <textarea id={id.to_string()} class="input is-growing" rows={(1 + length / LINE).to_string()} maxlength={limit.to_string()}
-                    aria-describedby={count.clone()} autocomplete="off" placeholder={placeholder.to_string()} {value} {oninput} {onkeydown} />
-                if let Some(id) = count {
-                    <p {id} class={classes!("text-count", is_full.then_some("is-full"))} data-say={is_full.then_some("text")}>
-                        { format!("{length} of {limit} characters{}", if is_full { ". Any further text is cut off." } else { "" }) }
-                    </p>
-                }
+                <textarea id={id.to_string()} class="input is-growing" rows={(1 + length / LINE).to_string()} aria-invalid={(length > self.limit).then_some("true")}
+                    aria-describedby={count_id.clone()} autocomplete="off" placeholder={placeholder.to_string()} {value} {oninput} {onkeydown} />
+                if let Some(id) = count_id { { count(id, length, self.limit) } }
             </>
         }
+    }
+}
+
+/// The length of a text. One that is too long stays whole, for its author to shorten.
+fn count(id: String, length: usize, limit: usize) -> Html {
+    let is_too_long = length > limit;
+    html! {
+        <p {id} class={classes!("text-count", is_too_long.then_some("is-too-long"))}>
+            if is_too_long { <b data-say="text">{ "Too long:" }</b>{ " " } }
+            { format!("{length} of {limit} characters") }
+        </p>
     }
 }

@@ -13,7 +13,19 @@ use crate::kit::prelude::*;
 const FIELDS: [(&str, &str, &str); 2] =
     [("clock-p", "Clock P", "[n1:2, n2:1]"), ("clock-q", "Clock Q", "[n1:2, n3:1]")];
 
+/// Limits the work for each keystroke.
+const MOST_CHARACTERS: usize = 1_000;
+
 type Entries = [(String, u64)];
+
+/// The entries of a clock, whose notation may depend on the other one.
+fn read(typed: &str, other: &str) -> Result<Vec<(String, u64)>, String> {
+    let fits = |text: &str| text.chars().count() <= MOST_CHARACTERS;
+    if !fits(typed) {
+        return Err(format!("This clock is too long. Enter at most {MOST_CHARACTERS} characters."));
+    }
+    typed_clock::clock_beside(typed, if fits(other) { other } else { "" })
+}
 
 /// Both clocks and their merge, with one actor for each name.
 fn clocks(left: &Entries, right: &Entries) -> [Clock; 3] {
@@ -51,16 +63,14 @@ pub struct TypedProps {
 #[component]
 pub fn TypedClocks(TypedProps { first, is_withheld }: &TypedProps) -> Html {
     let texts = [use_state_eq(|| first[0].clone()), use_state_eq(|| first[1].clone())];
-    let parsed = [0, 1].map(|at| {
-        (!texts[at].trim().is_empty())
-            .then(|| typed_clock::clock_beside(&texts[at], &texts[1 - at]))
-    });
+    let parsed =
+        [0, 1].map(|at| (!texts[at].trim().is_empty()).then(|| read(&texts[at], &texts[1 - at])));
     let fields = FIELDS.into_iter().zip(&texts).zip(&parsed).map(|(((id, label, placeholder), typed), parsed)| {
         let error = parsed.as_ref().and_then(|it| it.as_ref().err()).map(String::as_str);
         let setter = typed.setter();
         let hint = &parsed.iter().flatten().map(|entries| reading(entries)).join("");
         Field { id, label, error, hint, ..Field::default() }.around(html! {
-            <input {id} class="input mono" {placeholder} value={(**typed).clone()} maxlength="1000" autocomplete="off"
+            <input {id} class="input mono" {placeholder} value={(**typed).clone()} autocomplete="off"
                 autocapitalize="none" autocorrect="off" spellcheck="false" aria-describedby={format!("{id}-more")}
                 aria-invalid={error.is_some().to_string()} oninput={on_type(move |text| setter.set(text))} />
         })
