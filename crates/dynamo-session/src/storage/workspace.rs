@@ -7,7 +7,6 @@
 mod draft;
 mod embed_choices;
 pub mod file;
-mod homework;
 mod labels;
 mod reminders;
 mod start;
