@@ -80,7 +80,7 @@ pub fn build() -> Outcome<u64> {
     capture(command("cargo").args(["fetch", "--locked"]))?.ok()?;
     // Trunk takes the first wasm-opt on PATH, and Debian's is too old for today's output.
     let mut trunk = command_with("trunk", &[root().join("node_modules/.bin")]);
-    trunk.args(["build", "--release", "--locked", "--offline"]);
+    trunk.args(["build", "--release", "--locked", "--offline", "--dist"]).arg(root().join("dist"));
     trunk.env("TRUNK_SKIP_VERSION_CHECK", "true").env("RUST_BACKTRACE", "0");
     trunk.env_remove("RUSTFLAGS").env("CARGO_ENCODED_RUSTFLAGS", flags()?);
     let finished = progress::watch("dist", || {
@@ -98,7 +98,7 @@ fn module_size() -> Outcome<u64> {
     sizes.reduce(|sum, size| sum + size).ok_or("Trunk wrote no Wasm module to dist/.".into())
 }
 
-/// Where [`build_for_tests`] puts the page, so that `dist/` stays as it is.
+/// Where [`build_for_tests`] puts the page, so that a served one stays as it is.
 pub fn dev_folder() -> PathBuf {
     root().join("target").join("dev-page")
 }

@@ -1,4 +1,4 @@
-//! What the release build does with a Rust other than the pinned one.
+//! Where the release build goes, and what it does with a Rust other than the pinned one.
 #![cfg(unix)]
 
 use std::fs;
@@ -33,4 +33,21 @@ fn only_the_pinned_compiler_has_the_options_of_llvm_and_the_download_budget() {
             "{output}"
         );
     }
+}
+
+#[test]
+fn only_the_release_build_writes_to_dist() {
+    let trunk = ("trunk", r#"echo "$@" > arguments; echo 0.21.14"#);
+    let scripts = [trunk, ("mdbook", "echo 0.5.2"), ("cargo", ""), ("node", "echo 1")];
+    let machine = Machine::new("folders", &scripts);
+    let arguments = |subcommand| {
+        machine.run(subcommand);
+        fs::read_to_string(machine.0.join("arguments")).expect("Trunk has run")
+    };
+    let release = arguments("dist");
+    assert!(release.contains(" --dist ") && release.ends_with("/folders/dist\n"), "{release}");
+
+    // Like a plain `trunk serve`, this uses the folder of `Trunk.toml`.
+    assert_eq!(arguments("serve"), "serve\n");
+    assert!(include_str!("../../../Trunk.toml").contains("\ndist = \"target/"));
 }
