@@ -125,6 +125,18 @@ journey("what no longer applies in a branch is shown with its reason", async ({ 
   await page.getByText("rejected: n3 is up").waitFor();
 });
 
+journey("a download has its media type, and its URL outlasts the click", async ({ page }) => {
+  await page.evaluate(() => {
+    const create = URL.createObjectURL;
+    window.calls = [];
+    URL.createObjectURL = (blob) => window.calls.push(blob.type) && create(blob);
+    URL.revokeObjectURL = () => window.calls.push("revoked");
+  });
+  await Promise.all([page.waitForEvent("download"), tool(page, "Save as a file")]);
+  await page.getByText(/^Saved as /).first().waitFor();
+  assert.deepEqual(await page.evaluate(() => window.calls), ["text/plain;charset=utf-8"]);
+});
+
 // Chromium without windows asks nobody whether a page may copy.
 const MAY_COPY = { permissions: ["clipboard-write"] };
 

@@ -8,7 +8,7 @@ import { expect } from "../helpers/expect.mjs";
 import { hosted } from "../helpers/hosted.mjs";
 import { hostJourney } from "../helpers/journey.mjs";
 import { test } from "../suite.mjs";
-import { onRing, step } from "../helpers/page.mjs";
+import { button, onRing, step } from "../helpers/page.mjs";
 import { openTab, serveText } from "../helpers/support.mjs";
 
 const isDrawn = (image) => image.complete && image.naturalWidth > 100 && image.checkVisibility();
@@ -107,6 +107,19 @@ standIn("google-sites", "Google Sites plays a run in a frame within a frame", as
 
 standIn("notion", "Notion plays a run from its address alone", async ({ page }) => {
   await playFrames(page, 1);
+});
+
+standIn("notion", "in Notion, which blocks downloads, Hand in claims no file and points to Copy", async ({ page, problems }) => {
+  await page.locator("iframe").evaluate((it) => { it.src = it.src.replace(/\?.*/, "?embed&theme=light#practice=clocks:1&step=2"); });
+  const frame = page.frameLocator("iframe");
+  await button(frame, "Hand in").click();
+  await frame.getByLabel("Your name").fill("Ada");
+  await button(frame, "Save as a file").click();
+  await expect(frame.getByRole("dialog").getByRole("status")).toHaveText(/^The download of \S+ may be blocked.*use Copy instead\.$/);
+  await button(frame, "Copy").click();
+  await frame.getByText("Copied.").waitFor();
+  const said = problems.splice(0);
+  assert.ok(said.every((it) => /allow-downloads/.test(it)), said.join("\n"));
 });
 
 standIn("wordpress.com", "WordPress.com shows a run's picture, which leads to the run", async ({ page }) => {

@@ -18,6 +18,7 @@ const SCRIPT: &str = "dynamo 1\nsetup nodes=5 n=3 r=1 w=1 seed=7\nat 0s cut n1 n
 #[test]
 fn deprecated_items_still_work() {
     assert_eq!(dynamo_words::form::N_IS, "N = ");
+    assert!(dynamo_words::file::perhaps_saved("run.txt").starts_with("The download of run.txt"));
     assert_eq!(dynamo_words::why::is_stored("c1.1"), "Put c1.1");
     assert_eq!(dynamo_words::reason::FORGED, dynamo_words::cause::FORGED.to_string());
     let run = Run::new(SCRIPT.parse().unwrap());

@@ -6,6 +6,7 @@ use dynamo_session::session::{Action, Session};
 use dynamo_session::storage::library::Entry;
 use dynamo_session::storage::workspace::file;
 use dynamo_words as say;
+use gloo_timers::callback::Timeout;
 use js_sys::Uint8Array;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -18,14 +19,33 @@ use crate::state::store::use_dispatch;
 use crate::state::store::Dispatch;
 use crate::words;
 
+/// How long the URL of a download is valid, in milliseconds. A phone reads it only once its user
+/// has confirmed the download.
+const URL_LIFETIME: u32 = 10 * 60_000;
+
 /// Whether this page was opened as a file.
 pub fn is_from_disk() -> bool {
     gloo_utils::window().location().protocol().is_ok_and(|protocol| protocol == "file:")
 }
 
-/// Whether this page is in a sandbox. A browser may then ignore downloads without an error.
-fn is_locked_in() -> bool {
-    gloo_utils::window().origin() == "null" && !is_from_disk()
+/// Whether the browser may ignore a download without an error. It does so in a sandbox without
+/// `allow-downloads`, which neither an iframe nor a tab that one has opened can ask about.
+fn may_block_downloads() -> bool {
+    let window = gloo_utils::window();
+    let is_in_frame = window.parent().ok().flatten().is_some_and(|parent| parent != window);
+    is_in_frame || window.origin() == "null" && !is_from_disk()
+}
+
+/// The notice after a download, which says `saved` only if that is certain. Otherwise it names
+/// another way to get the content.
+fn download_notice(name: &str, saved: String, other_way: &str) -> Action {
+    if !may_block_downloads() {
+        return Action::Say(saved);
+    }
+    Action::Say(format!(
+        "The download of {name} may be blocked by the site that embeds this page. If no file \
+         appears, {other_way}."
+    ))
 }
 
 /// Saves the whole document: the run with its branches, or a lesson that exists only as Markdown.
@@ -37,10 +57,12 @@ pub fn save(session: &Session) -> Action {
         Some(study) => file_name(&study.lesson.title, "md"),
         None => file_name(session.document.tree.trunk().title().unwrap_or_default(), "txt"),
     };
+    let saved = match lesson {
+        Some(_) => say::file::saved(&name),
+        None => say::file::saved_with_branches(&name),
+    };
     match text(&file::of_session(session)).and_then(|blob| download(&name, &blob)) {
-        Ok(()) if is_locked_in() => Action::Fail(say::file::perhaps_saved(name)),
-        Ok(()) if lesson.is_some() => Action::Say(say::file::saved(name)),
-        Ok(()) => Action::Say(say::file::saved_with_branches(name)),
+        Ok(()) => download_notice(&name, saved, "open “Script” and copy the script instead"),
         Err(_) => Action::Fail(say::file::NOT_SAVED.to_string()),
     }
 }
@@ -66,6 +88,15 @@ pub fn save_text(title: &str, ending: &str, content: &str) -> Action {
     }
 }
 
+/// Saves a text that has a Copy button, too.
+pub fn save_copyable_text(title: &str, content: &str) -> Action {
+    let name = file_name(title, "txt");
+    match text(content).and_then(|blob| download(&name, &blob)) {
+        Ok(()) => download_notice(&name, say::file::saved(&name), "use Copy instead"),
+        Err(_) => Action::Fail(say::file::NOT_TAKEN.to_string()),
+    }
+}
+
 /// Saves a document of the library as it is stored, even if it cannot be read.
 pub fn save_entry(entry: &Entry) -> Action {
     let ending = if dynamo_lessons::is_lesson(&entry.text) { "md" } else { "txt" };
@@ -76,8 +107,9 @@ pub fn save_entry(entry: &Entry) -> Action {
 pub fn save_as(title: &str, ending: &str, content: &Blob) -> Action {
     let name = file_name(title, ending);
     match download(&name, content) {
-        Ok(()) if is_locked_in() => Action::Fail(say::file::perhaps_saved(name)),
-        Ok(()) => Action::Say(say::file::saved(name)),
+        Ok(()) => {
+            download_notice(&name, say::file::saved(&name), "open the playground in a new tab")
+        }
         Err(_) => Action::Fail(say::file::NOT_TAKEN.to_string()),
     }
 }
@@ -87,14 +119,32 @@ pub fn text(text: &str) -> Result<Blob, JsValue> {
     Blob::new_with_str_sequence(&js_sys::Array::of1(&text.into()))
 }
 
+/// The media type for a file's name. Phones add an ending of their own unless the two agree.
+fn media_type(name: &str) -> &'static str {
+    match name.rsplit('.').next().unwrap_or_default() {
+        "txt" => "text/plain;charset=utf-8",
+        "md" => "text/markdown;charset=utf-8",
+        "csv" => "text/csv;charset=utf-8",
+        "html" => "text/html;charset=utf-8",
+        "json" => "application/json",
+        "svg" => "image/svg+xml",
+        "png" => "image/png",
+        "zip" => "application/zip",
+        // This type has no ending, so any name stays as it is.
+        _ => "application/octet-stream",
+    }
+}
+
 fn download(name: &str, blob: &Blob) -> Result<(), JsValue> {
     let document = web_sys::window().and_then(|it| it.document()).ok_or(JsValue::NULL)?;
-    let address = Url::create_object_url_with_blob(blob)?;
+    let typed = blob.slice_with_f64_and_f64_and_content_type(0.0, blob.size(), media_type(name))?;
+    let address = Url::create_object_url_with_blob(&typed)?;
     let anchor: HtmlAnchorElement = document.create_element("a")?.unchecked_into();
     anchor.set_href(&address);
     anchor.set_download(name);
     anchor.click();
-    Url::revoke_object_url(&address)
+    Timeout::new(URL_LIFETIME, move || _ = Url::revoke_object_url(&address)).forget();
+    Ok(())
 }
 
 /// Lets a person choose a file, and opens it.
@@ -175,7 +225,7 @@ pub fn use_no_drops() {
 
 #[cfg(test)]
 mod tests {
-    use super::file_name;
+    use super::{file_name, media_type};
 
     #[test]
     fn a_title_becomes_a_file_name() {
@@ -183,5 +233,12 @@ mod tests {
         assert_eq!(file_name("  ../<b> Größe? ", "txt"), "b-größe.txt");
         assert_eq!(file_name("…", "txt"), "run.txt");
         assert!(file_name(&"long ".repeat(50), "txt").len() <= 64);
+    }
+
+    #[test]
+    fn the_last_ending_decides_the_media_type() {
+        assert_eq!(media_type("run.poster.svg"), "image/svg+xml");
+        assert_eq!(media_type("week-7.md"), "text/markdown;charset=utf-8");
+        assert_eq!(media_type("run.log"), "application/octet-stream");
     }
 }

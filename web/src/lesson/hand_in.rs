@@ -148,7 +148,8 @@ fn save_handler(
 ) -> Callback<MouseEvent> {
     Callback::from(move |_| {
         // As a notice, the message would be behind the dialog.
-        if let Action::Say(message) | Action::Fail(message) = files::save_text(&title, "txt", &text)
+        if let Action::Say(message) | Action::Fail(message) =
+            files::save_copyable_text(&title, &text)
         {
             outcome.set(Outcome::Message(message));
         }
