@@ -122,6 +122,22 @@ standIn("notion", "in Notion, which blocks downloads, Hand in claims no file and
   assert.ok(said.every((it) => /allow-downloads/.test(it)), said.join("\n"));
 });
 
+standIn("notion", "in Notion, which has no Clipboard API, Share copies its link", async ({ page }) => {
+  await page.locator("iframe").evaluate((it) => {
+    it.src = it.src.replace("?embed", "");
+    it.after(Object.assign(document.createElement("textarea"), { ariaLabel: "Notes" }));
+  });
+  const frame = page.frameLocator("iframe");
+  await button(frame, "Menu").click();
+  await button(frame, "Share").click();
+  const copy = button(frame.getByRole("dialog"), "Copy").first();
+  await copy.click();
+  await frame.getByText("Copied.").waitFor();
+  await expect(copy).toBeFocused();
+  await page.getByLabel("Notes").press("ControlOrMeta+v");
+  await expect(page.getByLabel("Notes")).toHaveValue(await frame.locator("#share-link").inputValue());
+});
+
 standIn("wordpress.com", "WordPress.com shows a run's picture, which leads to the run", async ({ page }) => {
   const picture = page.getByRole("img", { name: "The write that survives" });
   await picture.scrollIntoViewIfNeeded();

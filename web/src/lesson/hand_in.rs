@@ -134,7 +134,11 @@ fn copy_handler(text_area: NodeRef, outcome: UseStateSetter<Outcome>) -> Callbac
     Callback::from(move |_| {
         let Some(text_area) = text_area.cast::<HtmlTextAreaElement>() else { return };
         let outcome = outcome.clone();
-        clipboard::copy_field(&text_area, move |is_copied| {
+        clipboard::copy(&text_area.value(), move |is_copied| {
+            if !is_copied {
+                _ = text_area.focus();
+                text_area.select();
+            }
             let message = if is_copied { say::share::COPIED } else { NOT_COPIED };
             outcome.set(Outcome::Message(message.into()));
         });

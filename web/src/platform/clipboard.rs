@@ -1,8 +1,14 @@
 //! The clipboard.
 
+use std::cell::Cell;
+use std::rc::Rc;
+
+use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{HtmlElement, HtmlTextAreaElement};
+use web_sys::{Clipboard, DataTransfer, Event};
+
+use super::frame::field;
 
 #[wasm_bindgen]
 extern "C" {
@@ -10,33 +16,37 @@ extern "C" {
     fn exec_command(name: &str) -> Result<bool, JsValue>;
 }
 
-/// Copies the text of a field. Unlike [`copy`], this needs no permission from the page around an
-/// embed. If the browser refuses, the text stays selected, for the user to copy.
-pub fn copy_field(field: &HtmlTextAreaElement, then: impl FnOnce(bool) + 'static) {
-    let focused = gloo_utils::document().active_element();
-    let scrolled = field.scroll_top();
-    // The command copies the selection of the focused field.
-    _ = field.focus();
-    field.select();
-    if !exec_command("copy").unwrap_or(false) {
-        return copy(&field.value(), then);
-    }
-    _ = field.set_selection_range(0, 0);
-    field.set_scroll_top(scrolled);
-    if let Some(focused) = focused.and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
-        _ = focused.focus();
-    }
-    then(true);
-}
-
-/// Copies a text to the clipboard, and reports whether the browser allowed it.
+/// Copies a text during a click, and reports whether the browser allowed it.
 pub fn copy(text: &str, then: impl FnOnce(bool) + 'static) {
-    let clipboard = web_sys::window().and_then(|window| {
-        // Missing if the page was loaded over plain http.
-        let clipboard = js_sys::Reflect::get(&window.navigator(), &"clipboard".into()).ok()?;
-        clipboard.dyn_into::<web_sys::Clipboard>().ok()
-    });
-    let Some(clipboard) = clipboard else { return then(false) };
+    // The command is deprecated, but it alone needs no permission from the page around an embed.
+    if copy_by_command(text) {
+        return then(true);
+    }
+    // Missing if the page was loaded over plain http.
+    let clipboard = field(&gloo_utils::window().navigator(), "clipboard");
+    let Ok(clipboard) = clipboard.dyn_into::<Clipboard>() else { return then(false) };
     let promise = clipboard.write_text(text);
     spawn_local(async move { then(JsFuture::from(promise).await.is_ok()) });
+}
+
+/// Hands the text to the command's event, so that neither the focus nor the selection changes.
+fn copy_by_command(text: &str) -> bool {
+    let document = gloo_utils::document();
+    let options = EventListenerOptions::enable_prevent_default();
+    // Without a selection, WebKit enables the command only if this event is cancelled.
+    let _enabling =
+        EventListener::new_with_options(&document, "beforecopy", options, Event::prevent_default);
+
+    let has_text = Rc::new(Cell::new(false));
+    let _copying = EventListener::new_with_options(&document, "copy", options, {
+        let has_text = has_text.clone();
+        let text = text.to_string();
+        move |event| {
+            if let Ok(data) = field(event, "clipboardData").dyn_into::<DataTransfer>() {
+                event.prevent_default();
+                has_text.set(data.set_data("text/plain", &text).is_ok());
+            }
+        }
+    });
+    exec_command("copy").unwrap_or(false) && has_text.get()
 }
