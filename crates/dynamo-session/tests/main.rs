@@ -32,6 +32,7 @@ mod predictions;
 mod presses;
 mod races;
 mod released;
+mod replaced;
 mod replay;
 mod rewording;
 mod screen;

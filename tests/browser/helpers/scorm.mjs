@@ -1,4 +1,5 @@
 // A learning platform with a real SCORM 1.2 runtime, for `hosted`.
+import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { unzipSync } from "fflate";
 import { settled } from "./page.mjs";
@@ -20,6 +21,13 @@ export const platform = (zip, stored = {}, setup = "") => ({
 
 // What the platform has recorded.
 export const recorded = (page) => page.evaluate(() => window.API.renderCMIToJSONObject().cmi);
+
+// A stored state without the hashes of its tasks, which the native tests check.
+export function withoutTasks(state) {
+  const { tasks, ...rest } = typeof state === "string" ? JSON.parse(state) : state;
+  assert.ok(tasks.hashes);
+  return rest;
+}
 
 // Until the platform has responded. Before that, a lesson is at its start with provisional problems.
 export async function responded(frame) {

@@ -6,7 +6,7 @@ import { hostJourney, journey } from "../helpers/journey.mjs";
 import { button, clean, END, readAndGoOn, seek, step, tool, useSecondFallback } from "../helpers/page.mjs";
 import { hosted } from "../helpers/hosted.mjs";
 import { markdown } from "../helpers/lessons.mjs";
-import { platform, recorded } from "../helpers/scorm.mjs";
+import { platform, recorded, withoutTasks } from "../helpers/scorm.mjs";
 import { BASE, begun, DIST } from "../helpers/support.mjs";
 
 const LESSON = "the-hint-that-comes-home";
@@ -33,7 +33,7 @@ hostJourney("SCORM: reopening and the next lesson keep the score, and leaving re
     await page.waitForFunction(() => window.API.isTerminated());
     await isStillPerfect(page);
     const { core, suspend_data: state } = await recorded(page);
-    assert.deepEqual([core.exit, JSON.parse(state)], ["suspend", { ...FINISHED, best: 1 }]);
+    assert.deepEqual([core.exit, withoutTasks(state)], ["suspend", { ...FINISHED, best: 1 }]);
     assert.ok(core.session_time > "00:00:00", core.session_time);
   });
 });
@@ -179,7 +179,8 @@ hostJourney("SPLICE: nothing is reported until the stored state has arrived, and
     await fail(frame, 3);
     await page.evaluate((state) => window.respond({ state }), FINISHED);
     await page.waitForFunction(() => window.reports.length > 0);
-    assert.deepEqual(await page.evaluate(() => window.reports.map(({ score, state }) => [score, state])), [[1, { ...FINISHED, step: 4, best: 1 }]]);
+    const reports = await page.evaluate(() => window.reports);
+    assert.deepEqual(reports.map(({ score, state }) => [score, withoutTasks(state)]), [[1, { ...FINISHED, step: 4, best: 1 }]]);
   });
 });
 

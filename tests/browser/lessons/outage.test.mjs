@@ -6,7 +6,7 @@ import { unzipSync } from "fflate";
 import { hostJourney } from "../helpers/journey.mjs";
 import { moodle } from "../helpers/moodle.mjs";
 import { button, until } from "../helpers/page.mjs";
-import { responded } from "../helpers/scorm.mjs";
+import { responded, withoutTasks } from "../helpers/scorm.mjs";
 import { eachSeed, randomIntegers } from "../helpers/seeds.mjs";
 import { DIST, openTab } from "../helpers/support.mjs";
 
@@ -51,7 +51,7 @@ for (const outage of OUTAGES) {
       await fail();
       await warning.waitFor({ state: "detached" });
       const { "cmi.suspend_data": work, ...grade } = record;
-      assert.equal(work, JSON.stringify({ step: 6, is_done: true, right: [5, 101], wrong: [], responses: { 101: "b,d" }, best: 1 }));
+      assert.deepEqual(withoutTasks(work), { step: 6, is_done: true, right: [5, 101], wrong: [], responses: { 101: "b,d" }, best: 1 });
       assert.deepEqual(grade, {
         "cmi.core.lesson_status": "completed",
         "cmi.core.score.min": "0",

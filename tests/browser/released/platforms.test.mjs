@@ -4,7 +4,7 @@ import { checking } from "../helpers/checking.mjs";
 import { hosted, scormHost, spliceHost } from "../helpers/hosted.mjs";
 import { hostJourney } from "../helpers/journey.mjs";
 import { eachSample, fields, json, missing } from "../helpers/released.mjs";
-import { responded } from "../helpers/scorm.mjs";
+import { responded, withoutTasks } from "../helpers/scorm.mjs";
 
 const LESSON = "the-hint-that-comes-home";
 
@@ -17,7 +17,7 @@ hostJourney("an embed restores SPLICE state and sends the same messages", (visit
     await page.waitForFunction(() => window.messages.some((it) => it.height));
     const now = Object.fromEntries((await page.evaluate(() => window.messages)).map((it) => [it.subject, it]));
     assert.deepEqual(missing(fields(sent), fields(now)), []);
-    assert.deepEqual([now[subject].state, now[subject].score], [{ ...state, best: score }, score]);
+    assert.deepEqual([withoutTasks(now[subject].state), now[subject].score], [{ ...state, best: score }, score]);
     await page.evaluate(() => frames[0].postMessage({ subject: "dynamo.set", step: 2 }, "*"));
     await reported(2);
   });
@@ -38,7 +38,7 @@ const turnTo = (frame, step) => frame.parentFrame().evaluate((step) => frames[0]
 // The state that the package writes once it is at this step.
 async function stateAt(page, step) {
   await page.waitForFunction((step) => JSON.parse(window.written["cmi.suspend_data"] ?? "{}").step === step, step);
-  return JSON.parse(await page.evaluate(() => window.written["cmi.suspend_data"]));
+  return withoutTasks(await page.evaluate(() => window.written["cmi.suspend_data"]));
 }
 
 hostJourney("SCORM attempts keep their grade, their answers and their problems", (visit) => eachSample("browser/scorm.json", async (path) => {

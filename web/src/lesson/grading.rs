@@ -107,7 +107,7 @@ impl Grade {
         };
         let is_open = session.document.study().is_some_and(|it| it.id == assigned.id);
         // The review of a complete attempt shows its recorded points.
-        match is_open && (!self.is_ungraded || self.stored.is_complete(assigned)) {
+        match is_open && (!self.is_ungraded || self.stored.has_completed(assigned)) {
             true => Credit::Reported,
             false => Credit::None,
         }
@@ -183,7 +183,7 @@ fn interaction(task: &Task, results: &Results) -> JsValue {
         ),
     };
     object(&[
-        ("id", task.id.as_str().into()),
+        ("id", results.interaction_id(task).into()),
         ("type", kind.into()),
         ("response", response.into()),
         ("solution", task.solution.as_str().into()),
@@ -268,7 +268,7 @@ pub fn use_grading(session: &Session) -> Credit {
                 ("score", score.into()),
                 ("state", state),
                 ("interactions", new.into()),
-                ("completed", results.is_complete(assigned).into()),
+                ("completed", results.has_completed(assigned).into()),
             ];
             send("SPLICE.reportScoreAndState", &fields);
         }

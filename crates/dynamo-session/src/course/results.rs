@@ -1,15 +1,20 @@
 //! What a student has achieved in a lesson or a practice set. Hosts and the browser store it as
 //! JSON, so fields can only be added.
 
+mod replaced;
+
 use dynamo_core::collections::Map;
 use dynamo_lessons::Act;
 use serde::{Deserialize, Serialize};
 
 use crate::course::study::Study;
 use crate::course::task::{Practice, TaskKind};
+use replaced::{Replaced, TaskList};
 
 /// The share of an exercise's point that a hint costs. A solved exercise keeps at least as much.
 pub const HINT_COST: f64 = 0.25;
+/// The most characters that SCORM 1.2 stores.
+const MOST_CHARACTERS: usize = 4_096;
 
 /// A student's progress, and the result of each task by its number.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -38,22 +43,48 @@ pub struct Results {
     /// The seeds of answered problems that another tab has drawn.
     #[serde(skip_serializing_if = "Map::is_empty")]
     pub seeds: Map<usize, u32>,
+    /// The tasks that the numbers refer to. Only stored results have it, except for those of earlier
+    /// versions, whose numbers count as they are.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub tasks: Option<TaskList>,
+    /// What remains of the versions that this lesson has replaced.
+    #[serde(skip_serializing_if = "Replaced::is_empty")]
+    pub replaced: Replaced,
 }
 
 impl Results {
-    /// Reads stored results; `None` if they are damaged.
+    /// Reads stored results, and gives each to the task that earned it; `None` if they are damaged.
     pub fn read(json: &str, study: &Study) -> Option<Results> {
-        let stored = serde_json::from_str::<Results>(json).ok().filter(|it| it.step > 0)?;
+        let mut stored = serde_json::from_str::<Results>(json).ok().filter(|it| it.step > 0)?;
         let best = stored.best.unwrap_or_else(|| stored.score_with_predictions(study));
-        Some(Results { best: Some(best.clamp(0.0, 1.0)), ..stored })
+        stored.best = Some(best.clamp(0.0, 1.0));
+        Some(match stored.tasks.take() {
+            Some(tasks) => stored.matched(&tasks, study),
+            None => stored,
+        })
     }
 
-    /// The results as JSON, with the score and the seed.
+    /// The results as JSON, with the score, the seed and the tasks.
     pub fn written(&self, study: &Study) -> String {
         let (seed, seeds) = study.practice.as_ref().map(|it| (it.seed, it.seeds.clone())).unzip();
         let seeds = seeds.unwrap_or_default();
-        let all = Results { best: Some(self.score(study)), seed, seeds, ..self.clone() };
-        serde_json::to_string(&all).unwrap_or_default()
+        let tasks = Some(TaskList::new(study, self));
+        Results { best: Some(self.score(study)), seed, seeds, tasks, ..self.clone() }.fitted_json()
+    }
+
+    /// A platform refuses a text that is too long, so what only a replacement needs gives way.
+    fn fitted_json(mut self) -> String {
+        loop {
+            let json = serde_json::to_string(&self).unwrap_or_default();
+            if json.len() <= MOST_CHARACTERS || self.tasks.is_none() {
+                return json;
+            }
+            if self.replaced.removed.is_empty() {
+                self.tasks = None;
+            } else {
+                self.replaced.removed.remove(0);
+            }
+        }
     }
 
     /// The problems that these results answer, and those of `seed` for the rest of a set. `None` if
@@ -121,6 +152,12 @@ impl Results {
         }
     }
 
+    /// Whether this or a replaced version of the lesson is complete. A host is told this, so that a
+    /// new task takes no completion back.
+    pub fn has_completed(&self, study: &Study) -> bool {
+        self.is_complete(study) || self.replaced.was_complete
+    }
+
     /// The index of the first step whose task keeps the lesson from being complete.
     pub fn open_step(&self, study: &Study) -> Option<usize> {
         let mut steps = study.tasks.iter().filter(|task| task.kind != TaskKind::Question);
@@ -169,6 +206,9 @@ impl Results {
         }
         for task in self.right.iter().chain(&self.wrong) {
             earlier.note(*task, self.right.contains(task), self.responses.get(task).cloned());
+        }
+        if self.replaced.count > earlier.replaced.count {
+            earlier.replaced = self.replaced.clone();
         }
         let best = self.best.into_iter().chain(earlier.best).reduce(f64::max);
         Results { step: self.step, is_done: self.is_done || earlier.is_done, best, ..earlier }

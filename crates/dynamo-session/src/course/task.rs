@@ -1,9 +1,11 @@
 //! The graded tasks of a lesson or a practice set. Predictions are not among them.
 
+mod hash;
+
 use dynamo_core::collections::Map;
 use dynamo_lessons::practice::{Kind, Problem, Set};
 use dynamo_lessons::{Act, Answer, Lesson};
-use itertools::Itertools;
+use itertools::{Itertools, izip};
 
 /// Separates the parts of a response to a problem.
 pub const SEPARATOR: &str = "; ";
@@ -13,6 +15,8 @@ pub const SEPARATOR: &str = "; ";
 pub struct Task {
     /// Its number in stored results: that of its step, or [`Task::of_question`].
     pub number: usize,
+    /// Stands for what is graded. It is unique in its lesson, and does not depend on the number.
+    pub hash: u32,
     /// Its ID in a gradebook.
     pub id: String,
     /// What a student knows it as.
@@ -52,22 +56,29 @@ impl Task {
 
     /// The exercises of a lesson, and its review questions that have options.
     pub fn of_lesson(lesson: &Lesson) -> Vec<Task> {
-        let steps = (1..).zip(&lesson.steps).filter(|(_, it)| matches!(it.act, Act::Goal(_)));
-        let exercises = steps.map(|(number, step)| Task {
-            number,
-            id: format!("exercise-{number}"),
-            title: step.title.clone(),
-            kind: TaskKind::Exercise,
-            solution: String::new(),
+        let exercises = (1..).zip(&lesson.steps).filter_map(|(number, step)| {
+            let Act::Goal(goal) = &step.act else { return None };
+            Some(Task {
+                number,
+                hash: hash::of_exercise(lesson, number - 1, goal),
+                id: format!("exercise-{number}"),
+                title: step.title.clone(),
+                kind: TaskKind::Exercise,
+                solution: String::new(),
+            })
         });
         let questions = lesson.questions.iter().enumerate().map(|(index, question)| Task {
             number: Task::of_question(index),
+            hash: hash::of_question(question),
             id: format!("question-{}", index + 1),
             title: format!("Question {}", index + 1),
             kind: TaskKind::Question,
             solution: letters(&right_options(&question.options())),
         });
-        exercises.chain(questions.filter(|it| !it.solution.is_empty())).collect()
+        let graded_questions = questions.filter(|it| !it.solution.is_empty());
+        let mut tasks: Vec<Task> = exercises.chain(graded_questions).collect();
+        hash::tell_apart(&mut tasks);
+        tasks
     }
 }
 
@@ -127,13 +138,15 @@ impl Practice {
 
     /// Each problem as a task.
     pub fn tasks(&self) -> Vec<Task> {
-        let task = |(number, (kind, problem)): (usize, &(Kind, Problem))| Task {
-            number,
-            id: format!("problem-{number}-{}", kind.name()),
-            title: format!("{number}. {}", kind.title()),
-            kind: TaskKind::Problem,
-            solution: problem.parts.iter().map(|it| &it.answer).join(SEPARATOR),
-        };
-        (1..).zip(&self.problems).map(task).collect()
+        let task =
+            |(number, (kind, index), (_, problem)): (usize, (Kind, u8), &(_, Problem))| Task {
+                number,
+                hash: hash::of_problem(kind, index),
+                id: format!("problem-{number}-{}", kind.name()),
+                title: format!("{number}. {}", kind.title()),
+                kind: TaskKind::Problem,
+                solution: problem.parts.iter().map(|it| &it.answer).join(SEPARATOR),
+            };
+        izip!(1.., self.set.entries(), &self.problems).map(task).collect()
     }
 }
