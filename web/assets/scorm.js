@@ -239,10 +239,11 @@
       best = Math.max(best, Number(get("cmi.core.score.raw")) || 0);
       [status, state] = [get("cmi.core.lesson_status"), get("cmi.suspend_data")];
     } catch (error) {
-      return { error: { message: String(error) } };
+      // A preview needs no state, and must not become the whole lesson for lack of one.
+      return mode === "browse" ? { preview: true } : { error: { message: String(error) } };
     }
     if (attempt === undefined) begin();
-    if (mode === "browse") return { ungraded: true };
+    if (mode === "browse") return { preview: true };
     return { state, user_id: attempt ? `${student} ${attempt}` : student, ungraded: !isGraded, new_problems: isSecondTab || !isGraded };
   };
 

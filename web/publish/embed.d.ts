@@ -171,6 +171,8 @@ export type DynamoHostMessage =
     user_id?: string | number;
     new_problems?: boolean;
     ungraded?: boolean;
+    /** Like `ungraded`, and the lesson ends at its first graded task. */
+    preview?: boolean;
     error?: unknown;
   };
 

@@ -26,6 +26,7 @@ mod pictured;
 mod plans;
 mod playback;
 mod presentation;
+mod preview;
 mod race;
 mod recovery;
 mod rehearsal;
@@ -99,6 +100,8 @@ struct User {
     has_had_advice: bool,
     /// Whether nothing leads to another branch, so that a new one is not worth a notice.
     hides_branches: bool,
+    /// Whether a learning platform has opened the page as a preview.
+    is_previewing: bool,
     /// How many runs have been opened, and how many notices shown.
     opened: u32,
     notices: u32,

@@ -30,6 +30,7 @@ mod panels;
 mod picture;
 mod predictions;
 mod presses;
+mod preview;
 mod races;
 mod released;
 mod replaced;

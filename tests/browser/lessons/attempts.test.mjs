@@ -130,8 +130,8 @@ async function attend(page, activity, seed, log) {
     },
     async preview() {
       const frame = await open("browse");
-      await frame.getByText("Not graded.").waitFor();
-      await answer(frame);
+      await frame.getByText(/^Preview\.|^The preview ends here\./).first().waitFor();
+      assert.ok(!await has(button(frame, "Submit")), "a preview takes no answer");
       await leave(frame);
     },
     async restart() {

@@ -1,4 +1,4 @@
-// What a SCORM package does when a teacher has replaced it.
+// What a SCORM package does when a teacher has replaced it, and in a platform's preview.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { deflateRawSync } from "node:zlib";
@@ -6,8 +6,10 @@ import { zipSync } from "fflate";
 import { expect } from "../helpers/expect.mjs";
 import { hosted } from "../helpers/hosted.mjs";
 import { hostJourney } from "../helpers/journey.mjs";
-import { button } from "../helpers/page.mjs";
+import { button, END, settled, text } from "../helpers/page.mjs";
+import { sample } from "../helpers/released.mjs";
 import { platform, recorded, responded } from "../helpers/scorm.mjs";
+import { reachExercise, TASK } from "../helpers/step-list.mjs";
 
 // A package around the served page, which need not be the release build.
 function packaged({ url }, markdown) {
@@ -53,4 +55,39 @@ hostJourney("a replaced package keeps the results of unchanged tasks, the score 
   assert.deepEqual([core.score.raw, core.lesson_status], ["100", "completed"]);
   const results = Object.values(interactions).map(({ id, result }) => `${id} ${result}`);
   assert.deepEqual(results, ["question-1 correct", "question-2 correct", "question-1-v2 wrong"]);
+});
+
+hostJourney("a preview stops at the first exercise and says why, and a review keeps its verdicts", async (visit) => {
+  const zip = packaged(visit, sample("b9b7628e/lessons/stale-read.md"));
+  await hosted(visit, platform(zip, { core: { lesson_mode: "browse" } }), async (page, frame) => {
+    const isAtEnd = async () => {
+      await settled(frame);
+      await expect(frame.getByText(/The preview ends here\. This exercise is graded/)).toBeVisible();
+      await expect(frame.getByText(TASK)).toBeVisible();
+      assert.doesNotMatch(await text(frame), /set r=1/);
+    };
+    await frame.getByText("It ends at the first graded task.").waitFor();
+    await reachExercise(frame);
+    await isAtEnd();
+    await expect(frame.getByRole("button", { name: /^(Next|Get|Give me a tip|Show me)$/ })).toHaveCount(0);
+    await expect(frame.getByRole("link", { name: /^Open/ })).toHaveCount(0);
+
+    await frame.parentFrame().evaluate(() => frames[0].postMessage({ subject: "dynamo.set", step: 8 }, "*"));
+    await frame.evaluate((end) => dynamo.seek(end), END);
+    await frame.getByText(TASK).click();
+    await page.keyboard.press("PageDown");
+    await isAtEnd();
+    await button(frame, "Present").click();
+    await frame.locator("[data-presenting]").waitFor();
+    for (const key of ["PageDown", "ArrowRight"]) await page.keyboard.press(key);
+    await isAtEnd();
+    const { core, suspend_data } = await recorded(page);
+    assert.deepEqual([core.lesson_status, core.score.raw, suspend_data], ["browsed", "", ""]);
+  });
+
+  const state = { step: 8, is_done: true, right: [4], wrong: [101], responses: { 101: "c" }, best: 0.5 };
+  await hosted(visit, platform(zip, { core: { lesson_mode: "review" }, suspend_data: JSON.stringify(state) }), async (_, frame) => {
+    await frame.getByRole("heading", { name: "Your score: 50%" }).waitFor();
+    await frame.getByText("Incorrect.").waitFor();
+  });
 });

@@ -116,7 +116,11 @@ impl Grade {
     /// Takes in the host's state, and for a practice set the student's own problems.
     fn load(&mut self, message: &JsValue, dispatch: &Dispatch) -> Option<()> {
         let is_first = !std::mem::replace(&mut self.is_loaded, true);
-        self.is_ungraded = field(message, "ungraded").is_truthy();
+        let is_preview = field(message, "preview").is_truthy();
+        self.is_ungraded = is_preview || field(message, "ungraded").is_truthy();
+        if is_first && is_preview {
+            dispatch.replace(dispatch.session().previewed());
+        }
         let (assigned, session) = (self.assigned.as_mut()?, dispatch.session());
         let stored = text(field(message, "state")).and_then(|it| Results::read(&it, assigned));
         let open = session.document.study().filter(|it| it.id == assigned.id);

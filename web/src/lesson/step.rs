@@ -244,7 +244,9 @@ impl Drawing<'_> {
                 <p class="lesson-place">{ &study.lesson.title }{ " · " }{ say::lesson::place(page, count) }</p>
                 <progress max={count.to_string()} value={page.to_string()} aria-hidden="true" />
             </div>
-            if self.credit == Credit::None && !study.tasks.is_empty() {
+            if study.preview_end.is_some() && !study.is_at_preview_end() {
+                <p class="lesson-ungraded"><b>{ "Preview." }</b>{ " It ends at the first graded task." }</p>
+            } else if self.credit == Credit::None && !study.tasks.is_empty() {
                 <p class="lesson-ungraded"><b>{ "Not graded." }</b>{ " Work in this copy is not sent to your course." }</p>
             } else if let Some(warning) = self.loss_warning() {
                 { warning }
@@ -325,6 +327,7 @@ fn main_button(
 ) -> Html {
     let has_to_predict = !is_over && !step.prediction.is_empty() && study.prediction.is_none();
     let (name, reader) = match &step.act {
+        _ if study.is_at_preview_end() => return html! {},
         _ if is_over => (say::lesson::NEXT, Reader::Continues),
         Act::Goal(_) => return html! {},
         // The options take its place.

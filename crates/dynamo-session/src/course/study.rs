@@ -1,5 +1,7 @@
 //! An open lesson: its step, and what the reader has done in it.
 
+mod preview;
+
 use std::rc::Rc;
 
 use dynamo_core::{Key, wire};
@@ -9,7 +11,7 @@ use dynamo_sim::script::Line;
 use dynamo_sim::{Command, EventId, Moment, Place, Script, Setup, Time};
 
 use crate::course::pages::Pages;
-use crate::course::task::{Practice, Task};
+use crate::course::task::{Practice, Task, TaskKind};
 use crate::trace::order::last_key;
 use crate::trace::shared::SharedRun;
 use crate::trace::stops;
@@ -49,6 +51,8 @@ pub struct Study {
     pub is_skipped_to: bool,
     /// The steps whose text is the run's own caption.
     captioned: Rc<[usize]>,
+    /// The graded task at which a platform's preview has cut the lesson off.
+    pub preview_end: Option<TaskKind>,
 }
 
 /// What the reader does in a lesson.
@@ -107,7 +111,7 @@ impl Study {
 
     /// Opens a step with so many of its tips shown.
     pub(crate) fn turn_to(&mut self, step: usize, hints: usize) {
-        (self.step, self.hints, self.prediction) = (step.min(self.lesson.steps.len()), hints, None);
+        (self.step, self.hints, self.prediction) = (step.min(self.last_step()), hints, None);
         (self.question, self.is_revealed, self.is_skipped_to) = (0, false, false);
         self.attempt = None;
     }
@@ -137,6 +141,7 @@ impl Study {
             is_revealed: false,
             is_skipped_to: false,
             captioned: Rc::default(),
+            preview_end: None,
         }
     }
 

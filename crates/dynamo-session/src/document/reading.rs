@@ -40,7 +40,8 @@ impl Reading<'_> {
             |study: &Study| study.practice.is_some() || !study.lesson.questions.is_empty();
         let is_review =
             self.document.lesson().is_some_and(|study| study.is_at_review() && has_own_page(study));
-        self.is_asking() || is_review
+        let is_previewed = self.document.lesson().is_some_and(Study::is_at_previewed_text);
+        self.is_asking() || is_review || is_previewed
     }
 
     /// Whether a slide shows its answer or a part of its solution.

@@ -36,6 +36,7 @@ impl Session {
     }
 
     pub(super) fn open_lesson(&mut self, study: Study, step: usize) {
+        let study = if self.user.is_previewing { study.into_preview() } else { study };
         self.open(Saved::from(study.lesson.script_at(step)), Activity::Lesson(study));
         self.notice = None;
         let selection = self.selection_mut();

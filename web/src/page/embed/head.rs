@@ -50,6 +50,9 @@ pub fn title(session: &Session, surface: Surface, authored: &Authored) -> Option
 /// From any step, the full page would show the solutions at no cost.
 pub fn has_points_at_stake(session: &Session, credit: Credit) -> bool {
     let Some(study) = session.document.study() else { return false };
+    if study.preview_end.is_some() {
+        return true;
+    }
     credit == Credit::Reported
         && !study.tasks.is_empty()
         && !session.results(study).is_complete(study)
