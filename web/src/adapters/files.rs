@@ -42,10 +42,7 @@ fn download_notice(name: &str, saved: String, other_way: &str) -> Action {
     if !may_block_downloads() {
         return Action::Say(saved);
     }
-    Action::Say(format!(
-        "The download of {name} may be blocked by the site that embeds this page. If no file \
-         appears, {other_way}."
-    ))
+    Action::Say(format!("{} If no file appears, {other_way}.", say::file::perhaps_saved(name)))
 }
 
 /// Saves the whole document: the run with its branches, or a lesson that exists only as Markdown.

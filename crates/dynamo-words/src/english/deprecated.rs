@@ -848,12 +848,3 @@ texts! {
         "p50 {p50}, p99 {p99}, p99.9 {p999}. {missed} longer than the paper’s 300 ms SLA.";
     some_took(missed) = "{missed} took";
 }
-
-texts! {
-    #[deprecated = "The page no longer shows this text."]
-    mod file;
-
-    perhaps_saved(name) =
-        "The download of {name} may be blocked because this page is in a sandboxed iframe. If no \
-         file appears, open “Script” and copy the script instead.";
-}

@@ -77,7 +77,7 @@ texts! {
 
 texts! {
     /// Files that are opened and saved.
-    mod file + deprecated;
+    mod file;
 
     NOT_TAKEN = "The browser could not save the file.";
     NOT_DRAWN = "The browser could not render the PNG: export the SVG instead.";
@@ -86,6 +86,7 @@ texts! {
     NOT_SAVED = "The browser could not save the file: open “Script” and copy the script instead.";
     saved(name) = "Saved as {name}.";
     too_large(bytes, most) = "it has {bytes} bytes and the limit is {most}";
+    perhaps_saved(name) = "The download of {name} may be blocked by the site that embeds this page.";
     not_opened(name, why) = "{name} cannot be opened: {why}. The current run is unchanged.";
     PICTURE_SVG = "Image (SVG)";
     PICTURE_PNG = "Image (PNG)";
