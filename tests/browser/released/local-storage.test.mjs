@@ -117,6 +117,7 @@ for (const { path, release } of samples("browser/moves.json")) {
   // The student has solved the exercise with its tip, and has answered the question.
   withStorage(`homework of ${release} is handed in with its moves`, json(path).local, async ({ page, visit }) => {
     await visit(json(path).hash);
+    await continueAttempt(page);
     await page.getByRole("heading", { name: "Your score: 88%" }).waitFor();
     await button(page, "Hand in").click();
     await expect(handInText(page)).toHaveValue(MOVES);
