@@ -160,7 +160,7 @@ impl Session {
         match again {
             // The lesson is put aside as its reader has left it, without the presented solution.
             Some(action) if next.has_left_lecture(self) => {
-                self.reduce(Presenting::End).after(action)
+                self.changed(Session::end_lecture).after(action)
             }
             _ => next.finish(self),
         }

@@ -8,6 +8,7 @@ mod belongings;
 pub mod browser;
 mod edits;
 mod embedded;
+mod exit;
 mod hand_in;
 mod lecture;
 mod random;

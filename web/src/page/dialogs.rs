@@ -4,8 +4,9 @@
 use std::rc::Rc;
 
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::{Presenting, Select, Session, Touring};
+use dynamo_session::session::{Select, Session, Touring};
 use dynamo_session::shown::Shown;
+use dynamo_session::storage::workspace::Workspace;
 
 use super::gallery::reset_progress_dialog;
 use super::help::Help;
@@ -40,11 +41,7 @@ fn open_editor(dispatch: &Dispatch) {
     dispatch.close_dialog();
     // The copy of a slide lacks the questions and the later steps of what was presented.
     if dispatch.session().is_slide_copy() {
-        dispatch.dispatch(Presenting::Abandon);
-        // A document that was presented from Your work is not open, and has its Edit button there.
-        if dispatch.session().selection.tool == Some(Tool::Work) {
-            return;
-        }
+        dispatch.change(&Workspace::open_presented);
     }
     if dispatch.session().document.study().is_some() {
         return show(Open::Lesson, dispatch);

@@ -4,7 +4,6 @@ use dynamo_session::session::{Interruption, Origin, Presenting, Session};
 use yew::prelude::*;
 
 use crate::kit::icons::Icon;
-use crate::kit::tag;
 use crate::platform::presentation;
 use crate::state::store::Dispatch;
 
@@ -29,7 +28,7 @@ pub fn bar(session: &Session, dispatch: &Dispatch) -> Html {
     html! {
         <aside class="interruption" aria-label="Presentation">
             <p data-say="text"><b>{ "Presentation paused." }</b>if is_copy { { " Try anything: this is a copy." } }</p>
-            { tag::button("button is-small is-quiet", end, dispatch.callback::<MouseEvent>(Presenting::Abandon)) }
+            <button type="button" class="button is-small is-quiet" title={is_copy.then_some("Esc")} onclick={dispatch.callback::<MouseEvent>(Presenting::End)}>{ end }</button>
             <button type="button" class="button is-small is-main" title={is_copy.then_some("P or PageDown")} {onclick}>
                 { Icon::Present.html() }{ format!("Resume slide {slide}") }
             </button>

@@ -61,6 +61,12 @@ fn page(event: &KeyboardEvent, way: Way) -> Asked {
     }
 }
 
+/// Whether Esc is meant for the copy of a slide, even from a text field. A key that is still held
+/// has only just opened that copy.
+fn is_escape_for_copy(event: &KeyboardEvent) -> bool {
+    !event.repeat() && find("dialog[open]").is_none()
+}
+
 fn asked(event: &KeyboardEvent, session: &Session) -> Option<Asked> {
     let act = |action: Action| Some(Asked::Act(action));
     let is_modified = event.alt_key() || event.ctrl_key() || event.meta_key();
@@ -102,6 +108,9 @@ fn asked(event: &KeyboardEvent, session: &Session) -> Option<Asked> {
         "PageDown" if turns => return Some(page(event, Way::Forward)),
         "PageUp" if turns => return Some(page(event, Way::Back)),
         "Escape" if presentation::is_on() => return Some(Asked::Present(false)),
+        "Escape" if session.is_slide_copy() && is_escape_for_copy(event) => {
+            return act(session.escape_on_copy());
+        }
         // Many layouts type brackets with AltGr or Option.
         "[" | "]" if event.alt_key() && !keeps_all_keys(event) => {}
         // The positions of a slider of steps mean nothing, so its arrow keys go by events.

@@ -120,6 +120,7 @@ impl Gestures {
     /// Abandons the line that is being drawn, or else ends the marking.
     fn escape(&self, event: &KeyboardEvent) {
         if self.press.take().is_some() {
+            event.prevent_default();
             self.hand.rest();
         } else if self.hand.is_out {
             event.prevent_default();

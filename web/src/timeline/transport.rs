@@ -39,6 +39,10 @@ pub fn Transport(props: &TransportProps) -> Html {
         }
     };
     let presenter = dispatch.clone();
+    let on_exit = {
+        let dispatch = dispatch.clone();
+        move |_| exit(&dispatch)
+    };
     html! {
         <div class={classes!("transport", props.is_first.then_some("is-first"))} role="group" aria-label={say::time::TRANSPORT}>
             <button type="button" class={classes!("button", props.is_main.then_some("is-main"), "is-play")} title={say::keyboard::SPACE}
@@ -50,7 +54,7 @@ pub fn Transport(props: &TransportProps) -> Html {
             if props.can_present {
                 <button type="button" class="button is-icon is-quiet present" aria-label="Present" title="Present (P)" onclick={move |_| present(&presenter)}>{ Icon::Present.html() }</button>
             }
-            { tag::button("button is-quiet present-exit", "Exit", |_| presentation::set(false)) }
+            { tag::button("button is-quiet present-exit", "Exit", on_exit) }
         </div>
     }
 }
@@ -67,6 +71,15 @@ pub fn play_or_pause(is_playing: bool) -> (Html, &'static str) {
 pub fn present(dispatch: &Dispatch) {
     dispatch.dispatch(Presenting::Begin(presentation::presenter()));
     presentation::set(true);
+}
+
+/// Ends presenting. Leaving only its view would open a copy of the slide.
+fn exit(dispatch: &Dispatch) {
+    // An example that is presented while a lecture is interrupted does not end that lecture.
+    if dispatch.session().is_lecture() {
+        dispatch.dispatch(Presenting::End);
+    }
+    presentation::set(false);
 }
 
 const PLAY: &str = "M4 2.5v11l9-5.5z";

@@ -5,11 +5,14 @@
 
 use dynamo_sim::{Bookmark, Saved};
 
-use super::Session;
 use super::presentation::{Lecture, LeftSlide};
+use super::{Action, Layer, Merge, Presenting, Select, Session};
 use crate::course::lecture::{self, Presenter};
 use crate::document::activity::Activity;
 use crate::document::file::extensible;
+use crate::selection::panel::Panel;
+
+const COPY_IS_KEPT: &str = "What you tried on the copy is under Tools, Your work.";
 
 impl Session {
     /// Whether the copy of a slide is open, or a new cluster in place of that.
@@ -17,12 +20,36 @@ impl Session {
         self.presentation.is_slide_copy(&self.document)
     }
 
-    /// The state that a reload returns to: the document, and not its copy for presenting.
+    /// The state that a reload returns to: the document, and not its copy for presenting or the
+    /// unchanged copy of a slide, which would pass for the document afterwards.
     pub(crate) fn behind_copy(&self) -> Session {
-        if self.document.identity.is_presented {
-            self.changed(Session::end_lecture)
-        } else {
-            self.clone()
+        let identity = self.document.identity;
+        if identity.is_presented {
+            return self.changed(Session::end_lecture);
+        }
+        if self.is_slide_copy() && !identity.is_work {
+            let behind = self.changed(Session::end_interruption);
+            // Only its address opens a built-in lesson, and the copy has another one.
+            let is_built_in = behind.document.study().is_some_and(|study| study.text.is_none());
+            if !is_built_in {
+                return behind;
+            }
+        }
+        self.clone()
+    }
+
+    /// What Esc does on the copy of a slide: it closes the topmost thing that is open, and at last
+    /// ends the presentation.
+    pub fn escape_on_copy(&self) -> Action {
+        let selection = &self.selection;
+        let has_panel = selection.panel() != Panel::View || selection.fills_window();
+        if has_panel || selection.pick.is_some() || selection.cutting || self.replay().is_some() {
+            return Select::Close.into();
+        }
+        match self.layers().last() {
+            Some(Layer::Enlarged) => Select::ShrinkView.into(),
+            Some(Layer::Merge) => Action::Merge(Merge::Close),
+            _ => Presenting::End.into(),
         }
     }
 
@@ -45,7 +72,7 @@ impl Session {
         self.document_mut().name_versions_like(&labelling);
         self.selection_mut().show(slide.selection.look());
         self.notice = None;
-        let left = LeftSlide { lecture, slide, history, index, copy: self.handle() };
+        let left = LeftSlide { lecture, slide, history, index, copy: self.handle(), visit: self.visit() };
         self.document_mut().identity_mut().slide = Some(left.copy);
         self.presentation.interrupt(left);
     }
@@ -65,8 +92,18 @@ impl Session {
     /// Returns to where the presentation was started.
     pub(super) fn end_interruption(&mut self) {
         let Some(left) = self.presentation.left_slide().cloned() else { return };
+        let has_stayed_on_copy = self.is_slide_copy() && self.visit() == left.visit;
+        let has_changed_copy = self.is_slide_copy() && self.document.identity.is_work;
         self.presentation.end();
         self.revisit(left.lecture.before.handle());
         self.selection_mut().tool = left.lecture.from_tool;
+        // Undo goes on with the document's own edits. After a visit to another document, those
+        // states could be older than what the user has done there.
+        if has_stayed_on_copy {
+            self.trail.history = left.lecture.trail.history.clone();
+        }
+        if has_changed_copy {
+            self.say(COPY_IS_KEPT.into(), false);
+        }
     }
 }

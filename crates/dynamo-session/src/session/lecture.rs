@@ -67,11 +67,11 @@ impl Session {
 
     /// The state in which a document of Your work is presented from its start, given the action that
     /// shows it. It is not opened for editing.
-    pub fn presenting(&self, show: Action) -> Session {
+    pub(crate) fn presenting(&self, id: &str, show: Action) -> Session {
         let mut next = self.reduce(show).reduce(Playback::Rewind);
         next.begin_lecture(Presenter::Teacher);
         let before = self.reduce(Select::Tool(None)).snapshot();
-        next.presentation.set_return_to_work(before, self.trail.clone());
+        next.presentation.set_return_to_work(id, before, self.trail.clone());
         next.finish(self)
     }
 
@@ -102,10 +102,16 @@ impl Session {
             self.document_mut().identity_mut().is_presented = true;
             self.trail.history = Rc::default();
         }
-        let document = self.document.clone();
-        let lecture =
-            Lecture { presenter, before, trail, from_tool, branch, solution: Vec::new(), document };
-        self.presentation.show(lecture);
+        self.presentation.show(Lecture {
+            presenter,
+            before,
+            trail,
+            from_tool,
+            stored_id: None,
+            branch,
+            solution: Vec::new(),
+            document: self.document.clone(),
+        });
         if let Some(study) = self.document.followed_lesson() {
             self.open_slide(
                 lecture::position(study, start.step.unwrap_or(study.step)),

@@ -16,14 +16,13 @@ use crate::selection::tool::Tool;
 pub enum Presenting {
     /// Begins to present the open document.
     Begin(Presenter),
-    /// Ends that. A lesson stays at the step that was presented last.
+    /// Ends that, on a slide or on its copy, and returns to where it was started. A lesson stays at
+    /// the step that was presented last.
     End,
     /// Stops presenting. On the full page, a copy of the slide stays open, except in a practice set.
     LeaveSlide,
     /// Returns to that slide.
     Resume,
-    /// Returns to where that presentation was started.
-    Abandon,
 }
 
 /// Whether something is presented, and what to return to.
@@ -67,12 +66,17 @@ impl Presentation {
     /// The presentation that can be resumed.
     pub fn interruption(&self) -> Option<Interruption> {
         let left = self.left_slide()?;
-        let origin = match (left.lecture.from_tool, &left.lecture.before.document.activity) {
-            (Some(Tool::Work), _) => Origin::YourWork,
-            (_, Activity::Lesson(_)) => Origin::Lesson,
+        let origin = match &left.lecture.before.document.activity {
+            _ if left.lecture.stored_id.is_some() => Origin::YourWork,
+            Activity::Lesson(_) => Origin::Lesson,
             _ => Origin::Editor,
         };
         Some(Interruption { slide: left.index + 1, origin })
+    }
+
+    /// The ID of its document, if that was presented from Your work without being opened.
+    pub(crate) fn stored_id(&self) -> Option<&str> {
+        self.left_slide()?.lecture.stored_id.as_deref()
     }
 
     /// The document that was open when that presentation was started.
@@ -113,12 +117,13 @@ impl Presentation {
     }
 
     /// Lets the lecture end in Your work, and not in the document that was opened only to present it.
-    pub(super) fn set_return_to_work(&mut self, before: Snapshot, trail: Trail) {
+    pub(super) fn set_return_to_work(&mut self, id: &str, before: Snapshot, trail: Trail) {
         if let State::Showing(lecture) = &mut self.0 {
             let lecture = Rc::make_mut(lecture);
             lecture.before = before;
             lecture.trail = trail;
             lecture.from_tool = Some(Tool::Work);
+            lecture.stored_id = Some(id.into());
         }
     }
 
@@ -145,6 +150,8 @@ pub(super) struct Lecture {
     pub trail: Trail,
     /// The list from which it was started: that of its steps, or Your work.
     pub from_tool: Option<Tool>,
+    /// The ID of the document, if it was started from Your work.
+    pub stored_id: Option<String>,
     /// The name of the branch that is presented in place of the original.
     pub branch: Option<String>,
     /// Where each step of the revealed solution ends.
@@ -161,16 +168,27 @@ pub(super) struct LeftSlide {
     pub history: Rc<History>,
     pub index: usize,
     pub copy: Handle,
+    /// [`Session::visit`] when the copy was opened.
+    pub visit: u32,
 }
 
 impl Session {
     pub(super) fn change_presentation(&mut self, action: Presenting) {
         match action {
             Presenting::Begin(presenter) => self.begin_lecture(presenter),
-            Presenting::End => self.end_lecture(),
+            Presenting::End => self.end_presentation(),
             Presenting::LeaveSlide => self.leave_slide(),
             Presenting::Resume => self.resume_lecture(),
-            Presenting::Abandon => self.end_interruption(),
+        }
+    }
+
+    /// Returns to the document, and to the list from which it was presented.
+    pub(super) fn end_presentation(&mut self) {
+        if let Some(from_tool) = self.presentation.lecture().map(|lecture| lecture.from_tool) {
+            self.end_lecture();
+            self.selection_mut().tool = from_tool;
+        } else {
+            self.end_interruption();
         }
     }
 }

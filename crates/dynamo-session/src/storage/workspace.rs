@@ -8,6 +8,7 @@ mod draft;
 mod embed_choices;
 pub mod file;
 mod labels;
+mod presented;
 mod reminders;
 mod start;
 mod step_edits;
@@ -277,7 +278,7 @@ impl Workspace {
         let Some(entry) = self.library.get(id) else {
             return session.reduce(Action::Fail(DELETED.into()));
         };
-        let presented = session.presenting(match entry.content() {
+        let presented = session.presenting(id, match entry.content() {
             Ok(Content::Run(saved)) => Action::Navigate(Navigate::Open(saved)),
             Ok(Content::Lesson(lesson)) => {
                 Action::Navigate(Navigate::Study(Box::new(Study::custom(&entry.text, *lesson)), 0))

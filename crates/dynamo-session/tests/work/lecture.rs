@@ -74,7 +74,7 @@ fn every_slide_can_be_left_for_a_copy_and_resumed() {
         .follow(super::EXAMPLE)
         .act(Presenting::Resume);
     assert_eq!(tab.session.slide(), slide);
-    tab.act(Presenting::LeaveSlide).act(Presenting::Abandon);
+    tab.act(Presenting::LeaveSlide).act(Presenting::End);
     assert_eq!((tab.session.selection.tool, tab.editing()), (Some(Tool::Work), None));
 }
 
@@ -88,7 +88,7 @@ fn the_editor_presents_from_the_selected_step_without_its_answer_and_is_returned
         let shown = &tab.act(PRESENT).session;
         assert_eq!(shown.document.study().map(|study| study.step), Some(slide));
         assert_eq!(shown.slide().map(|slide| slide.is_answered), Some(is_answered));
-        tab.act(Presenting::LeaveSlide).command("crash n2").act(Presenting::Abandon);
+        tab.act(Presenting::LeaveSlide).command("crash n2").act(Presenting::End);
         assert_eq!(
             (tab.session.text(), tab.session.selection.tool),
             (editor.text(), Some(Tool::Steps))
@@ -102,7 +102,7 @@ fn a_fault_in_a_presented_run_is_not_stored() {
     let mut tab = Tab::first();
     let stored = kept(tab.command(super::PUT).title("Week"));
     assert!(script(&tab.act(PRESENT).command("crash n2").session).contains("crash n2"));
-    assert_eq!(kept(tab.act(Presenting::LeaveSlide).act(Presenting::Abandon)), stored);
+    assert_eq!(kept(tab.act(Presenting::LeaveSlide).act(Presenting::End)), stored);
     assert!(!script(&tab.session).contains("crash n2"));
 }
 
@@ -147,7 +147,7 @@ fn only_an_exercise_that_is_solved_by_hand_in_a_deck_earns_its_point() {
     for session in [
         (0..4).fold(slide(Presenter::Speaker), |session, _| after(&session, NEXT)),
         after_all(&slide(Presenter::Student), &SOLUTION).reduce(Presenting::LeaveSlide),
-        copy.reduce(Presenting::Abandon),
+        copy.reduce(Presenting::End),
     ] {
         assert!(session.document.is_lesson());
         assert_eq!(session.results(&study), start.results(&study));

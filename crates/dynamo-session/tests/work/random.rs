@@ -188,7 +188,7 @@ fn walk(seed: u64, choices: usize) {
                 };
                 assert_eq!(texts(&tab.list()), texts(&list));
             }
-            (58 | 59, _) => _ = tab.act(Presenting::Abandon),
+            (58 | 59, _) => _ = tab.act(Presenting::End),
             (60 | 61, _) if is_authored(&seen(&old)) && !old.document.is_lesson() => {
                 let new = &tab.act(Playback::Rewind).command("c2 get basket").session;
                 if new.document.place != Place::Trunk {
