@@ -35,6 +35,7 @@ mod select;
 mod tour;
 mod turns;
 mod why;
+mod withholding;
 
 use std::rc::Rc;
 

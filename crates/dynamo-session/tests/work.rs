@@ -16,6 +16,7 @@ mod released;
 mod removal;
 mod students;
 mod unapplied;
+mod withholding;
 
 use browser::{Fake, Tab};
 use dynamo_session::course::loose_notes::LooseNote;

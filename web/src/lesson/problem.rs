@@ -191,7 +191,7 @@ pub fn result(problem: &Problem, response: &str, is_right: bool, points: Html) -
     html! {
         <>
             <p class={classes!("lesson-reached", "lesson-verdict", (!is_right).then_some("is-wrong"))} role="heading" aria-level="3" tabindex="-1" data-focus="verdict">
-                { if is_right { say::lesson::RIGHT } else { say::lesson::WRONG } }
+                { if is_right { say::lesson::RIGHT } else if given.is_empty() { "Answer shown" } else { say::lesson::WRONG } }
             </p>
             { points }
             <dl class="problem-answers">{ for rows }</dl>

@@ -1,9 +1,10 @@
 //! A presented lesson's text: a heading, numbered options, and then the answer.
 
 use dynamo_lessons::Answer;
+use dynamo_session::course::lecture::Deck;
 use dynamo_session::course::slide::Slide;
 use dynamo_session::selection::Mode;
-use dynamo_session::session::Session;
+use dynamo_session::session::{Presenting, Session};
 use web_sys::HtmlElement;
 
 use super::problem::statement;
@@ -11,10 +12,12 @@ use super::text::{Text, inlines};
 use crate::kit::hooks::use_size;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::state::store::use_dispatch;
+use crate::state::store::{Dispatch, use_dispatch};
+
+const GRADED: &str = "This task is graded. Exit to do it.";
 
 /// The slide of a lesson that is being presented.
-pub fn presented(session: &Session) -> Option<Html> {
+pub fn presented(session: &Session, dispatch: &Dispatch) -> Option<Html> {
     let (slide, study) = (session.slide()?, session.document.study()?);
     let title = study.lesson.title.clone();
     let is_wide = session.deck().is_some_and(|deck| deck.is_text_only());
@@ -23,13 +26,42 @@ pub fn presented(session: &Session) -> Option<Html> {
     let has_caption = !slide.caption.is_empty()
         && session.mode() == Mode::Key
         && session.document.lesson().is_some();
+    let note = session.deck().map(|deck| withheld(&deck, dispatch)).unwrap_or_default();
     Some(html! {
-        <Projected {slide} {title} position={position(session)} {is_wide} {has_caption} place={(study.step, study.question)}>
+        <Projected {slide} {title} position={position(session)} {is_wide} {has_caption} {note} place={(study.step, study.question)}>
             { study.problem().map(statement) }
-            if session.deck().is_some_and(|deck| deck.is_withheld()) { { tag::hint("This task is graded. Exit to do it.") } }
             if is_solved { <p class="solution">{ dynamo_words::lesson::REACHED }</p> }
         </Projected>
     })
+}
+
+/// Why a slide has no answer, and the way to all answers with its cost. The first slide has that
+/// too, so that a teacher learns of it before the class waits at a task.
+fn withheld(deck: &Deck<'_>, dispatch: &Dispatch) -> Html {
+    let tasks = deck.tasks_to_give_up();
+    if tasks.is_empty() {
+        return html! { if deck.is_withheld() { { tag::hint(GRADED) } } };
+    }
+    let lead = match deck.study.step {
+        _ if deck.is_withheld() => GRADED,
+        0 => "The answers of graded tasks are hidden.",
+        _ => return Html::default(),
+    };
+    let results = deck.grades.of(deck.study);
+    let points: f64 = tasks.iter().map(|task| results.worth(task.number)).sum();
+    let cost = format!("−{points} {}", if points == 1.0 { "point" } else { "points" });
+    let loss = match tasks.len() {
+        1 => "the open task gets".into(),
+        count => format!("the {count} open tasks get"),
+    };
+    let onclick = dispatch.callback::<MouseEvent>(Presenting::ShowAnswers);
+    html! {
+        <div class="slide-withheld">
+            <p><b>{ lead }</b></p>
+            <button type="button" class="button lesson-help" data-cost={cost} data-once="" aria-describedby="answers-cost" {onclick}>{ "Show answers" }</button>
+            <p id="answers-cost">{ format!("“Show answers” counts as “Show me”: {loss} 0 points in this browser. If you teach, your students’ scores do not change.") }</p>
+        </div>
+    }
 }
 
 /// The number of the slide, and its branch.
@@ -56,13 +88,16 @@ struct ProjectedProps {
     is_wide: bool,
     /// Whether it says what the caption of the stage would repeat.
     has_caption: bool,
+    /// What the presenter is told below the text.
+    note: Html,
     place: (usize, usize),
     children: Html,
 }
 
 #[component]
 fn Projected(props: &ProjectedProps) -> Html {
-    let ProjectedProps { slide, title, position, is_wide, has_caption, place, children } = props;
+    let ProjectedProps { slide, title, position, is_wide, has_caption, note, place, children } =
+        props;
     let (dispatch, node) = (use_dispatch(), use_node_ref());
     let size = use_size(&node);
     use_effect_with((slide.clone(), *place, size), {
@@ -89,6 +124,7 @@ fn Projected(props: &ProjectedProps) -> Html {
             { solution(slide) }
             <Text blocks={slide.after.clone()} />
             <Text blocks={slide.caption.clone()} say="off" />
+            { note.clone() }
         </article>
     }
 }

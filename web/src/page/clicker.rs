@@ -30,10 +30,7 @@ pub fn has_slides(session: &Session) -> bool {
 
 /// Whether a step would take a student past an open exercise, and so to its solution.
 pub fn skips_exercise(session: &Session, way: Way) -> bool {
-    way == Way::Forward
-        && presenter() == Presenter::Student
-        && session.selection.why.is_none()
-        && session.reading().is_before_solution()
+    way == Way::Forward && session.is_held_at_exercise(presenter())
 }
 
 /// Presents the open lesson for as long as the page is in the view for presenting.

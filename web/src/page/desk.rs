@@ -27,7 +27,7 @@ pub fn desk(
     is_wide: bool,
     views: Html,
 ) -> Html {
-    if let Some(slide) = presented(session) {
+    if let Some(slide) = presented(session, dispatch) {
         return slide;
     }
     let (is_playing, is_lesson) = (session.player.is_playing(), session.document.is_lesson());

@@ -25,7 +25,8 @@ pub fn use_presenting() -> bool {
     is_on()
 }
 
-/// Who presents here. An embed may be graded, unless it is on a slide.
+/// Who presents in this window. An embed may be graded, unless it is on a slide. On the full page,
+/// the session tells a teacher from a guest.
 pub fn presenter() -> Presenter {
     match is_embedded() {
         false => Presenter::Teacher,

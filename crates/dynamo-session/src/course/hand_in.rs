@@ -138,6 +138,7 @@ impl HandIn<'_> {
             return vec!["Answer not recorded".into()];
         };
         match &self.study.practice {
+            _ if response.is_empty() => vec!["Answer shown".into()],
             Some(practice) => {
                 let (_, problem) = &practice.problems[task.step_index()];
                 answered_parts(problem, response)

@@ -19,10 +19,20 @@ use crate::trace::stops;
 pub enum Presenter {
     /// On the full page. Sees every answer, and leaves a slide for a copy of it.
     Teacher,
+    /// On the full page, in an assignment. Is treated as a student, but can pay for all answers,
+    /// and leaves a slide for a copy of it.
+    Guest,
     /// In an embed on a slide of another deck. Sees every answer, and can solve an exercise there.
     Speaker,
-    /// Sees the answer of a graded task only once that has its result.
+    /// In any other embed. Sees the answer of a graded task only once that has its result.
     Student,
+}
+
+impl Presenter {
+    /// Whether the answers of open tasks are withheld from them.
+    pub fn may_be_graded(self) -> bool {
+        matches!(self, Presenter::Guest | Presenter::Student)
+    }
 }
 
 /// A slide's step, and its review question if the steps are over.
@@ -95,7 +105,17 @@ impl Deck<'_> {
 
     /// Whether the slide is a graded task that the presenter has yet to do.
     pub fn is_withheld(&self) -> bool {
-        self.presenter == Presenter::Student && self.grades.is_task_open(self.study)
+        self.presenter.may_be_graded() && self.grades.is_task_open(self.study)
+    }
+
+    /// The tasks that "Show answers" would close. An embed does not offer that, because its score
+    /// may go to a gradebook.
+    pub fn tasks_to_give_up(&self) -> Vec<&Task> {
+        if self.presenter != Presenter::Guest {
+            return Vec::new();
+        }
+        let results = self.grades.of(self.study);
+        self.study.tasks.iter().filter(|task| !results.is_graded(task.number)).collect()
     }
 
     /// Whether the presenter may see more of the slide.
@@ -128,11 +148,21 @@ impl Deck<'_> {
     /// The step that opens in place of this one. Beyond an open exercise, a student can see only
     /// the review questions.
     pub fn permitted(&self, step: usize) -> usize {
-        let (study, results) = (self.study, self.grades.of(self.study));
-        let is_guarded = self.presenter == Presenter::Student && step < study.lesson.steps.len();
-        let is_open = |it: &&Task| it.kind == TaskKind::Exercise && !results.is_graded(it.number);
-        let open = study.tasks.iter().find(is_open).filter(|_| is_guarded);
-        open.map_or(step, |it| step.min(it.number - 1))
+        let is_review = step >= self.study.lesson.steps.len();
+        match self.withheld_exercise() {
+            Some(exercise) if !is_review => step.min(exercise),
+            _ => step,
+        }
+    }
+
+    /// The step of the first exercise whose solution is withheld. Later steps continue from that.
+    pub fn withheld_exercise(&self) -> Option<usize> {
+        if !self.presenter.may_be_graded() {
+            return None;
+        }
+        let results = self.grades.of(self.study);
+        let mut exercises = self.study.tasks.iter().filter(|task| task.kind == TaskKind::Exercise);
+        exercises.find(|task| !results.is_graded(task.number)).map(Task::step_index)
     }
 
     /// Whether the slide has a run or an answer that has not been seen to its end.

@@ -56,14 +56,16 @@ impl Session {
     /// On the full page, continues at the moment on screen with a copy. Elsewhere, ends the lecture.
     pub(super) fn leave_slide(&mut self) {
         let Some(lecture) = self.presentation.lecture().cloned() else { return };
+        let is_on_page = matches!(lecture.presenter, Presenter::Teacher | Presenter::Guest);
         let is_practice = self.document.study().is_some_and(|study| study.practice.is_some());
-        if lecture.presenter != Presenter::Teacher || is_practice {
+        if !is_on_page || is_practice {
             return self.end_lecture();
         }
         self.player.set_playing(false);
         let (slide, history) = (self.snapshot(), self.trail.history.clone());
         let of_lesson = self.document.followed_lesson().map(|study| study.step + study.question);
         let index = of_lesson.or(self.current_step()).unwrap_or(0);
+        let is_at_withheld_exercise = self.return_to_withheld_exercise();
         let script = lecture::script_until(&self.document.run, self.playhead());
         let bookmark = Some(Bookmark { pick: None, ..self.bookmark() });
         let labelling = self.document.labelling();
@@ -72,7 +74,15 @@ impl Session {
         self.document_mut().name_versions_like(&labelling);
         self.selection_mut().show(slide.selection.look());
         self.notice = None;
-        let left = LeftSlide { lecture, slide, history, index, copy: self.handle(), visit: self.visit() };
+        let left = LeftSlide {
+            lecture,
+            slide,
+            history,
+            index,
+            copy: self.handle(),
+            visit: self.visit(),
+            is_at_withheld_exercise,
+        };
         self.document_mut().identity_mut().slide = Some(left.copy);
         self.presentation.interrupt(left);
     }

@@ -1,7 +1,7 @@
 //! Presents a lesson, or a copy of a run with a text of its author's.
 //!
-//! No result changes meanwhile, and the end restores the reader's own state, so that neither Undo
-//! nor a branch leads back to a solution that was shown.
+//! Only "Show answers" changes a result meanwhile; see `withholding.rs`. The end restores the
+//! reader's own state, so that neither Undo nor a branch leads back to a solution that was shown.
 
 use std::rc::Rc;
 
@@ -68,7 +68,7 @@ impl Session {
     /// The state in which a document of Your work is presented from its start, given the action that
     /// shows it. It is not opened for editing.
     pub(crate) fn presenting(&self, id: &str, show: Action) -> Session {
-        let mut next = self.reduce(show).reduce(Playback::Rewind);
+        let mut next = self.reduce(show).reduce(Playback::Rewind).into_authors();
         next.begin_lecture(Presenter::Teacher);
         let before = self.reduce(Select::Tool(None)).snapshot();
         next.presentation.set_return_to_work(id, before, self.trail.clone());
@@ -103,7 +103,7 @@ impl Session {
             self.trail.history = Rc::default();
         }
         self.presentation.show(Lecture {
-            presenter,
+            presenter: self.presenter_here(presenter),
             before,
             trail,
             from_tool,
@@ -153,6 +153,8 @@ impl Session {
         if let Some(step) = own.and_then(|it| lecture::continuation(it, step)) {
             self.turn_to(step);
             self.document_mut().change_study(&|it| it.is_skipped_to = true);
+        } else if self.is_problem_answered_without_run() {
+            self.load_problem();
         }
     }
 
@@ -211,7 +213,7 @@ impl Session {
     }
 
     /// Plays the slide's run, or the next step of its solution.
-    fn reveal(&mut self) {
+    pub(super) fn reveal(&mut self) {
         let document = self.document.clone();
         let Some(study) = document.study() else { return };
         if !self.deck().is_some_and(|it| it.can_reveal()) {

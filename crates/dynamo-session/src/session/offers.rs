@@ -5,6 +5,7 @@
 //! |---|---|---|---|---|---|---|
 //! | own run, example, link, copy of a slide | yes | yes | yes | yes | yes | yes |
 //! | any of those, while it is presented | yes | yes | yes | no | no | yes |
+//! | copy of an assigned exercise that has no result yet | yes | no | yes | yes | no | yes |
 //! | tour | yes | yes | no | no | no | yes |
 //! | lesson put aside (`Sandbox`) | yes | yes | yes | unless presented | unless presented | no |
 //! | the same at an exercise that has no result yet | yes | no | yes | unless presented | no | no |
@@ -62,6 +63,9 @@ impl Session {
     /// What the open activity offers now.
     pub fn offers(&self) -> Offers {
         let offers = match &self.document.activity {
+            _ if self.presentation.is_copy_of_open_exercise(&self.document) => {
+                Offers::EVERYTHING.without_shortcuts()
+            }
             Activity::Own | Activity::Example(_) | Activity::Opened => Offers::EVERYTHING,
             Activity::Chapter(..) => {
                 Offers { controls: false, ..Offers::EVERYTHING }.without_status()

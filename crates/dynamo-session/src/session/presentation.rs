@@ -23,6 +23,8 @@ pub enum Presenting {
     LeaveSlide,
     /// Returns to that slide.
     Resume,
+    /// Gives up every open task of an assignment, so that its slides show their answers.
+    ShowAnswers,
 }
 
 /// Whether something is presented, and what to return to.
@@ -87,6 +89,12 @@ impl Presentation {
     /// Whether a document is the copy of the slide that was left, or a new cluster in place of that.
     pub(super) fn is_slide_copy(&self, document: &Document) -> bool {
         self.left_slide().is_some_and(|left| document.identity.slide == Some(left.copy))
+    }
+
+    /// Whether a shortcut in this document could show the solution that the slide withholds.
+    pub(super) fn is_copy_of_open_exercise(&self, document: &Document) -> bool {
+        let is_withheld = self.left_slide().is_some_and(|left| left.is_at_withheld_exercise);
+        is_withheld && self.is_slide_copy(document)
     }
 
     pub(super) fn lecture(&self) -> Option<&Rc<Lecture>> {
@@ -170,6 +178,8 @@ pub(super) struct LeftSlide {
     pub copy: Handle,
     /// [`Session::visit`] when the copy was opened.
     pub visit: u32,
+    /// Whether the copy starts where an exercise does whose solution is withheld.
+    pub is_at_withheld_exercise: bool,
 }
 
 impl Session {
@@ -179,6 +189,7 @@ impl Session {
             Presenting::End => self.end_presentation(),
             Presenting::LeaveSlide => self.leave_slide(),
             Presenting::Resume => self.resume_lecture(),
+            Presenting::ShowAnswers => self.show_answers(),
         }
     }
 

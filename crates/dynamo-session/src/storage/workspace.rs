@@ -278,13 +278,17 @@ impl Workspace {
         let Some(entry) = self.library.get(id) else {
             return session.reduce(Action::Fail(DELETED.into()));
         };
-        let presented = session.presenting(id, match entry.content() {
-            Ok(Content::Run(saved)) => Action::Navigate(Navigate::Open(saved)),
-            Ok(Content::Lesson(lesson)) => {
-                Action::Navigate(Navigate::Study(Box::new(Study::custom(&entry.text, *lesson)), 0))
-            }
-            Err(why) => return session.reduce(unreadable(&why)),
-        });
+        let presented = session.presenting(
+            id,
+            match entry.content() {
+                Ok(Content::Run(saved)) => Action::Navigate(Navigate::Open(saved)),
+                Ok(Content::Lesson(lesson)) => Action::Navigate(Navigate::Study(
+                    Box::new(Study::custom(&entry.text, *lesson)),
+                    0,
+                )),
+                Err(why) => return session.reduce(unreadable(&why)),
+            },
+        );
         self.with_stored_labels(presented, id)
     }
 

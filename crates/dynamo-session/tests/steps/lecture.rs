@@ -54,8 +54,9 @@ fn all() -> impl Iterator<Item = Study> {
     lessons().chain([own(), Study::of_practice(Practice::new(Set::default(), 7, None))])
 }
 
+/// The lesson as its author reads it.
 fn reading(study: &Study, step: usize) -> Session {
-    Session::default().reduce(Navigate::Study(Box::new(study.clone()), step))
+    Session::default().reduce(Navigate::Study(Box::new(study.clone()), step)).with_author_warned()
 }
 
 /// The state before the first press and after each one.
@@ -95,7 +96,7 @@ fn has_answer(slide: &Slide) -> bool {
 }
 
 #[test]
-fn a_lesson_made_by_clicking_is_presented_from_its_link_and_from_its_list() {
+fn a_lesson_made_by_clicking_is_presented_from_its_file_and_from_its_list() {
     let expected = [
         "Put | Three replicas.",
         "Put | Three replicas.",
@@ -128,7 +129,12 @@ fn a_lesson_made_by_clicking_is_presented_from_its_link_and_from_its_list() {
 #[ignore = "slow"]
 fn every_lesson_asks_before_it_answers_in_both_directions_and_changes_no_result() {
     for study in all() {
-        let (name, lesson, start) = (&study.id, &study.lesson, reading(&study, 0));
+        let (name, lesson) = (&study.id, &study.lesson);
+        // Only a practice set withholds anything here.
+        let start = reading(&study, 0)
+            .reduce(Presenting::Begin(Presenter::Teacher))
+            .reduce(Presenting::ShowAnswers)
+            .reduce(Presenting::End);
         let all = walk(&start, Presenter::Teacher);
         let mut answers = 0;
         for pair in all.windows(2) {

@@ -131,7 +131,8 @@ fn a_link_opens_its_own_step_at_rest_and_the_time_bar_moves_among_generated_ones
 #[test]
 fn the_clicker_and_a_handout_have_every_step() {
     let (homework, start) = (study(HOMEWORK), at(HOMEWORK, 0));
-    let mut slide = start.reduce(Presenting::Begin(Presenter::Teacher));
+    let mut slide =
+        start.reduce(Presenting::Begin(Presenter::Teacher)).reduce(Presenting::ShowAnswers);
     let mut steps = Vec::new();
     while slide.has_step(Way::Forward) {
         slide = after(&slide, Playback::Page(Way::Forward));

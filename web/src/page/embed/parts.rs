@@ -83,7 +83,7 @@ impl Drawing<'_> {
         let chapter = if surface.time_bar { session.chapter() } else { None };
         html! {
             <>
-                if let Some(slide) = presented(session) {
+                if let Some(slide) = presented(session, self.dispatch) {
                     { slide }
                 } else if let Some(study) = session.document.study().cloned() {
                     <LessonStep results={session.results(&study)} is_over={session.is_step_over()} {is_playing} {credit} {study} is_aside={!session.document.is_lesson()} />

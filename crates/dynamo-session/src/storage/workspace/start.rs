@@ -78,6 +78,7 @@ impl Workspace {
             |text: &str| self.library.storage.write(Scope::Tab, SHOWN, &format!("{hash}\n{text}"));
         _ = write(&text) || write("");
         self.keep_shown_labels(&session);
+        self.keep_authorship(&session);
     }
 
     pub(super) fn read(&self, scope: Scope, name: &str) -> Option<String> {
@@ -208,6 +209,7 @@ impl Workspace {
         }
         if shown.is_some() {
             session = self.with_shown_labels(session);
+            session = self.with_authorship(session);
         }
         if is_withheld {
             session.say(NOT_REOPENED.into(), true);

@@ -1,0 +1,75 @@
+//! Keeps Present from showing an assigned answer for free. The deck decides what a slide withholds.
+
+use super::Session;
+use crate::course::lecture::Presenter;
+use crate::course::paging::Phase;
+use crate::course::task::{Task, TaskKind};
+
+impl Session {
+    /// Whether the open lesson is somebody else's, from a link or an HTML file. Every practice set
+    /// counts, because one that a student starts is handed in with the code of an assigned one.
+    pub fn is_assignment(&self) -> bool {
+        let Some(study) = self.document.study() else { return false };
+        let identity = self.document.identity;
+        let is_author = identity.is_work || identity.has_source || self.is_trial();
+        study.practice.is_some() || (study.text.is_some() && !is_author)
+    }
+
+    /// Who presents the open document. The window knows only whether it is the page or an embed.
+    pub(super) fn presenter_here(&self, of_window: Presenter) -> Presenter {
+        match of_window {
+            Presenter::Teacher if self.is_assignment() => Presenter::Guest,
+            other => other,
+        }
+    }
+
+    /// Whether the next step is behind an exercise that the reader has to do first, and so would
+    /// show its solution.
+    pub fn is_held_at_exercise(&self, of_window: Presenter) -> bool {
+        self.presenter_here(of_window).may_be_graded()
+            && self.selection.why.is_none()
+            && self.reading().is_before_solution()
+    }
+
+    /// The same state, in which the open lesson is known to be the user's own.
+    pub(crate) fn into_authors(mut self) -> Session {
+        self.document_mut().identity_mut().has_source = true;
+        self
+    }
+
+    /// Gives every open task the result of "Show me", and reveals the slide if that was withheld.
+    pub(super) fn show_answers(&mut self) {
+        let Some(deck) = self.deck() else { return };
+        let was_withheld = deck.is_withheld();
+        let tasks: Vec<Task> = deck.tasks_to_give_up().into_iter().cloned().collect();
+        let study = deck.study.clone();
+        self.user.grades.change(&study, &|results| {
+            for task in &tasks {
+                // A question without any response would still ask for one.
+                let response = (task.kind != TaskKind::Exercise).then(String::new);
+                results.note(task.number, false, response);
+            }
+        });
+        if was_withheld {
+            self.reveal();
+        }
+    }
+
+    /// Whether the open practice problem has got its result while its run was not loaded.
+    pub(super) fn is_problem_answered_without_run(&self) -> bool {
+        let is_problem = self.document.study().is_some_and(|study| study.problem().is_some());
+        is_problem && !self.reading().is_asking() && self.document.tree.trunk().lines.is_empty()
+    }
+
+    /// Prepares the slide for its copy: the run behind a review question has all solutions, and so
+    /// gives way to the first one that is withheld. True if the slide is then at that exercise.
+    pub(super) fn return_to_withheld_exercise(&mut self) -> bool {
+        let Some(deck) = self.deck() else { return false };
+        let Some(exercise) = deck.withheld_exercise() else { return false };
+        let step = deck.study.step;
+        if step > exercise {
+            self.open_slide((exercise, 0), Phase::Start);
+        }
+        step >= exercise
+    }
+}
