@@ -114,6 +114,9 @@ impl Session {
         }
         if has_changed_copy {
             self.say(COPY_IS_KEPT.into(), false);
+        } else if has_stayed_on_copy {
+            // Otherwise the browser's Back would open it again, as if it were the whole run.
+            self.trail.forget(left.copy);
         }
     }
 }

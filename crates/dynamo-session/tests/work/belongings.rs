@@ -61,7 +61,7 @@ fn the_copy_of_a_slide_has_the_names_of_the_slide() {
     tab.act(Playback::GoTo(0)).act(Presenting::LeaveSlide);
     assert!(tab.session.is_slide_copy());
     assert_eq!(names(&tab.session), "D1");
-    assert_eq!(names(&tab.reload(Arrival::Reload).session), "D1");
+    assert_eq!(names(&tab.command("crash n2").reload(Arrival::Reload).session), "D1");
 }
 
 #[test]

@@ -2,7 +2,6 @@
 
 use dynamo_scene::Pick;
 use dynamo_session::address;
-use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Layer, Merge, Navigate, Playback, Presenting, Select};
 use dynamo_session::trace::asked::request_named;
@@ -59,8 +58,8 @@ fn exit_returns_to_your_work() {
 fn escape_on_the_copy_closes_one_thing_at_a_time_and_then_exits() {
     let mut tab = story();
     let document = tab.session.handle();
-    open_copy(&mut tab).act(Action::in_turn(Preset::Conflict)).command("c1.9 get basket");
-    tab.act(Action::Merge(Merge::Open(request_named("c1.9").expect("a request"))));
+    open_copy(&mut tab).command("c2 put basket tea").command("c3 get basket");
+    tab.act(Action::Merge(Merge::Open(request_named("c3.1").expect("a request"))));
     tab.act(Select::Enlarge(true)).act(Select::Tool(Some(Tool::Log)));
     tab.act(Select::Pick(Some(Pick::Node(dynamo_core::NodeId(1)))));
 
@@ -77,7 +76,8 @@ fn escape_on_the_copy_closes_one_thing_at_a_time_and_then_exits() {
 #[test]
 fn a_changed_copy_stays_in_your_work_and_undo_goes_on_with_the_document() {
     let mut tab = story();
-    escape(open_copy(&mut tab));
+    let unchanged = open_copy(&mut tab).session.handle();
+    assert!(!escape(&mut tab).session.has(unchanged));
     assert_eq!(tab.list().len(), 1);
     assert_eq!(tab.notice(), "");
 
