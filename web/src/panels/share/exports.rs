@@ -1,0 +1,104 @@
+//! The files that Share saves: a lesson's packages, the document, pictures and logs.
+
+use dynamo_words as say;
+
+use super::ShareProps;
+use super::subject::{LessonFile, Subject};
+use crate::adapters::address::{self, Form};
+use crate::adapters::files;
+use crate::adapters::package::Package;
+use crate::adapters::pictures::{EXPORTS, Export, take_along};
+use crate::kit::prelude::*;
+use crate::kit::tag;
+use crate::state::store::Dispatch;
+
+pub const SCORM_ADVICE: &str = "In Moodle, keep “Maximum grade” at 100, and weight the activity in the gradebook. After an edit, upload the package as a new activity.";
+const WHOLE_DOCUMENT: &str =
+    "The whole document, with its questions and branches. Open it here to edit it again.";
+
+/// The lesson as a package or as Markdown, if there is one.
+pub fn lesson(subject: &Subject, dispatch: &Dispatch) -> Html {
+    let Some(LessonFile { title, source }) = subject.lesson_file() else { return Html::default() };
+    let button = |name: &'static str, onclick: Callback<MouseEvent>| {
+        html! { <button type="button" class="button" disabled={subject.obstacle.is_some()} {onclick}>{ name }</button> }
+    };
+    html! {
+        <section>
+            { tag::heading("Export the lesson") }
+            { tag::hint(subject.obstacle.as_deref().unwrap_or(say::author::LESSON_ABOUT)) }
+            <div class="actions">
+                { button(say::author::HTML, Package::Html.download(title, source, dispatch)) }
+                { button(say::author::SCORM, Package::Scorm.download(title, source, dispatch)) }
+                { button("Markdown file", save_markdown(title, source, dispatch)) }
+            </div>
+            { tag::hint(SCORM_ADVICE) }
+        </section>
+    }
+}
+
+fn save_markdown(title: &str, source: &str, dispatch: &Dispatch) -> Callback<MouseEvent> {
+    let dispatch = dispatch.clone();
+    let title = title.to_string();
+    let source = source.to_string();
+    Callback::from(move |_| dispatch.dispatch(files::save_text(&title, "md", &source)))
+}
+
+/// The document as a file that opens here again.
+pub fn file(subject: &Subject, dispatch: &Dispatch) -> Html {
+    let explanation = if subject.is_authored() { WHOLE_DOCUMENT } else { say::share::FILE_ABOUT };
+    html! {
+        <section>
+            { tag::heading(say::share::FILE) }
+            { tag::hint(explanation) }
+            { tag::button("button", say::share::SAVE_AS_A_FILE, save_document(dispatch)) }
+        </section>
+    }
+}
+
+fn save_document(dispatch: &Dispatch) -> Callback<MouseEvent> {
+    let dispatch = dispatch.clone();
+    Callback::from(move |_| dispatch.dispatch(files::save(&dispatch.session())))
+}
+
+/// Saves the file that replaces a link which nobody else can follow.
+pub fn save_for_others(subject: &Subject, dispatch: &Dispatch) -> Callback<MouseEvent> {
+    match subject.lesson_file() {
+        Some(LessonFile { title, source }) if subject.is_lesson() && subject.obstacle.is_none() => {
+            Package::Html.download(title, source, dispatch)
+        }
+        _ => save_document(dispatch),
+    }
+}
+
+/// Pictures and logs of the shown run, and the printout of what the link's `fragment` opens.
+pub fn pictures(
+    props: &ShareProps,
+    subject: &Subject,
+    fragment: Option<&str>,
+    dispatch: &Dispatch,
+) -> Html {
+    let has_logs = !subject.is_lesson() && subject.obstacle.is_none();
+    // These would show a student how the run goes on.
+    let looks_ahead =
+        |what: &Export| matches!(what, Export::Poster | Export::Transcript | Export::ShiViz);
+    let offered = EXPORTS.iter().filter(|(what, _)| has_logs || !looks_ahead(what));
+    let export = |what: Export| {
+        let dispatch = dispatch.clone();
+        let ShareProps { session, diagram, diagrams, .. } = props.clone();
+        Callback::from(move |_: MouseEvent| {
+            take_along(&session, what, diagram().as_ref(), diagrams, &dispatch)
+        })
+    };
+    html! {
+        <section>
+            { tag::heading(if has_logs { say::share::PICTURES_AND_LOGS } else { "Images and handout" }) }
+            if has_logs { { tag::hint(say::share::EXPORTS_ABOUT) } }
+            <div class="actions">
+                { for offered.map(|(what, name)| tag::button("button", *name, export(*what))) }
+                if let Some(fragment) = fragment {
+                    <a class="button" href={address::with_fragment(Form::Paper, fragment)} target="_blank" rel="noopener">{ "Print all steps" }</a>
+                }
+            </div>
+        </section>
+    }
+}

@@ -1,0 +1,83 @@
+//! The dialog for assigning a practice set.
+
+use std::rc::Rc;
+
+use dynamo_session::address::practice_link;
+use dynamo_session::course::hand_in;
+use dynamo_session::course::task::Practice;
+use dynamo_words as say;
+
+use super::builder::Builder;
+use super::copy::line;
+use super::exports::SCORM_ADVICE;
+use super::{LINK, local, teaching};
+use crate::adapters::address::{self, Form};
+use crate::adapters::embed_code::{Embedding, Kind};
+use crate::adapters::package::Package;
+use crate::kit::dialog::Dialog;
+use crate::kit::fields::switch;
+use crate::kit::prelude::*;
+use crate::kit::tag;
+use crate::platform::manual;
+use crate::state::store::use_dispatch;
+
+/// The props of [`SharePractice`].
+#[derive(PartialEq, Properties)]
+pub struct SharePracticeProps {
+    /// The open set.
+    pub practice: Rc<Practice>,
+    /// Begins to present.
+    pub on_present: Callback<MouseEvent>,
+    /// Called when the dialog closes.
+    pub on_close: Callback<()>,
+}
+
+/// The dialog for assigning a practice set.
+#[component]
+pub fn SharePractice(props: &SharePracticeProps) -> Html {
+    let SharePracticeProps { practice, on_present, on_close } = props;
+    const TITLE: &str = "Practice problems";
+    let (dispatch, is_same, copied) =
+        (use_dispatch(), use_state_eq(|| false), use_state_eq(|| None));
+    let fragment = if *is_same { practice.fragment() } else { practice_link::assignment(practice) };
+    let on_change = {
+        let (is_same, copied) = (is_same.setter(), copied.setter());
+        move |on| {
+            is_same.set(on);
+            copied.set(None);
+        }
+    };
+    let package = |name: &'static str, package: Package| {
+        tag::button("button", name, package.download(TITLE, &format!("#{fragment}"), &dispatch))
+    };
+    let embedding = Ok(Embedding::new(Kind::Practice, &fragment, TITLE));
+    html! {
+        <Dialog id="share" title={say::header::SHARE} on_close={on_close.clone()}>
+        <div class="share">
+            { teaching::section(&dispatch.session(), on_present.clone(), None) }
+            <section>
+                { switch("Same problems for everyone", *is_same, on_change.into()) }
+                { tag::hint(if *is_same { "On: Everyone gets the problems that are open now." } else { "Off: Each student gets different problems of these kinds." }) }
+            </section>
+            <section>
+                { tag::heading(say::share::LINK) }
+                { local::warning(Package::Html.download(TITLE, &format!("#{fragment}"), &dispatch)) }
+                { line(LINK, "Link to these problems", &Ok(address::with_fragment(Form::Page, &fragment)), &copied) }
+            </section>
+            { teaching::results(&hand_in::practice_code(practice)) }
+            <section>
+                { tag::heading("Files and paper") }
+                { tag::hint("The SCORM package reports each answer and the score to your platform; links and HTML files report nothing. A determined student can look up the answers, so use paper for exams.") }
+                <div class="actions">
+                    { package(say::author::SCORM, Package::Scorm) }
+                    { package(say::author::HTML, Package::Html) }
+                    <a class="button" href={address::with_fragment(Form::Paper, &practice.fragment())} target="_blank" rel="noopener">{ "Printable sheet and key" }</a>
+                </div>
+                { tag::hint(SCORM_ADVICE) }
+            </section>
+            <Builder {embedding} copied={copied.clone()} />
+            { manual::link("grades.html#practice-problems", "Manual: assigning and grading practice problems") }
+        </div>
+        </Dialog>
+    }
+}
