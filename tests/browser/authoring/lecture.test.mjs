@@ -68,7 +68,7 @@ journey("a lesson made by clicking is presented and printed", FREE, async ({ pag
   await expect(slide(page).locator(".solution")).toHaveText(/R is set to 1\.$/);
   await pressUntil(page, /c2 gets basket through n3\./);
   await button(page, "Exit").click();
-  await button(page, "Back to editing").click();
+  await expect(page.getByText("Presentation paused.")).toHaveCount(0);
 
   await button(page.getByRole("banner"), "Share").click();
   await opened(page, await page.getByRole("link", { name: "Print all steps" }).getAttribute("href"));
@@ -162,7 +162,6 @@ journey("a question from the hall and a branch leave the students' link as it is
   await expect(slide(page)).toHaveText(shown);
   assert.deepEqual(await moment(page), now);
   await button(page, "Exit").click();
-  await button(page, "Back to your work").click();
 
   await button(documents(page).first(), "Open").click();
   await row(page, 2).click();
@@ -190,6 +189,53 @@ journey("a question from the hall and a branch leave the students' link as it is
   await page.getByLabel("Caption", { exact: true }).fill("The line is cut.");
   await button(page.getByRole("banner"), "Share").click();
   await expect(page.getByRole("list", { name: "Warnings" })).toContainText("a new link");
+});
+
+journey("Share on a slide's copy offers the document, and Esc leaves that copy last", WORK, async ({ page }) => {
+  await openFile(page, WEEK);
+  await row(page, 1).waitFor();
+  const link = await sharedLink(page);
+  await yourWork(page);
+  await button(documents(page), "Present").click();
+  await press(page);
+  await page.keyboard.press("Escape");
+  await button(page.getByRole("banner"), "Share").click();
+  await expect(page.locator("#share")).toContainText("only your copy of slide 1");
+  await expect(page.locator("#share")).not.toContainText("whole run");
+  await button(page, "Exit and share the document").click();
+  await expect(page.locator("#share-link")).toHaveValue(link);
+
+  await button(page.locator("#share"), "Present").click();
+  await slide(page).waitFor();
+  await page.keyboard.press("Escape");
+  await button(page, "Crash a replica").click();
+  await tool(page, "Log");
+  await page.keyboard.press("Escape");
+  await expect(page.getByText("Presentation paused.")).toBeVisible();
+  await page.getByRole("textbox", { name: "Value" }).press("Escape");
+  await expect(notice(page)).toContainText("Your work");
+  await expect(list(page)).toBeVisible();
+  await yourWork(page);
+  await expect(documents(page)).toHaveCount(2);
+});
+
+journey("a student's link presents its answers only after Show answers, which is stored", WORK, async ({ page }) => {
+  await openFile(page, WEEK);
+  await row(page, 1).waitFor();
+  const link = await sharedLink(page);
+  await page.goto("about:blank");
+  await opened(page, link.replace(/step=1$/, "step=7"));
+  await page.keyboard.press("PageDown");
+  await button(page, "Present").click();
+  await press(page);
+  await expect(slide(page)).toContainText("the open task gets 0 points");
+  await expect(page.locator(".solution")).toHaveCount(0);
+  await clean(page, "a withheld answer");
+  await button(page, "Show answers").click();
+  await pressUntil(page, /rent, books, fuel/);
+  await button(page, "Exit").click();
+  await page.reload();
+  await expect(page.locator(".lesson")).toContainText("You earned 0 of 1 point");
 });
 
 journey("Share exports the picture on screen, and a link to the first step", WORK, async ({ page }) => {

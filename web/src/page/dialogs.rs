@@ -108,9 +108,15 @@ fn share(
         let dispatch = dispatch.clone();
         Callback::from(move |_| open_editor(&dispatch))
     };
+    let on_share_document = {
+        let dispatch = dispatch.clone();
+        Callback::from(move |_| dispatch.change(&Workspace::open_presented))
+    };
+    // The document gets a new dialog, without the texts and warnings of its copy.
+    let key = if session.is_slide_copy() { "copy" } else { "document" };
     html! {
-        <Share session={session.clone()} view={shown.tab(session.selection.view)} diagram={figure::picture as fn() -> _}
-            diagrams={crate::views::diagram as Diagrams} {on_edit} {on_present} {on_close} />
+        <Share {key} session={session.clone()} view={shown.tab(session.selection.view)} diagram={figure::picture as fn() -> _}
+            diagrams={crate::views::diagram as Diagrams} {on_edit} {on_present} {on_share_document} {on_close} />
     }
 }
 

@@ -48,6 +48,8 @@ pub struct ShareProps {
     pub on_edit: Callback<MouseEvent>,
     /// Begins to present.
     pub on_present: Callback<MouseEvent>,
+    /// Leads from the copy of a slide to the document that is presented.
+    pub on_share_document: Callback<MouseEvent>,
     /// Called when the dialog closes.
     pub on_close: Callback<()>,
 }
@@ -107,6 +109,7 @@ pub fn Share(props: &ShareProps) -> Html {
     let is_run = session.document.study().is_none() && session.chapter().is_none();
     html! {
         <Dialog id="share" title={say::header::SHARE} on_close={props.on_close.clone()}>
+        { teaching::slide_copy(session, props.on_share_document.clone()) }
         { tag::warnings(&warnings) }
         <div class="share" onclick={on_share.reform(MouseEvent::into)} oncopy={on_share}>
             { teaching::section(session, props.on_present.clone(), Some(props.on_edit.clone())) }

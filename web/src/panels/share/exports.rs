@@ -15,6 +15,7 @@ use crate::state::store::Dispatch;
 pub const SCORM_ADVICE: &str = "In Moodle, keep “Maximum grade” at 100, and weight the activity in the gradebook. After an edit, upload the package as a new activity.";
 const WHOLE_DOCUMENT: &str =
     "The whole document, with its questions and branches. Open it here to edit it again.";
+const ONLY_THE_COPY: &str = "The script of this copy, with its branches.";
 
 /// The lesson as a package or as Markdown, if there is one.
 pub fn lesson(subject: &Subject, dispatch: &Dispatch) -> Html {
@@ -45,7 +46,13 @@ fn save_markdown(title: &str, source: &str, dispatch: &Dispatch) -> Callback<Mou
 
 /// The document as a file that opens here again.
 pub fn file(subject: &Subject, dispatch: &Dispatch) -> Html {
-    let explanation = if subject.is_authored() { WHOLE_DOCUMENT } else { say::share::FILE_ABOUT };
+    let explanation = if subject.session.is_slide_copy() {
+        ONLY_THE_COPY
+    } else if subject.is_authored() {
+        WHOLE_DOCUMENT
+    } else {
+        say::share::FILE_ABOUT
+    };
     html! {
         <section>
             { tag::heading(say::share::FILE) }

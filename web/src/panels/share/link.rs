@@ -18,6 +18,7 @@ const SAFE: usize = 2_000;
 const CONTAINS_ANSWERS: &str = "A lesson's links, embed code and files contain its answers. A determined student can look them up, so use paper for exams.";
 const FROM_THE_START: &str =
     "The link opens the whole lesson at its first step. Nothing is uploaded.";
+const ONLY_THE_COPY: &str = "The link contains only this copy, and opens it at the current simulation time. Nothing is uploaded.";
 
 /// The link as it is chosen now.
 pub struct Link {
@@ -82,7 +83,9 @@ impl Link {
     }
 
     fn explanation(&self, subject: &Subject) -> &'static str {
-        if !subject.is_lesson() {
+        if subject.session.is_slide_copy() {
+            ONLY_THE_COPY
+        } else if !subject.is_lesson() {
             say::share::LINK_ABOUT
         } else if subject.is_authored() && !self.starts_here {
             FROM_THE_START

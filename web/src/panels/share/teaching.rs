@@ -1,7 +1,7 @@
 //! A teacher's controls, which lead the dialog.
 
 use dynamo_session::selection::tool::Tool;
-use dynamo_session::session::Session;
+use dynamo_session::session::{Interruption, Origin, Session};
 use dynamo_words as say;
 
 use crate::kit::prelude::*;
@@ -17,6 +17,22 @@ pub fn results(code: &str) -> Html {
                 <b class="hand-in-code mono">{ code }</b>{ " if it is for this assignment." }
             </p>
         </section>
+    }
+}
+
+/// On the copy of a slide: that it is only a copy, and the way to the whole document.
+pub fn slide_copy(session: &Session, on_share_document: Callback<MouseEvent>) -> Html {
+    let interruption = session.presentation.interruption().filter(|_| session.is_slide_copy());
+    let Some(Interruption { slide, origin }) = interruption else { return Html::default() };
+    let whole = if origin == Origin::Lesson { "lesson" } else { "document" };
+    html! {
+        <div class="work-warning is-copy">
+            <p>
+                <b>{ format!("This shares only your copy of slide {slide}.") }</b>
+                { format!(" It lacks the {whole}’s text, questions and later steps.") }
+            </p>
+            { tag::button("button is-main", format!("Exit and share the {whole}"), on_share_document) }
+        </div>
     }
 }
 
@@ -36,7 +52,7 @@ pub fn section(
                 { tag::button("button", "Present", on_present) }
                 if let Some(on_edit) = on_edit { { tag::button("button", editor, on_edit) } }
             </div>
-            if !is_lesson {
+            if !is_lesson && !session.is_slide_copy() {
                 { tag::hint("Show this run in full screen from the selected step, or add captions, predictions and graded exercises to its steps.") }
             }
         </section>
