@@ -10,6 +10,7 @@ pub mod presentation;
 pub mod progress;
 pub mod query;
 pub mod random;
+pub mod release;
 pub mod shortcuts;
 pub mod skip;
 pub mod stage_room;

@@ -137,7 +137,7 @@ async function openFile(page, path) {
 
 async function sharedLink(page) {
   await button(page.getByRole("banner"), "Share").click();
-  const link = await page.locator("#share-link").inputValue();
+  const link = await page.locator(".share[aria-busy=false] #share-link").inputValue();
   await page.keyboard.press("Escape");
   return link;
 }

@@ -11,7 +11,6 @@ use dynamo_sim::{Moment, Script, Time};
 use dynamo_words as say;
 
 use crate::platform::controls::{Control, ControlSet};
-use crate::platform::location::base;
 
 /// An iframe without `allow-same-origin` has no cache, so each one would download the module.
 const SANDBOX: &str =
@@ -189,8 +188,8 @@ impl Embedding {
         Some(options.title.trim()).filter(|it| !it.is_empty()).unwrap_or(&self.defaults.title)
     }
 
-    /// The URL of the embed. Fails if the options make it too long.
-    pub fn url(&self, options: &Options) -> Result<String, String> {
+    /// The URL of the embed on a site. Fails if the options make it too long.
+    pub fn url(&self, site: &str, options: &Options) -> Result<String, String> {
         let mut parts = Parts(self.fragment.split('&').map(String::from).collect());
         if options.start() == Options::BEGINNING {
             self.rewind(&mut parts);
@@ -223,7 +222,7 @@ impl Embedding {
         if fragment.len() > MAX_CHARACTERS.max(self.fragment.len()) {
             return Err("The embed's URL is too long. Shorten the title or the description.".into());
         }
-        Ok(format!("{}?embed{}#{fragment}", base(), options.query()))
+        Ok(format!("{site}?embed{}#{fragment}", options.query()))
     }
 
     /// Makes the fragment open at the beginning.
@@ -244,8 +243,8 @@ impl Embedding {
     }
 
     /// The line of HTML.
-    pub fn code(&self, options: &Options) -> Result<String, String> {
-        Ok(iframe(&self.url(options)?, self.title(options)))
+    pub fn code(&self, site: &str, options: &Options) -> Result<String, String> {
+        Ok(iframe(&self.url(site, options)?, self.title(options)))
     }
 }
 

@@ -27,6 +27,7 @@ use crate::kit::fields::is_within;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::manual;
+use crate::platform::release::use_site;
 use crate::state::store::{Dispatch, use_dispatch};
 use builder::Builder;
 use link::use_link;
@@ -103,7 +104,8 @@ pub fn Share(props: &ShareProps) -> Html {
         use_memo(Rc::as_ptr(&session.document.tree), |_| Subject::new(session, props.view));
     let warnings = use_warnings(session, &subject);
     let copied = use_state_eq(|| None);
-    let link = use_link(&subject, &crate::platform::location::base(), &copied);
+    let site = use_site(subject.graded_lesson().is_some());
+    let link = use_link(&subject, &site.address, &copied);
     let on_share = note_sharing(session, link.fragment.is_ok(), &dispatch);
     let graded = subject.graded_lesson().filter(|_| link.fragment.is_ok());
     let is_run = session.document.study().is_none() && session.chapter().is_none();
@@ -111,14 +113,14 @@ pub fn Share(props: &ShareProps) -> Html {
         <Dialog id="share" title={say::header::SHARE} on_close={props.on_close.clone()}>
         { teaching::slide_copy(session, props.on_share_document.clone()) }
         { tag::warnings(&warnings) }
-        <div class="share" onclick={on_share.reform(MouseEvent::into)} oncopy={on_share}>
+        <div class="share" aria-busy={site.is_pending.to_string()} onclick={on_share.reform(MouseEvent::into)} oncopy={on_share}>
             { teaching::section(session, props.on_present.clone(), Some(props.on_edit.clone())) }
             { link.section(session, &subject, &copied, &dispatch) }
             if let Some(study) = graded { { teaching::results(&hand_in::code(study)) } }
             { exports::lesson(&subject, &dispatch) }
             { exports::file(&subject, &dispatch) }
             { exports::pictures(props, &subject, link.fragment.as_deref().ok(), &dispatch) }
-            <Builder embedding={subject.embedding.clone()} copied={copied.clone()} {is_run} />
+            <Builder embedding={subject.embedding.clone()} site={site.address.clone()} copied={copied.clone()} {is_run} />
             { manual::link("embedding.html#supported-hosts", "Manual: embedding in books, slides and learning platforms") }
         </div>
         </Dialog>

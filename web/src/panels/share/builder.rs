@@ -23,6 +23,8 @@ const PAUSE: u32 = 400;
 pub struct BuilderProps {
     /// What is embedded, or why it cannot be.
     pub embedding: Result<Embedding, String>,
+    /// The address that the code leads to.
+    pub site: String,
     pub copied: Copied,
     /// Whether the title and the description belong to the open run, and not only to this embed.
     #[prop_or_default]
@@ -31,7 +33,7 @@ pub struct BuilderProps {
 
 /// The code, its options and the preview.
 #[component]
-pub fn Builder(BuilderProps { embedding, copied, is_run }: &BuilderProps) -> Html {
+pub fn Builder(BuilderProps { embedding, site, copied, is_run }: &BuilderProps) -> Html {
     let dispatch = use_dispatch();
     let options = use_state_eq(|| {
         let Ok(embedding) = embedding else { return Options::default() };
@@ -54,8 +56,10 @@ pub fn Builder(BuilderProps { embedding, copied, is_run }: &BuilderProps) -> Htm
         dispatch.workspace().keep_embed_choices(&dispatch.session(), remembered::text(&next));
         next
     });
-    let preview = use_preview(embedding.as_ref().ok().and_then(|it| it.url(&options).ok()));
-    let code = embedding.as_ref().map_err(String::clone).and_then(|it| it.code(&options));
+    // The preview stays on this page, whose module the browser has already.
+    let previewed = embedding.as_ref().ok().and_then(|it| it.url(&location::base(), &options).ok());
+    let preview = use_preview(previewed);
+    let code = embedding.as_ref().map_err(String::clone).and_then(|it| it.code(site, &options));
     html! {
         <section class="share-embed">
             { tag::heading(say::share::EMBED) }

@@ -19,6 +19,7 @@ use crate::kit::fields::switch;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::manual;
+use crate::platform::release::use_site;
 use crate::state::store::use_dispatch;
 
 /// The props of [`SharePractice`].
@@ -39,6 +40,7 @@ pub fn SharePractice(props: &SharePracticeProps) -> Html {
     const TITLE: &str = "Practice problems";
     let (dispatch, is_same, copied) =
         (use_dispatch(), use_state_eq(|| false), use_state_eq(|| None));
+    let site = use_site(true);
     let fragment = if *is_same { practice.fragment() } else { practice_link::assignment(practice) };
     let on_change = {
         let (is_same, copied) = (is_same.setter(), copied.setter());
@@ -53,7 +55,7 @@ pub fn SharePractice(props: &SharePracticeProps) -> Html {
     let embedding = Ok(Embedding::new(Kind::Practice, &fragment, TITLE));
     html! {
         <Dialog id="share" title={say::header::SHARE} on_close={on_close.clone()}>
-        <div class="share">
+        <div class="share" aria-busy={site.is_pending.to_string()}>
             { teaching::section(&dispatch.session(), on_present.clone(), None) }
             <section>
                 { switch("Same problems for everyone", *is_same, on_change.into()) }
@@ -62,7 +64,7 @@ pub fn SharePractice(props: &SharePracticeProps) -> Html {
             <section>
                 { tag::heading(say::share::LINK) }
                 { local::warning(Package::Html.download(TITLE, &format!("#{fragment}"), &dispatch)) }
-                { line(LINK, "Link to these problems", &Ok(address::with_fragment(Form::Page, &fragment)), &copied) }
+                { line(LINK, "Link to these problems", &Ok(format!("{}#{fragment}", site.address)), &copied) }
             </section>
             { teaching::results(&hand_in::practice_code(practice)) }
             <section>
@@ -75,7 +77,7 @@ pub fn SharePractice(props: &SharePracticeProps) -> Html {
                 </div>
                 { tag::hint(SCORM_ADVICE) }
             </section>
-            <Builder {embedding} copied={copied.clone()} />
+            <Builder {embedding} site={site.address.clone()} copied={copied.clone()} />
             { manual::link("grades.html#practice-problems", "Manual: assigning and grading practice problems") }
         </div>
         </Dialog>
