@@ -273,5 +273,5 @@ journey("a lesson without questions is not called complete while an exercise is 
   await readAndGoOn(page);
   await page.getByRole("heading", { name: "Lesson complete." }).waitFor();
   await button(page, "Share").click();
-  await page.getByText(/keep “Maximum grade” at 100.* as a new activity/).waitFor();
+  await page.getByText(/set “Number of attempts” to 1/).waitFor();
 });

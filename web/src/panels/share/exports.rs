@@ -12,7 +12,8 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::state::store::Dispatch;
 
-pub const SCORM_ADVICE: &str = "In Moodle, keep “Maximum grade” at 100, and weight the activity in the gradebook. After an edit, upload the package as a new activity.";
+/// For a package that has the same tasks in each attempt.
+pub const LIMIT_ATTEMPTS: &str = "In Moodle, set “Number of attempts” to 1. The default is unlimited, so a student could see the answers and start again.";
 const WHOLE_DOCUMENT: &str =
     "The whole document, with its questions and branches. Open it here to edit it again.";
 const ONLY_THE_COPY: &str = "The script of this copy, with its branches.";
@@ -32,7 +33,7 @@ pub fn lesson(subject: &Subject, dispatch: &Dispatch) -> Html {
                 { button(say::author::SCORM, Package::Scorm.download(title, source, dispatch)) }
                 { button("Markdown file", save_markdown(title, source, dispatch)) }
             </div>
-            { tag::hint(SCORM_ADVICE) }
+            { tag::hint(LIMIT_ATTEMPTS) }
         </section>
     }
 }

@@ -9,7 +9,7 @@ use dynamo_words as say;
 
 use super::builder::Builder;
 use super::copy::line;
-use super::exports::SCORM_ADVICE;
+use super::exports::LIMIT_ATTEMPTS;
 use super::{LINK, local, teaching};
 use crate::adapters::address::{self, Form};
 use crate::adapters::embed_code::{Embedding, Kind};
@@ -21,6 +21,9 @@ use crate::kit::tag;
 use crate::platform::manual;
 use crate::platform::release::use_site;
 use crate::state::store::use_dispatch;
+
+const NEW_PROBLEMS: &str =
+    "In Moodle, “Number of attempts” is unlimited by default. Each attempt has new problems.";
 
 /// The props of [`SharePractice`].
 #[derive(PartialEq, Properties)]
@@ -75,7 +78,7 @@ pub fn SharePractice(props: &SharePracticeProps) -> Html {
                     { package(say::author::HTML, Package::Html) }
                     <a class="button" href={address::with_fragment(Form::Paper, &practice.fragment())} target="_blank" rel="noopener">{ "Printable sheet and key" }</a>
                 </div>
-                { tag::hint(SCORM_ADVICE) }
+                { tag::hint(if *is_same { LIMIT_ATTEMPTS } else { NEW_PROBLEMS }) }
             </section>
             <Builder {embedding} site={site.address.clone()} copied={copied.clone()} />
             { manual::link("grades.html#practice-problems", "Manual: assigning and grading practice problems") }
