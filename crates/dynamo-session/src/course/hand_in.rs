@@ -37,6 +37,8 @@ pub struct HandIn<'a> {
     pub handed_in_as: Option<&'a str>,
     /// Which attempt on the student's device it is, if the device keeps it.
     pub attempt: Option<usize>,
+    /// Whether the student has opened it by themselves, apart from their attempts at an assignment.
+    pub is_own_practice: bool,
     /// The lesson.
     pub study: &'a Study,
     /// What they have achieved in it.
@@ -64,7 +66,8 @@ impl HandIn<'_> {
             format!("Score: {}", self.score()),
         ];
         if let Some(number) = self.attempt {
-            lines.push(format!("Attempt: {number} on this device"));
+            let remark = if self.is_own_practice { " (own practice)" } else { "" };
+            lines.push(format!("Attempt: {number} on this device{remark}"));
         }
         // A student can correct their name, but cannot pass off another's work without a trace.
         if let Some(first) = self.handed_in_as.filter(|first| *first != self.name.trim()) {

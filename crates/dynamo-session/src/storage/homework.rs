@@ -238,6 +238,8 @@ impl Homework {
             name,
             handed_in_as: attempt.handed_in_as.as_deref(),
             attempt: attempt.number.filter(|_| self.keeping() == Keeping::Device),
+            // A teacher's link to a built-in lesson opens the reader's own progress too.
+            is_own_practice: attempt.is_own() && study.name.is_none(),
             study,
             results,
             moves: &|task| self.moves(task),

@@ -213,6 +213,7 @@ fn own_practice_with_a_part_of_an_answer_continues_in_a_new_tab_without_a_questi
     later.act(dynamo_session::session::Navigate::Study(Box::new(set), step));
     assert_eq!(study(&later).id, study(&tab).id);
     assert_eq!(later.workspace.homework.note(Note::Problem, 1), "\n1 2");
+    assert!(hand_in(&mut later, "Ada").contains("Attempt: 1 on this device (own practice)"));
 }
 
 #[test]

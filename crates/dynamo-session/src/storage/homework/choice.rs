@@ -108,12 +108,11 @@ impl Homework {
         if self.embed.is_some() {
             return false;
         }
+        // A set that the reader has started has the same kind of address as an assigned one.
         if study.practice.is_some() && self.has_assignments {
             return self.store.read(Scope::Browser, &Attempt::own(study).key()).is_some();
         }
-        let identity = session.document.identity;
-        let is_author = identity.is_work || identity.has_source || identity.is_presented;
-        study.text.is_none() || is_author || !self.has_assignments
+        !self.has_assignments || !session.is_assignment()
     }
 
     /// An embed of an earlier release has kept its work in the tab, so that is this student's.
