@@ -15,3 +15,4 @@ pub mod reload;
 mod standalone;
 pub mod translation;
 pub mod trap;
+pub mod upkeep;

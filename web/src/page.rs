@@ -31,7 +31,7 @@ use dynamo_session::session::{Action, Clock, Playback};
 
 use crate::adapters::address::{self, Form};
 use crate::adapters::clock::{use_playback, use_repeated};
-use crate::adapters::{api, history, reload, trap};
+use crate::adapters::{api, history, reload, trap, upkeep};
 use crate::kit::fields::submit_on_click;
 use crate::kit::hooks::{find, focus_first, use_intersection, use_window_event};
 use crate::kit::prelude::*;
@@ -60,6 +60,8 @@ pub fn App() -> Html {
     use_window_event("click", |click| _ = submit_on_click(click));
     history::use_history(&session, &dispatch);
     reload::use_reload(&session, &dispatch);
+    upkeep::use_import(&dispatch);
+    upkeep::use_persistence(&session, &dispatch);
     api::use_scripts(&dispatch, crate::views::diagram);
     use_early_press(&dispatch);
     clicker::use_lecture(&session, &dispatch);

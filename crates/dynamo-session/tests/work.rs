@@ -6,11 +6,13 @@ mod attempts;
 mod authored;
 mod belongings;
 pub mod browser;
+mod drafts;
 mod edits;
 mod embedded;
 mod exit;
 mod hand_in;
 mod lecture;
+mod old_library;
 mod random;
 mod released;
 mod removal;
@@ -30,7 +32,7 @@ use dynamo_session::storage::workspace::{Arrival, UNSTORED};
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::famous::SLOPPY_AGAINST_STRICT;
 use dynamo_session::trace::order::Way;
-use dynamo_sim::{Place, Saved};
+use dynamo_sim::{Place, Saved, Seed, Setup};
 
 const PUT: &str = "c1 put basket milk";
 const EXAMPLE: &str = "#open=the-write-that-survives";
@@ -76,17 +78,30 @@ fn a_stored_run_keeps_its_seed_and_an_untouched_cluster_of_either_seed_is_blank(
 }
 
 #[test]
-fn ten_runs_without_a_text_stay_and_so_does_free_play() {
+fn all_runs_stay_and_so_does_free_play() {
     let mut tab = Tab::first();
     tab.title("Week 7").act(Navigate::Reset).command("crash n1");
     for number in 0..12 {
         tab.follow(EXAMPLE).command(&format!("c1 put basket v{number}"));
     }
-    assert_eq!(titles(&tab)[10..], ["crash n1", "Week 7"]);
-    assert!(tab.list()[9].entry.text.contains("\"v2\""));
+    assert_eq!(titles(&tab)[12..], ["crash n1", "Week 7"]);
+    assert!(tab.list()[11].entry.text.contains("\"v0\""));
     let mut later = tab.another();
     assert_eq!(titles(later.command("crash n2"))[0], "crash n1, crash n2");
     assert_eq!(later.session.document.tree.branches(), []);
+}
+
+#[test]
+fn an_untouched_cluster_is_not_listed_but_one_with_settings_is() {
+    let mut tab = Tab::first();
+    tab.command(PUT).act(Navigate::NewCluster(7));
+    let setup = tab.session.document.tree.trunk().setup.clone();
+    tab.act(Navigate::NewRun(Box::new(setup.clone())));
+    tab.act(Navigate::Edit(Box::new(Session::blank().into())));
+    assert_eq!(titles(&tab), ["put basket “milk”"]);
+
+    tab.act(Navigate::NewRun(Box::new(Setup { seed: Seed(7), ..setup })));
+    assert_eq!(titles(&tab), ["Empty cluster with nodes=7 seed=7", "put basket “milk”"]);
 }
 
 #[test]
@@ -140,7 +155,7 @@ fn a_panic_reopens_the_whole_document_once_and_never_erases_it() {
 }
 
 #[test]
-fn an_unreadable_document_is_neither_overwritten_nor_evicted() {
+fn an_unreadable_document_is_not_overwritten() {
     for (old, new) in [("setup", "stup"), ("\t", " ")] {
         let mut tab = Tab::first();
         let storage = tab.command(PUT).storage.areas[0].clone();
@@ -148,7 +163,7 @@ fn an_unreadable_document_is_neither_overwritten_nor_evicted() {
         let mut tab = tab.another();
         assert!(tab.notice().contains("cannot be read: line"), "{}", tab.notice());
         (0..12).for_each(|_| _ = tab.command("crash n1").act(Navigate::Reset));
-        assert!(tab.list()[10].entry.text.contains("milk"));
+        assert!(tab.list()[12].entry.text.contains("milk"));
     }
 }
 

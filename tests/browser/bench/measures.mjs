@@ -144,7 +144,7 @@ export const documents = (build) => inTab(build, IDLE, async ({ page, throttle }
       dynamo.open(`${idle.replace("\n", `\n# Week ${week}\n`)}${steps.join("")}until 10ms\n`);
       dynamo.act("crash n1");
     }
-    return Object.keys(localStorage).filter((it) => it.startsWith("dynamo.document.")).length;
+    return Object.keys(localStorage).filter((it) => /^dynamo\.(document|work)\./.test(it)).length;
   }, IDLE);
   assert.equal(count, 200, `${count} documents are stored.`);
   await page.goto("about:blank");

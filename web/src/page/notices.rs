@@ -1,7 +1,8 @@
 //! The last notice. Notices about failures stay until they are dismissed, others disappear.
 
 use dynamo_session::course::results::Results;
-use dynamo_session::session::{Action, Notice, Session};
+use dynamo_session::selection::tool::Tool;
+use dynamo_session::session::{Action, Notice, Select, Session};
 use dynamo_session::storage::homework::Keeping;
 use dynamo_session::storage::workspace::UNSTORED;
 use dynamo_words as say;
@@ -19,11 +20,17 @@ const FADES_AFTER: u32 = 5_000;
 /// A text with more bytes may not fit on a small screen.
 const LONG: usize = 160;
 
+const UNSTORED_PROGRESS: &str =
+    "Your progress is not saved, because this browser's storage is full or blocked.";
+
 /// The props of [`Notices`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct NoticesProps {
     /// The last notice.
     pub notice: Option<Notice>,
+    /// The open tool, to which a notice need not lead.
+    #[prop_or_default]
+    pub tool: Option<Tool>,
 }
 
 /// The last notice, over the page.
@@ -49,10 +56,15 @@ pub fn Notices(props: &NoticesProps) -> Html {
         let onclick = Callback::from(move |_| dispatch.dispatch(files::save(&dispatch.session())));
         tag::button("button is-small is-main", say::tool::SAVE, onclick)
     });
+    let is_unstored = text == UNSTORED || text == UNSTORED_PROGRESS;
+    let make_room = (is_unstored && props.tool != Some(Tool::Work)).then(|| {
+        let onclick = dispatch.callback(Select::Tool(Some(Tool::Work)));
+        tag::button("button is-small", Tool::Work.name(), onclick)
+    });
     let class = classes!(
         if is_brief { "aside" } else { "notice" },
         is_error.then_some("is-error"),
-        save.is_some().then_some("is-unstored"),
+        is_unstored.then_some("is-unstored"),
         (text.len() > LONG).then_some("is-long"),
     );
     html! {
@@ -60,6 +72,7 @@ pub fn Notices(props: &NoticesProps) -> Html {
             <p role={is_error.then_some("alert")} data-say={(!is_error).then_some("notice")} data-say-id={number.to_string()}>{ text }</p>
             if let Some(percent) = percent { <progress max="100" value={percent.to_string()} aria-label="Simulated" /> }
             { save }
+            { make_room }
             if !is_brief {
                 <button type="button" class="button is-small"
                     onclick={dispatch.callback::<MouseEvent>(Action::Quiet(number))}>{ if percent.is_some() { "Stop" } else { say::room::DISMISS } }</button>
@@ -71,8 +84,6 @@ pub fn Notices(props: &NoticesProps) -> Html {
 /// Says once for each lesson that its progress cannot be stored. It follows the hooks that store it.
 #[hook]
 pub fn use_unstored_progress(session: &Session) {
-    const TEXT: &str =
-        "Your progress is not saved, because this browser's storage is full or blocked.";
     let (dispatch, warned) = (use_dispatch(), use_mut_ref(|| None));
     let study = session.document.study().filter(|_| !session.is_trial() && !session.is_lecture());
     use_effect_with(study.map(|study| (study.id.clone(), session.results(study))), move |now| {
@@ -81,7 +92,7 @@ pub fn use_unstored_progress(session: &Session) {
         let Some((id, results)) = now.as_ref().filter(|_| is_refused) else { return };
         let has_begun = **results != Results { step: 1, ..Results::default() };
         if has_begun && warned.replace(Some(id.clone())).as_ref() != Some(id) {
-            dispatch.dispatch(Action::Fail(TEXT.into()));
+            dispatch.dispatch(Action::Fail(UNSTORED_PROGRESS.into()));
         }
     });
 }

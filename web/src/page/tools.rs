@@ -164,7 +164,7 @@ fn Kept(props: &KeptProps) -> Html {
         }
         Tool::Glossary => html! { <Glossary /> },
         Tool::Work if props.is_open => {
-            html! { <YourWork on_draft={props.on_open.reform(|()| Open::Text)} /> }
+            html! { <YourWork /> }
         }
         Tool::Steps => {
             let current = shown.run.index().steps.current(props.now.playhead);

@@ -9,6 +9,7 @@ use crate::state::store::{Dispatch, use_dispatch};
 use crate::state::surface::Surface;
 use dynamo_session::course::outdated;
 use dynamo_session::files::{Unreadable, opening};
+use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Navigate, Select, Session};
 use dynamo_session::storage::library::Entry;
 use dynamo_session::storage::workspace::{UNSTORED, Workspace};
@@ -17,7 +18,7 @@ use dynamo_sim::script::doubtful_lines;
 use dynamo_words as say;
 use web_sys::HtmlTextAreaElement;
 
-const STALE: &str = "You typed this draft earlier, and the open run has changed since. \
+const STALE: &str = "You typed this draft for another run, or for an earlier state of this one. \
     Apply it as a new document, or show the current text. Either way, both are kept.";
 
 /// Shown in the empty editor.
@@ -82,7 +83,7 @@ pub fn RunText(props: &RunTextProps) -> Html {
     let oninput = on_type({
         let (dispatch, source, update) = (dispatch.clone(), props.script.clone(), update.clone());
         move |text| {
-            dispatch.workspace().type_draft(&source, text);
+            dispatch.workspace().type_draft(&dispatch.session(), &source, text);
             update.force_update();
         }
     });
@@ -114,7 +115,12 @@ pub fn RunText(props: &RunTextProps) -> Html {
                     if let Some(wrong) = &*error { <p class="error" role="alert">{ told(wrong) }</p> }
                     <div aria-live="polite">{ warnings }</div>
                 </div>
-                if is_unstored && Surface::of(&dispatch.session()).stores { <p class="work-warning" role="alert">{ UNSTORED }</p> }
+                if is_unstored && Surface::of(&dispatch.session()).stores {
+                    <div class="work-warning is-list">
+                        <span role="alert">{ UNSTORED }</span>
+                        { file_button(Tool::Work.name(), |dispatch| dispatch.dispatch(Select::Tool(Some(Tool::Work)))) }
+                    </div>
+                }
                 <div class="actions">
                     <button type="submit" class="button is-main">{ if is_stale { "Apply as a new document" } else { say::run_text::APPLY } }</button>
                     if is_stale {

@@ -1,24 +1,23 @@
-//! The user's documents by ID: what is kept, forked and evicted. Each has one entry in storage, and
-//! the list is derived from the entries, because two tabs would race on a shared index.
+//! The user's documents by ID. They stay until the user deletes them. Each has one entry in storage,
+//! and the list is derived from the entries, because two tabs would race on a shared index.
 
 mod entry;
-mod recent;
+mod import;
 mod removal;
 mod summary;
 
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 
 use crate::sort::InOrder;
 pub use entry::{Content, Entry, Kind, Revision, revision};
+pub use import::old_id;
+pub(crate) use summary::is_untouched;
 
 /// The start of the names of entries.
-const ENTRY: &str = "document.";
-/// Before an ID: the mark that this document of an earlier release was imported.
-const IMPORTED: &str = "imported.";
-/// The ID of the document that free play resumes: in this tab, and in a new one.
-pub(crate) const FREE_PLAY: &str = "free-play";
-/// So many documents without a text of the user's are kept.
-pub const RECENT: usize = 10;
+const ENTRY: &str = "work.";
+/// The remark of a document that was changed in two places.
+const SECOND_VERSION: &str = "second version";
 
 /// Who can read a stored text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -61,6 +60,15 @@ pub enum Status {
     Unstored,
     /// Deleted, which can be undone until the page closes.
     Deleted,
+    /// Deleted together with all untitled runs, which is undone for all of them.
+    Cleared,
+}
+
+impl Status {
+    /// Whether the document is listed only so that its deletion can be undone.
+    pub fn is_deleted(self) -> bool {
+        matches!(self, Status::Deleted | Status::Cleared)
+    }
 }
 
 /// A row of the list.
@@ -89,9 +97,20 @@ fn name(id: &str) -> String {
     format!("{ENTRY}{id}")
 }
 
+/// The IDs of the entries among these names.
+fn ids(names: &[String]) -> impl Iterator<Item = &str> {
+    names.iter().filter_map(|name| name.strip_prefix(ENTRY))
+}
+
+/// Whether a key has the form `KIND.ID` with this ID, and so goes with that document.
+fn belongs_to(key: &str, id: &str) -> bool {
+    let has_id = key.strip_suffix(id).is_some_and(|kind| kind.ends_with('.'));
+    has_id && !key.starts_with(import::IMPORTED)
+}
+
 /// The key whose value is the ID of the last document that was given this entry's name.
 fn holder_key(entry: &Entry) -> String {
-    format!("name.{}", revision(&entry.name()))
+    format!("named.{}", revision(&entry.name()))
 }
 
 impl Library {
@@ -99,23 +118,30 @@ impl Library {
     pub fn new(storage: Box<dyn Storage>, nonce: u32) -> Self {
         let mut library =
             Library { storage, unstored: Vec::new(), deleted: Vec::new(), nonce, clock: 0 };
-        for id in library.ids(Scope::Tab) {
-            let text = library.storage.read(Scope::Tab, &name(&id)).unwrap_or_default();
+        for id in ids(&library.storage.names(Scope::Tab)) {
+            let text = library.storage.read(Scope::Tab, &name(id)).unwrap_or_default();
             let (base, entry) = text.split_once('\n').unwrap_or(("", &text));
-            let base = Version { id, revision: base.parse().unwrap_or(0) };
+            let base = Version { id: id.into(), revision: base.parse().unwrap_or(0) };
             library.unstored.push((base, Entry::parse(entry)));
         }
         library.retry();
         library
     }
 
-    fn ids(&self, scope: Scope) -> Vec<String> {
-        let names = self.storage.names(scope);
-        names.iter().filter_map(|it| it.strip_prefix(ENTRY)).map(String::from).collect()
+    /// Whether a document has an entry under today's key.
+    fn has_entry(&self, id: &str) -> bool {
+        self.storage.read(Scope::Browser, &name(id)).is_some()
     }
 
     fn stored(&self, id: &str) -> Option<Entry> {
-        self.storage.read(Scope::Browser, &name(id)).map(|it| Entry::parse(&it))
+        let text = self.storage.read(Scope::Browser, &name(id));
+        text.map(|text| Entry::parse(&text)).or_else(|| self.original(id))
+    }
+
+    /// A stored text. One about a document that has yet to be imported comes from its old key.
+    pub(crate) fn read(&self, scope: Scope, key: &str) -> Option<String> {
+        let text = self.storage.read(scope, key);
+        if scope == Scope::Tab { text } else { text.or_else(|| self.original_attachment(key)) }
     }
 
     /// The latest entry of a document.
@@ -131,16 +157,25 @@ impl Library {
 
     /// All documents, the one that was changed last first.
     pub fn list(&self) -> Vec<Listed> {
-        let mut all: Vec<Listed> = self.deleted.iter().map(|it| it.row.clone()).collect();
-        let mut ids = self.ids(Scope::Browser);
-        ids.retain(|it| !self.is_unstored(it));
-        ids.extend(self.unstored.iter().map(|it| it.0.id.clone()));
-        all.retain(|it| !ids.contains(&it.id));
-        for id in ids {
-            let status = if self.is_unstored(&id) { Status::Unstored } else { Status::Stored };
-            all.extend(self.get(&id).map(|entry| Listed { id, entry, status }));
+        let names = self.storage.names(Scope::Browser);
+        let mut rows = BTreeMap::new();
+        // Of two rows with one ID, the one that is added later is the more recent.
+        let mut add = |row: Listed| rows.insert(row.id.clone(), row);
+        for deleted in &self.deleted {
+            add(deleted.row.clone());
         }
-        all.into_iter().in_order(|it| Reverse(it.entry.changed)).collect()
+        for (id, entry) in self.originals(&names) {
+            add(Listed { id, entry, status: Status::Stored });
+        }
+        for id in ids(&names) {
+            if let Some(entry) = self.stored(id) {
+                add(Listed { id: id.into(), entry, status: Status::Stored });
+            }
+        }
+        for (base, entry) in &self.unstored {
+            add(Listed { id: base.id.clone(), entry: entry.clone(), status: Status::Unstored });
+        }
+        rows.into_values().in_order(|it| Reverse(it.entry.changed)).collect()
     }
 
     fn tick(&mut self) -> u64 {
@@ -171,14 +206,11 @@ impl Library {
         }
         entry.changed = self.tick();
         let base = self.take_unstored(&base.id).unwrap_or(base);
-        let (id, is_kept) = (base.id.clone(), entry.is_kept);
+        let id = base.id.clone();
         let version = self.put(base, entry);
         if old.is_none() {
             // Undo may have led to an earlier state of a deleted document.
             self.reattach(&id, &version.id);
-        }
-        if old.is_none_or(|it| it.is_kept && !is_kept) || version.id != id {
-            self.evict(&version.id);
         }
         version
     }
@@ -204,7 +236,7 @@ impl Library {
             .stored(&base.id)
             .is_some_and(|it| ![base.revision, entry.revision].contains(&it.revision))
         {
-            (base.id, entry.remark) = (self.new_id(), "second version".into());
+            (base.id, entry.remark) = (self.new_id(), SECOND_VERSION.into());
             self.number(&base.id, &mut entry);
         }
         let version = Version { id: base.id.clone(), revision: entry.revision };
@@ -228,21 +260,5 @@ impl Library {
             self.take_unstored(&base.id);
             self.put(base, entry);
         }
-    }
-
-    /// Adds what an earlier release has stored, unless it was added before. Returns its ID.
-    pub(crate) fn import(&mut self, entry: Entry) -> String {
-        let version = Version { id: entry.revision.to_string(), revision: entry.revision };
-        // The old key stays for its release, so a mark keeps a deleted document from returning.
-        let mark = format!("{IMPORTED}{}", version.id);
-        if self.storage.read(Scope::Browser, &mark).is_none() {
-            if self.get(&version.id).is_none() {
-                self.write(Some(&version), entry);
-            }
-            if !self.is_unstored(&version.id) {
-                self.storage.write(Scope::Browser, &mark, "");
-            }
-        }
-        version.id
     }
 }

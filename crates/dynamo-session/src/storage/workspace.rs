@@ -8,6 +8,7 @@ mod draft;
 mod embed_choices;
 pub mod file;
 mod labels;
+mod old_keys;
 mod presented;
 mod reminders;
 mod start;
@@ -23,16 +24,20 @@ use crate::document::{Document, Handle};
 use crate::selection::tool::Tool;
 use crate::session::{Action, Navigate, Notice, Select, Session};
 use crate::storage::homework::Homework;
-use crate::storage::library::{Content, Entry, FREE_PLAY, Kind, Library, Scope, Version};
+use crate::storage::library::{
+    Content, Entry, Kind, Library, Scope, Status, Version, is_untouched,
+};
 pub use draft::Draft;
 pub use start::Arrival;
 
+/// The ID of the document that free play resumes: in this tab, and in a new one.
+const FREE_PLAY: &str = "resumed";
 /// In the tab's storage: whether free play is open, and the ID of the open document.
-const OPEN: &str = "open";
+const OPEN: &str = "opened";
 /// In the tab's storage: which of these two documents were opened for editing.
-const EDITING: &str = "editing";
+const EDITING: &str = "edited";
 
-/// The warning that comes with a button to save a file.
+/// The warning that comes with buttons to save a file and to make room.
 pub const UNSTORED: &str =
     "This run is not saved, because this browser's storage is full or blocked.";
 const DELETED: &str = "Another tab has deleted this document.";
@@ -50,7 +55,10 @@ impl Work {
     fn of(document: &Document) -> Option<Work> {
         let text = document.custom_lesson().and_then(|it| it.text.clone());
         let run = || Work::Run(document.tree.clone(), document.place);
-        document.identity.is_work.then(|| text.map_or_else(run, Work::Lesson))
+        // A lesson is a text of the user's, whatever its script.
+        let is_worth_storing = || text.is_some() || !is_untouched(&document.tree);
+        let is_stored = document.identity.is_work && is_worth_storing();
+        is_stored.then(|| text.map_or_else(run, Work::Lesson))
     }
 }
 
@@ -132,7 +140,7 @@ impl Workspace {
             }
             (Action::ForgetResults, _) => self.homework.erase(),
             (Action::Undo, _) if session.selection.tool == Some(Tool::Work) => {
-                return self.library.last_deleted().map(|id| self.restore(&id)).is_some();
+                return self.library.restore_last();
             }
             _ => {}
         }
@@ -173,7 +181,7 @@ impl Workspace {
         }
         match (self.bindings.iter().find(|it| it.handle == handle).cloned(), work) {
             (None, None) => {}
-            // Its first edit was undone.
+            // Its first edit was undone, or its last step deleted.
             (Some(binding), None) => {
                 self.library.withdraw(&binding.version);
                 self.bindings.retain(|it| it.handle != handle);
@@ -209,7 +217,10 @@ impl Workspace {
     /// Notes what a reload returns to.
     fn note(&mut self, session: &Session) {
         self.last = Some((session.document.clone(), session.own()));
-        let session = session.behind_copy();
+        self.note_documents(&session.behind_copy());
+    }
+
+    fn note_documents(&self, session: &Session) {
         let handles = [session.own(), session.handle()];
         let [own, open] = handles.map(|it| self.id(it).unwrap_or_default());
         let editing = handles.map(|it| self.editing(it).and(self.id(it)).unwrap_or_default());
@@ -294,14 +305,27 @@ impl Workspace {
 
     /// Deletes a document, and returns the state in which it is no longer open.
     pub fn delete(&mut self, session: &Session, id: &str) -> Session {
-        self.library.delete(id);
-        self.draft.take_if(|it| it.version.id == id);
-        let mut next = session.clone();
-        for binding in self.bindings.iter_mut().filter(|it| it.version.id == id) {
+        self.delete_all(session, &[id.into()], Status::Deleted)
+    }
+
+    /// The same for all untitled runs. Those that wait for room stay, because it is made for them.
+    pub fn clear_untitled(&mut self, session: &Session) -> Session {
+        let mut rows = self.library.list();
+        rows.retain(|row| row.status == Status::Stored && !row.entry.is_kept);
+        let ids: Vec<String> = rows.into_iter().map(|row| row.id).collect();
+        self.delete_all(session, &ids, Status::Cleared)
+    }
+
+    fn delete_all(&mut self, session: &Session, ids: &[String], status: Status) -> Session {
+        self.library.delete(ids, status);
+        self.draft.take_if(|it| ids.contains(&it.version.id));
+        let mut handles = Vec::new();
+        for binding in self.bindings.iter_mut().filter(|it| ids.contains(&it.version.id)) {
             // Undo can still lead to an earlier state of it, which must not replace a restored one.
             (binding.work, binding.name, binding.version.revision) = (None, None, 0);
-            next = next.without(binding.handle);
+            handles.push(binding.handle);
         }
+        let mut next = handles.into_iter().fold(session.clone(), |next, it| next.without(it));
         if !self.id(next.handle()).is_some_and(|it| self.library.is_unstored(it)) {
             self.warning = None;
             next.notice.take_if(|it| it.text == UNSTORED);
@@ -312,6 +336,11 @@ impl Workspace {
     /// Undoes a deletion.
     pub fn restore(&mut self, id: &str) {
         self.library.restore(id);
+    }
+
+    /// Undoes the deletion of all untitled runs.
+    pub fn restore_untitled(&mut self) {
+        self.library.restore_cleared();
     }
 }
 

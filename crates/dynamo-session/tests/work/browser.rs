@@ -19,6 +19,8 @@ use crate::integration::driver::asked;
 pub struct Fake {
     pub areas: [Rc<RefCell<BTreeMap<String, String>>>; 2],
     pub is_full: Rc<Cell<bool>>,
+    /// How many bytes the tabs can share, if that is limited.
+    pub quota: Rc<Cell<Option<usize>>>,
     pub reads: Rc<Cell<usize>>,
     clock: Rc<Cell<u64>>,
 }
@@ -33,6 +35,22 @@ impl Fake {
     pub fn shared(&self) -> BTreeMap<String, String> {
         self.areas[Scope::Browser as usize].borrow().clone()
     }
+
+    /// Leaves room for only so many more bytes.
+    pub fn leave_room(&self, bytes: usize) {
+        self.quota.set(Some(size(&self.shared()) + bytes));
+    }
+
+    fn exceeds_quota(&self, name: &str, text: &str) -> bool {
+        let Some(quota) = self.quota.get() else { return false };
+        let mut after = self.shared();
+        after.insert(name.into(), text.into());
+        size(&after) > quota
+    }
+}
+
+fn size(area: &BTreeMap<String, String>) -> usize {
+    area.iter().map(|(name, text)| name.len() + text.len()).sum()
 }
 
 impl Storage for Fake {
@@ -46,6 +64,9 @@ impl Storage for Fake {
     }
 
     fn write(&self, scope: Scope, name: &str, text: &str) -> bool {
+        if scope == Scope::Browser && self.exceeds_quota(name, text) {
+            return false;
+        }
         let mut area = self.areas[scope as usize].borrow_mut();
         let fits = scope == Scope::Tab
             || !self.is_full.get()
@@ -90,6 +111,13 @@ impl Tab {
     }
 
     pub fn load(storage: Fake, hash: &str, arrival: Arrival) -> Tab {
+        let tab = Tab::start(storage, hash, arrival);
+        tab.workspace.import_documents();
+        tab
+    }
+
+    /// A page up to its first picture.
+    pub fn start(storage: Fake, hash: &str, arrival: Arrival) -> Tab {
         let mut workspace = Workspace::new(Library::new(Box::new(storage.clone()), 0));
         workspace.homework = Homework::new(Box::new(storage.clone()), 0, Setting::Page);
         let begun =
@@ -160,6 +188,11 @@ impl Tab {
 
     pub fn delete(&mut self, id: &str) -> &mut Tab {
         let next = self.workspace.delete(&self.session, id);
+        self.change(|_| next)
+    }
+
+    pub fn clear_untitled(&mut self) -> &mut Tab {
+        let next = self.workspace.clear_untitled(&self.session);
         self.change(|_| next)
     }
 

@@ -80,17 +80,18 @@ impl Model {
         self.stored.extend(new.document.identity.is_work.then_some((after, time)));
     }
 
-    fn assert_stored(&mut self, tabs: &[Tab], time: usize, was_full: bool) {
+    fn assert_stored(&self, tabs: &[Tab], was_full: bool) {
         let files = |tab: &Tab, area: usize| -> Vec<_> {
             let area = tab.storage.areas[area].borrow();
-            let entries = area.iter().filter(|it| it.0.starts_with("document."));
+            let entries = area.iter().filter(|it| it.0.starts_with("work."));
             entries
                 .filter_map(|it| Some(of_file(it.1.split_once('\t')?.1.split_once('\n')?.1)))
                 .collect()
         };
         let mut stored = files(&tabs[0], 0);
         stored.extend(tabs.iter().filter(|_| was_full).flat_map(|it| files(it, 1)));
-        self.stored.retain(|it, edited| time - *edited < 10 || is_authored(it));
+        // An untouched cluster is not stored.
+        stored.push(seen(&Session::default()));
         for (version, edited) in &self.stored {
             assert!(stored.contains(version), "the edit at {edited} is lost: {version:#?}");
         }
@@ -132,7 +133,13 @@ fn walk(seed: u64, choices: usize) {
             (3, _) => _ = tab.follow(["#lesson=n-r-and-w", "#chapter=handoff"][below(2)]),
             (4, _) => _ = tab.change(|it| it.trial().unwrap_or(old)),
             (5, _) => _ = tab.act(Navigate::EndTrial),
-            (6 | 7, _) => _ = tab.act(Navigate::FreePlay),
+            (6 | 7, _) => {
+                // A lesson's run that comes along loses the lesson's title.
+                let new = &tab.act(Navigate::FreePlay).session;
+                if new.handle() == old.handle() && seen(new) != seen(&old) {
+                    model.edit(active, &old, new, time);
+                }
+            }
             (8 | 9, _) => {
                 _ = tab.act(Navigate::Revisit(history[active][below(history[active].len())]))
             }
@@ -254,7 +261,7 @@ fn walk(seed: u64, choices: usize) {
                 model.opened[active].insert(version);
             }
         }
-        model.assert_stored(&tabs, time, fills);
+        model.assert_stored(&tabs, fills);
     }
 }
 

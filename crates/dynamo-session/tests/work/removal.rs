@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Navigate, Select};
-use dynamo_session::storage::library::{RECENT, Scope, Storage};
+use dynamo_session::storage::library::{Scope, Status, Storage};
+use dynamo_session::storage::workspace::UNSTORED;
 
 use super::browser::Tab;
 use super::lecture::week;
@@ -14,7 +15,7 @@ const PUT: &str = "c1 put basket milk";
 fn keys_of(tab: &Tab, id: &str) -> BTreeMap<String, String> {
     let mut all = tab.storage.shared();
     all.retain(|key, text| {
-        key.ends_with(&format!(".{id}")) || key.starts_with("name.") && text == id
+        key.ends_with(&format!(".{id}")) || key.starts_with("named.") && text == id
     });
     all
 }
@@ -35,7 +36,7 @@ fn a_deleted_document_takes_only_its_own_keys_and_undo_returns_them() {
     let id = annotate(&tab);
     let copy = annotate(tab.another().follow("#open=the-write-that-survives").command(PUT));
     for (id, other, kinds) in
-        [(&id, &copy, &["links.", "predicted."][..]), (&copy, &id, &["name."])]
+        [(&id, &copy, &["links.", "predicted."][..]), (&copy, &id, &["named."])]
     {
         let (own, others) = (keys_of(&tab, id), keys_of(&tab, other));
         assert!(kinds.iter().all(|kind| own.keys().any(|key| key.starts_with(kind))), "{own:?}");
@@ -47,13 +48,50 @@ fn a_deleted_document_takes_only_its_own_keys_and_undo_returns_them() {
 }
 
 #[test]
-fn an_undone_or_evicted_document_leaves_no_key() {
+fn an_undone_document_leaves_no_key() {
     let mut tab = Tab::first();
     let undone = annotate(tab.command(PUT));
     assert_eq!(keys_of(tab.act(Action::Undo), &undone), BTreeMap::new());
-    let evicted = annotate(tab.command(PUT));
-    for _ in 0..=RECENT {
-        tab.act(Navigate::Reset).command(PUT);
+}
+
+/// A lesson and thirty untitled runs, the last of which is open.
+fn with_many_runs() -> Tab {
+    let mut tab = Tab::first();
+    tab.title("Week 7");
+    for number in 0..30 {
+        tab.act(Navigate::Reset).command(&format!("c1 put basket v{number}"));
     }
-    assert_eq!(keys_of(&tab, &evicted), BTreeMap::new());
+    tab
+}
+
+#[test]
+fn all_untitled_runs_are_deleted_at_once_and_one_undo_restores_them() {
+    let mut tab = with_many_runs();
+    let id = annotate(&tab);
+    let (list, keys) = (tab.list(), keys_of(&tab, &id));
+    assert_eq!(list.len(), 31);
+    tab.act(Select::Tool(Some(Tool::Work))).delete(&list[5].id).clear_untitled();
+    assert_eq!(super::titles(&tab.another()), ["Week 7"]);
+    assert_eq!(keys_of(&tab, &id), BTreeMap::new());
+    assert!(tab.session.document.tree.trunk().lines.is_empty());
+
+    assert_eq!(tab.act(Action::Undo).another().list().len(), 30);
+    assert_eq!(tab.act(Action::Undo).list(), list);
+    assert_eq!(keys_of(&tab, &id), keys);
+}
+
+#[test]
+fn deleting_all_untitled_runs_makes_room_for_the_one_that_did_not_fit() {
+    let mut tab = with_many_runs();
+    tab.storage.leave_room(0);
+    assert_eq!(tab.command("crash n1").notice(), UNSTORED);
+
+    tab.act(Select::Tool(Some(Tool::Work))).clear_untitled();
+
+    assert_eq!(tab.notice(), "");
+    assert_eq!(super::titles(&tab.another()), ["put basket “v29”, crash n1", "Week 7"]);
+    // What no longer fits after Undo is still in the tab.
+    let restored = tab.act(Action::Undo).list();
+    assert_eq!(restored.iter().filter(|it| !it.status.is_deleted()).count(), 31);
+    assert!(restored.iter().any(|it| it.status == Status::Unstored));
 }

@@ -102,7 +102,7 @@ impl Drawing<'_> {
         html! {
             <>
                 if has_feedback { { feedback(self.session, self.dispatch) } }
-                <Notices notice={self.session.notice.clone()} />
+                <Notices notice={self.session.notice.clone()} tool={self.session.selection.tool} />
             </>
         }
     }

@@ -1,42 +1,42 @@
 //! "Your work": the list of the user's documents.
 
-use dynamo_session::storage::library::{Kind, Listed, RECENT, Status};
+use dynamo_session::session::Session;
+use dynamo_session::storage::library::{Kind, Listed, Status};
+use dynamo_session::storage::workspace::Workspace;
 use dynamo_words as say;
 
-use crate::adapters::{files, library};
+use crate::adapters::{files, library, upkeep};
 use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::date;
 use crate::platform::presentation;
+use crate::state::dialogs::Open;
 use crate::state::store::{Dispatch, use_dispatch};
 
 pub(super) const CREATE: &str = "Create a lesson";
+
+/// A list begins with so many rows, and each click adds so many more. Hundreds at once would take
+/// long to draw, and bury the list below.
+const FIRST_ROWS: usize = 20;
+const MORE_ROWS: usize = 50;
 
 pub(super) fn create_lesson(dispatch: &Dispatch) {
     dispatch.replace(dispatch.session().with_new_lesson());
 }
 
-/// The props of [`YourWork`].
-#[derive(PartialEq, Properties)]
-pub struct YourWorkProps {
-    /// Opens the editor, which shows the draft.
-    pub on_draft: Callback<()>,
-}
-
-/// The documents with a text of the user's, and then the recent ones without.
+/// The documents with a text of the user's, and then the untitled runs.
 #[component]
-pub fn YourWork(YourWorkProps { on_draft }: &YourWorkProps) -> Html {
+pub fn YourWork() -> Html {
     let (dispatch, update) = (use_dispatch(), use_force_update());
     let update = move |_: &Event| update.force_update();
     use_window_event(library::CHANGED, update.clone());
     use_window_event("storage", update);
+    // An earlier release in another tab may have added documents since this page was loaded.
+    upkeep::use_import(&dispatch);
     let all = dispatch.workspace().library().list();
-    let rows = |is_kept: bool| {
-        let rows = all.iter().filter(|it| it.entry.is_kept == is_kept);
-        let rows: Vec<_> = rows.map(|it| row(it, &dispatch, on_draft)).collect();
-        (!rows.is_empty()).then(|| html! { <ul class="plain work-list">{ for rows }</ul> })
-    };
+    let is_empty = all.is_empty();
+    let (documents, runs): (Vec<_>, Vec<_>) = all.into_iter().partition(|it| it.entry.is_kept);
     let button = |class, name: &'static str, then: fn(&Dispatch)| {
         let dispatch = dispatch.clone();
         tag::button(class, name, Callback::from(move |_| then(&dispatch)))
@@ -50,19 +50,89 @@ pub fn YourWork(YourWorkProps { on_draft }: &YourWorkProps) -> Html {
                     { button("button is-main", CREATE, create_lesson) }
                 </div>
             </div>
-            if all.is_empty() {
+            if is_empty {
                 <p class="work-empty">{ "Nothing here yet. Your runs and lessons appear here as you make them, and so does an example that you change." }</p>
             }
-            { rows(true) }
-            if let Some(rows) = rows(false) {
-                <div class="work-recent">
-                    { tag::heading("Recent runs") }
-                    { tag::hint(format!("The last {RECENT} stay. To keep one, open it and give it your own title under Share, Edit steps.")) }
-                </div>
-                { rows }
-            }
+            <Rows rows={documents} />
+            if !runs.is_empty() { { untitled_runs(runs, &dispatch) } }
         </div>
     }
+}
+
+/// The untitled runs, below a heading with the button that deletes all of them.
+fn untitled_runs(mut runs: Vec<Listed>, dispatch: &Dispatch) -> Html {
+    let count = |status| runs.iter().filter(|run| run.status == status).count();
+    let stored = count(Status::Stored);
+    let unstored = count(Status::Unstored);
+    let cleared = count(Status::Cleared);
+    runs.retain(|run| run.status != Status::Cleared);
+    let button = |name: &'static str, then: fn(&mut Workspace, &Session) -> Session| {
+        let dispatch = dispatch.clone();
+        let onclick = move |_| dispatch.change(&then);
+        html! { <button type="button" class="button" aria-describedby="work-untitled" {onclick}>{ name }</button> }
+    };
+    let restore = |workspace: &mut Workspace, session: &Session| {
+        workspace.restore_untitled();
+        session.clone()
+    };
+    html! {
+        <section class="work-untitled">
+            <div class="work-head">
+                <div class="work-text">
+                    <h3 id="work-untitled">{ "Untitled runs" }</h3>
+                    { tag::hint("To name one, open it and choose Share, Edit steps.") }
+                </div>
+                if stored > 0 {
+                    { button(if unstored > 0 { "Delete the stored ones" } else { "Delete all" }, Workspace::clear_untitled) }
+                }
+            </div>
+            if cleared > 0 {
+                <div class="work-row is-deleted">
+                    <div class="work-text" role="status">
+                        <b>{ cleared }{ if cleared == 1 { " untitled run" } else { " untitled runs" } }</b>
+                        { tag::hint("Deleted") }
+                    </div>
+                    <div class="work-actions">{ button("Undo", restore) }</div>
+                </div>
+            }
+            <Rows rows={runs} />
+        </section>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct RowsProps {
+    rows: Vec<Listed>,
+}
+
+/// The first rows of a list, and a button for more.
+#[component]
+fn Rows(RowsProps { rows }: &RowsProps) -> Html {
+    let limit = use_state_eq(|| FIRST_ROWS);
+    let hidden = rows.len().saturating_sub(*limit);
+    let show_more = {
+        let limit = limit.clone();
+        move |_| limit.set(*limit + MORE_ROWS)
+    };
+    let row = |listed: &Listed| html! { <Row key={listed.id.as_str()} listed={listed.clone()} /> };
+    html! {
+        <>
+            if !rows.is_empty() {
+                <ul class="plain work-list">{ for rows.iter().take(*limit).map(row) }</ul>
+            }
+            if hidden > 0 {
+                <button type="button" class="button work-more" onclick={show_more}>
+                    { format!("Show older ({hidden} more)") }
+                </button>
+            }
+        </>
+    }
+}
+
+fn open_draft(dispatch: &Dispatch, Listed { id, .. }: &Listed) {
+    dispatch.change(&|workspace, session| workspace.open_draft(session, id));
+    let is_of_steps = dispatch.workspace().is_draft_of_steps(&dispatch.session());
+    dispatch.open_dialog(if is_of_steps { Open::Markdown } else { Open::Text });
 }
 
 fn open(dispatch: &Dispatch, Listed { id, .. }: &Listed) {
@@ -91,21 +161,25 @@ fn delete_or_restore(dispatch: &Dispatch, Listed { id, status, .. }: &Listed) {
     });
 }
 
-fn row(listed: &Listed, dispatch: &Dispatch, on_draft: &Callback<()>) -> Html {
+#[derive(PartialEq, Properties)]
+struct RowProps {
+    listed: Listed,
+}
+
+/// One document. As a component, it is drawn again only when it changes.
+#[component]
+fn Row(RowProps { listed }: &RowProps) -> Html {
+    let dispatch = use_dispatch();
     let Listed { id, entry, status } = listed;
-    let (label, shared) =
-        (format!("work-{id}"), std::rc::Rc::new((dispatch.clone(), listed.clone())));
-    let button = |name: &'static str, then: fn(&Dispatch, &Listed), after: Option<Callback<()>>| {
+    let (label, shared) = (format!("work-{id}"), std::rc::Rc::new((dispatch, listed.clone())));
+    let button = |name: &'static str, then: fn(&Dispatch, &Listed)| {
         let shared = shared.clone();
-        let onclick = move |_| {
-            then(&shared.0, &shared.1);
-            after.iter().for_each(|it| it.emit(()));
-        };
+        let onclick = move |_| then(&shared.0, &shared.1);
         html! { <button type="button" class="button" aria-describedby={label.clone()} {onclick}>{ name }</button> }
     };
     let is_deleted = *status == Status::Deleted;
     html! {
-        <li key={id.as_str()} class={classes!("work-row", is_deleted.then_some("is-deleted"))}>
+        <li class={classes!("work-row", is_deleted.then_some("is-deleted"))}>
             <div class="work-text">
                 <b id={label.clone()}>{ entry.name() }</b>
                 { tag::hint(if is_deleted { "Deleted".into() } else { entry.details.clone() + &date::after_dot(entry.changed, !entry.is_kept) }) }
@@ -113,20 +187,17 @@ fn row(listed: &Listed, dispatch: &Dispatch, on_draft: &Callback<()>) -> Html {
                     { tag::hint(format!("Shows the branch “{name}”, not the original.")) }
                 }
                 if *status == Status::Unstored {
-                    <p class="error">{ "Not stored: this browser's storage is full or blocked. Save it as a file." }</p>
+                    <p class="error">{ "Not stored: this browser's storage is full or blocked. Save it as a file, or delete others." }</p>
                 }
             </div>
             <div class="work-actions">
                 if !is_deleted {
-                    { match entry.kind {
-                        Kind::Draft => button("Open", |dispatch, it| dispatch.workspace().open_draft(&it.id), Some(on_draft.clone())),
-                        _ => button("Open", open, None),
-                    } }
-                    if entry.is_kept && entry.kind != Kind::Draft { { button("Present", present, None) } }
-                    { button(say::tool::SAVE, save, None) }
+                    { button("Open", if entry.kind == Kind::Draft { open_draft } else { open }) }
+                    if entry.is_kept && entry.kind != Kind::Draft { { button("Present", present) } }
+                    { button(say::tool::SAVE, save) }
                 }
                 // One button for both, so that the focus stays on it.
-                { button(if is_deleted { "Undo" } else { "Delete" }, delete_or_restore, None) }
+                { button(if is_deleted { "Undo" } else { "Delete" }, delete_or_restore) }
             </div>
         </li>
     }

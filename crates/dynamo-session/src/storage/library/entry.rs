@@ -35,7 +35,7 @@ pub struct Entry {
     pub changed: u64,
     /// How it opens.
     pub kind: Kind,
-    /// Whether it has a text of the user's, and so is never evicted.
+    /// Whether it has a text of the user's. Without one, it is an untitled run.
     pub is_kept: bool,
     /// Whether a further command extends its trunk, which a file does not say.
     pub is_begun: bool,

@@ -1,92 +1,141 @@
-//! Removes a document with all that is stored about it, and brings both back.
+//! Removes documents with all that is stored about them, and brings both back.
 //!
 //! Every key of the form `KIND.ID` belongs to the document with that ID, so no list of kinds has to
 //! be kept complete.
 
-use super::{IMPORTED, Library, Listed, Scope, Status, Version, holder_key, name, recent};
+use super::{Library, Listed, Scope, Status, Version, belongs_to, holder_key, name, old_id};
 
-/// A text that is stored beside a document's entry.
-struct Attachment {
+/// A key that was removed, with its text.
+struct Removed {
     key: String,
     text: String,
+}
+
+/// The keys of a document, apart from its entry.
+#[derive(Default)]
+struct Belongings {
+    attachments: Vec<Removed>,
+    /// Its keys in versions 0.2.x, if it had not been copied from there.
+    originals: Vec<Removed>,
 }
 
 /// What Undo needs to restore a document.
 pub(super) struct Deleted {
     pub row: Listed,
-    attachments: Vec<Attachment>,
+    belongings: Belongings,
 }
 
 impl Library {
-    fn attachments(&self, id: &str) -> Vec<Attachment> {
-        let (suffix, mut attachments) = (format!(".{id}"), Vec::new());
-        let held_name = self.stored(id).map(|entry| holder_key(&entry));
-        for key in self.storage.names(Scope::Browser) {
-            // The mark of an import has to outlive its document.
-            let has_id = key.ends_with(&suffix) && key != name(id) && !key.starts_with(IMPORTED);
-            if (has_id || held_name.as_ref() == Some(&key))
-                && let Some(text) = self.storage.read(Scope::Browser, &key)
-                && (has_id || text == id)
-            {
-                attachments.push(Attachment { key, text });
-            }
-        }
-        attachments
+    fn take(&self, key: &str) -> Option<Removed> {
+        let text = self.storage.read(Scope::Browser, key)?;
+        self.storage.remove(Scope::Browser, key);
+        Some(Removed { key: key.into(), text })
     }
 
-    /// The only remover of stored entries.
-    pub(super) fn remove(&self, id: &str) {
-        for Attachment { key, .. } in self.attachments(id) {
-            self.storage.remove(Scope::Browser, &key);
-        }
+    fn take_keys_of(&self, id: &str, names: &[String]) -> Vec<Removed> {
+        let keys = names.iter().filter(|key| belongs_to(key, id));
+        keys.filter_map(|key| self.take(key)).collect()
+    }
+
+    /// The only remover of stored entries. `names` are those of the browser's storage.
+    fn remove(&self, id: &str, names: &[String]) -> Belongings {
+        let held_name = self.stored(id).map(|entry| holder_key(&entry));
+        let held_name =
+            held_name.filter(|key| self.storage.read(Scope::Browser, key).as_deref() == Some(id));
+        // There was no room for a copy, and only removing the original makes some.
+        let is_only_original = !self.has_entry(id) && self.original(id).is_some();
         self.storage.remove(Scope::Browser, &name(id));
+        let mut attachments = self.take_keys_of(id, names);
+        attachments.extend(held_name.and_then(|key| self.take(&key)));
+        match old_id(id) {
+            Some(old_id) if is_only_original => {
+                Belongings { attachments, originals: self.take_keys_of(old_id, names) }
+            }
+            _ => {
+                self.mark_imported(id);
+                Belongings { attachments, originals: Vec::new() }
+            }
+        }
     }
 
     /// Removes a document, unless it has changed since this version.
     pub fn withdraw(&mut self, version: &Version) {
         if self.get(&version.id).is_some_and(|it| it.revision == version.revision) {
-            let base = self.take_unstored(&version.id).unwrap_or_else(|| version.clone());
-            if self.stored(&base.id).is_none_or(|it| it.revision == base.revision) {
-                self.remove(&base.id);
-            }
+            self.discard(version, &self.storage.names(Scope::Browser));
         }
     }
 
-    /// Deletes a document, which may make room for those that are not stored.
-    pub(crate) fn delete(&mut self, id: &str) {
-        let Some(entry) = self.get(id) else { return };
-        let attachments = self.attachments(id);
-        self.withdraw(&Version { id: id.into(), revision: entry.revision });
-        self.deleted.retain(|it| it.row.id != id);
-        let row = Listed { id: id.into(), entry, status: Status::Deleted };
-        self.deleted.push(Deleted { row, attachments });
+    /// Removes the latest version that this tab knows. What another tab has stored meanwhile stays.
+    fn discard(&mut self, version: &Version, names: &[String]) -> Belongings {
+        let base = self.take_unstored(&version.id).unwrap_or_else(|| version.clone());
+        if self.stored(&base.id).is_some_and(|it| it.revision != base.revision) {
+            return Belongings::default();
+        }
+        self.remove(&base.id, names)
+    }
+
+    /// Deletes documents in one step of Undo, which may make room for those that are not stored.
+    pub(crate) fn delete(&mut self, ids: &[String], status: Status) {
+        let names = self.storage.names(Scope::Browser);
+        for id in ids {
+            let Some(entry) = self.get(id) else { continue };
+            let version = Version { id: id.clone(), revision: entry.revision };
+            let belongings = self.discard(&version, &names);
+            self.deleted.retain(|it| it.row.id != *id);
+            self.deleted
+                .push(Deleted { row: Listed { id: version.id, entry, status }, belongings });
+        }
         self.retry();
     }
 
-    /// The document that was deleted last.
-    pub(crate) fn last_deleted(&self) -> Option<String> {
-        self.deleted.last().map(|it| it.row.id.clone())
+    /// Undoes the last deletion. False if there is none.
+    pub(crate) fn restore_last(&mut self) -> bool {
+        let Some(Listed { id, status, .. }) = self.deleted.last().map(|it| it.row.clone()) else {
+            return false;
+        };
+        if status == Status::Cleared {
+            self.restore_cleared();
+        } else {
+            self.restore(&id);
+        }
+        true
     }
 
-    /// Undoes a deletion.
+    /// Restores the runs that were deleted together.
+    pub(crate) fn restore_cleared(&mut self) {
+        let rows = self.deleted.iter().map(|it| &it.row);
+        let cleared = rows.filter(|row| row.status == Status::Cleared);
+        for id in cleared.map(|row| row.id.clone()).collect::<Vec<_>>() {
+            self.restore(&id);
+        }
+    }
+
+    /// Undoes the deletion of one document.
     pub(crate) fn restore(&mut self, id: &str) {
         let Some(index) = self.deleted.iter().position(|it| it.row.id == id) else { return };
+        for Removed { key, text } in &self.deleted[index].belongings.originals {
+            self.write_if_absent(key, text);
+        }
         let entry = self.deleted[index].row.entry.clone();
-        let free_id = if self.is_unstored(id) { self.new_id() } else { id.into() };
-        let restored = self.put(Version { id: free_id, revision: entry.revision }, entry);
-        self.reattach(id, &restored.id);
+        let mut new_id = if self.is_unstored(id) { self.new_id() } else { id.into() };
+        if self.get(&new_id).as_ref() != Some(&entry) {
+            new_id = self.put(Version { id: new_id, revision: entry.revision }, entry).id;
+        }
+        self.reattach(id, &new_id);
         self.deleted.remove(index);
-        self.storage.remove(Scope::Browser, recent::EVICTABLE);
     }
 
     /// Returns its attachments to a deleted document that is stored again, possibly under a new ID.
-    pub(super) fn reattach(&self, old_id: &str, new_id: &str) {
-        let Some(deleted) = self.deleted.iter().find(|it| it.row.id == old_id) else { return };
-        for Attachment { key, text } in &deleted.attachments {
-            let key = key.replace(old_id, new_id);
-            if self.storage.read(Scope::Browser, &key).is_none() {
-                self.storage.write(Scope::Browser, &key, text);
-            }
+    pub(super) fn reattach(&self, deleted_id: &str, new_id: &str) {
+        let Some(deleted) = self.deleted.iter().find(|it| it.row.id == deleted_id) else { return };
+        for Removed { key, text } in &deleted.belongings.attachments {
+            self.write_if_absent(&key.replace(deleted_id, new_id), text);
+        }
+    }
+
+    fn write_if_absent(&self, key: &str, text: &str) {
+        if self.storage.read(Scope::Browser, key).is_none() {
+            self.storage.write(Scope::Browser, key, text);
         }
     }
 }

@@ -1,21 +1,42 @@
-//! Makes the entry of a document: what the list says about it, and whether it is kept for good.
+//! Makes the entry of a document: what the list says about it, and whether it has a text of the user's.
 
 use dynamo_lessons::{Act, Lesson};
 use dynamo_scene::stage::fitted;
 use dynamo_scene::steps::{Step, lines};
 use dynamo_sim::script::OperationKind;
-use dynamo_sim::{Command, Place, Saved};
+use dynamo_sim::{Command, Place, Saved, Script, Setup, Tree};
 
 use super::{Content, Entry, Kind, revision};
 use crate::course::outline::{Role, graded};
 use crate::document::activity::Activity;
 use crate::session::Session;
+use crate::tour::chapter::free_play;
 use crate::trace::shared::SharedRun;
 
 /// A run without a title is named after so many steps.
 const NAMING_STEPS: usize = 5;
 /// The width of a key or a value in such a name, in ems.
 const NAMING_WIDTH: f64 = 14.0;
+
+/// The title of a run without steps.
+const EMPTY: &str = "Empty cluster";
+
+/// Whether a run is as New cluster makes it, with any number of nodes.
+pub(crate) fn is_untouched(tree: &Tree) -> bool {
+    let script = tree.trunk();
+    let has_content = !script.lines.is_empty() || !tree.branches().is_empty();
+    let has_text = !script.about.is_empty() || !script.closing.is_empty();
+    !has_content && !has_text && script.setup == Setup { nodes: script.setup.nodes, ..free_play() }
+}
+
+/// The title of a run that has nothing but its settings: "Empty cluster with nodes=7 seed=3".
+fn empty_title(script: &Script) -> String {
+    let default = Script::new(free_play()).to_string();
+    let own = Script::new(script.setup.clone()).to_string();
+    let is_changed = |word: &&str| default.split_whitespace().all(|known| known != *word);
+    let changed: Vec<&str> = own.split_whitespace().filter(is_changed).take(NAMING_STEPS).collect();
+    if changed.is_empty() { EMPTY.into() } else { format!("{EMPTY} with {}", changed.join(" ")) }
+}
 
 /// The counts that are not 0, as in "Lesson · 5 steps, 1 exercise".
 fn details(kind: &str, counts: &[(usize, &str)]) -> String {
@@ -94,6 +115,12 @@ impl Entry {
         }
     }
 
+    /// Whether it holds an untouched cluster, which versions 0.2.x could store.
+    pub(super) fn is_untouched(&self) -> bool {
+        self.title == EMPTY
+            && matches!(self.content(), Ok(Content::Run(saved)) if is_untouched(&saved.tree))
+    }
+
     /// The entry of a text that was typed and not applied.
     pub fn of_draft(text: &str) -> Entry {
         let title =
@@ -122,7 +149,7 @@ impl Entry {
         first.extend(labels.next().map(|_| "…".into()));
         let title = match saved.tree.trunk().title().filter(|it| !it.is_empty()) {
             Some(title) => title.into(),
-            None if first.is_empty() => "Empty cluster".into(),
+            None if first.is_empty() => empty_title(saved.tree.trunk()),
             None => first.join(", "),
         };
         let is_own = *activity == Activity::Own;

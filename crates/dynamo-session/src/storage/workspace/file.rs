@@ -6,7 +6,7 @@ use dynamo_sim::trace::transcript::RULE;
 use super::Workspace;
 use crate::document::activity::Activity;
 use crate::session::{Action, Navigate, Select, Session};
-use crate::storage::library::{Entry, Kind, Status};
+use crate::storage::library::{Entry, Kind};
 
 /// Every release ignores it: as a comment in Markdown, and below the rule in a script.
 const MARK: &str = "\n<!-- editable -->";
@@ -41,7 +41,7 @@ impl Workspace {
             return session.reduce(show);
         }
         let (revision, mut all) = (Entry::of_file(text).revision, self.library.list());
-        all.retain(|it| it.status != Status::Deleted && it.entry.kind != Kind::Draft);
+        all.retain(|it| !it.status.is_deleted() && it.entry.kind != Kind::Draft);
         if let Some(same) = all.iter().find(|it| it.entry.revision == revision) {
             return self.open(session, &same.id).with_questions_shown();
         }

@@ -11,7 +11,7 @@ use crate::storage::library::Scope;
 /// Before a document's ID: how its versions are named.
 const OF_DOCUMENT: &str = "labels.";
 /// In the tab's storage: the same for the run that was on screen, which may not be stored.
-const OF_SHOWN: &str = "labels";
+pub(super) const OF_SHOWN: &str = "on-screen-labels";
 
 /// The text to store, which is empty if the script is enough.
 fn text(session: &Session) -> String {

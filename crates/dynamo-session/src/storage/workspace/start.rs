@@ -1,24 +1,16 @@
-//! What a tab begins with: the runs of earlier releases join the library, free play resumes a run
-//! without a text of the user's, and a reload returns to what was open.
+//! What a tab begins with: free play resumes a run without a text of the user's, and a reload
+//! returns to what was open.
 
 use std::rc::Rc;
 
-use dynamo_sim::{Saved, Tree};
-
-use super::{EDITING, OPEN, Work, Workspace, unreadable};
+use super::{EDITING, FREE_PLAY, OPEN, Work, Workspace, unreadable};
 use crate::course::study::Study;
-use crate::document::activity::Activity;
-use crate::document::route::Route;
 use crate::session::{Navigate, Session};
-use crate::storage::library::{Content, Entry, FREE_PLAY, Scope, Version, revision};
+use crate::storage::library::{Content, Entry, Scope, Version};
 
 /// In the tab's storage: the hash of the address when the page closed, then the file of what it
 /// showed. Of a stored document, only the bookmark is taken from there.
-const SHOWN: &str = "shown";
-/// The same, of earlier releases.
-const OLD_SHOWN: &str = "run";
-/// In the tab's storage: the revision of that text when it was imported.
-const OLD_SEEN: &str = "run-imported";
+pub(super) const SHOWN: &str = "on-screen";
 
 const NOT_REOPENED: &str =
     "The playground stopped twice, so your run was not reopened. It is under Tools, Your work.";
@@ -34,27 +26,6 @@ pub enum Arrival {
     Panic,
     /// After a panic of the page that followed a panic.
     SecondPanic,
-}
-
-/// Whether what a tab of an earlier release showed is more than its address opens.
-fn is_work(hash: &str, text: &str) -> bool {
-    let Ok(saved) = text.parse::<Saved>() else { return true };
-    let given = match (Route::parse(hash), Activity::of(&saved)) {
-        (Some(Ok(Route::Run(link))), _) => Some(link.script),
-        (_, Activity::Chapter(..)) => return false,
-        (_, Activity::Example(example)) => example.script().parse().ok(),
-        (Some(Ok(Route::Free | Route::Page(_) | Route::Example(..))), _) => None,
-        _ => return false,
-    };
-    given.map(Tree::new) != Some(saved.tree)
-}
-
-/// Whether it is an untouched cluster. Those of earlier releases have fewer settings than today's,
-/// and seed 1.
-fn is_blank(saved: Saved) -> bool {
-    let (text, blank) = (saved.tree.trunk().to_string(), Session::blank().to_string());
-    let is_default = |word| word == "seed=1" || blank.split_whitespace().any(|it| it == word);
-    saved.tree.branches().is_empty() && text.split_whitespace().all(is_default)
 }
 
 /// Whether free play is all that the page shows, and has nothing in it.
@@ -82,63 +53,25 @@ impl Workspace {
     }
 
     pub(super) fn read(&self, scope: Scope, name: &str) -> Option<String> {
-        self.library.storage.read(scope, name)
+        self.library.read(scope, name)
     }
 
-    fn take(&self, name: &str) -> String {
+    pub(super) fn take(&self, name: &str) -> String {
         let text = self.read(Scope::Tab, name);
         self.library.storage.remove(Scope::Tab, name);
         text.unwrap_or_default()
     }
 
-    /// The ID of an imported run, which is empty for a cluster that nobody has touched.
-    fn import(&mut self, text: &str) -> String {
-        if text.is_empty() || text.parse().is_ok_and(is_blank) {
-            return String::new();
-        }
-        self.library.import(Entry::of_file(text))
-    }
-
-    /// Imports the keys of earlier releases. They stay, because release directories share the origin.
-    fn import_all(&mut self) {
-        if let Some(text) = self.read(Scope::Browser, "last-run") {
-            self.import(&text);
-        }
-        let [_, own] = [Scope::Browser, Scope::Tab].map(|scope| {
-            let id = self.import(&self.read(scope, "own-run")?);
-            if self.read(scope, FREE_PLAY).is_none() {
-                self.library.storage.write(scope, FREE_PLAY, &id);
-            }
-            Some(id)
-        });
-        let Some(shown) = self.read(Scope::Tab, OLD_SHOWN) else { return };
-        let draft = self.read(Scope::Tab, "draft").unwrap_or_default();
-        let seen = (revision(&shown) ^ revision(&draft)).to_string();
-        if self.read(Scope::Tab, OLD_SEEN).as_ref() == Some(&seen) {
-            return;
-        }
-        let (hash, text) = shown.split_once('\n').unwrap_or_default();
-        let id = if is_work(hash, text) { self.import(text) } else { String::new() };
-        let open = format!("{} {id}", own.is_none_or(|own| own == id));
-        for (name, text) in [(OLD_SEEN, &seen), (SHOWN, &shown), (OPEN, &open)] {
-            self.library.storage.write(Scope::Tab, name, text);
-        }
-        self.library.storage.remove(Scope::Tab, EDITING);
-        if !draft.is_empty() {
-            self.type_draft("", draft);
-        }
-    }
-
     /// The first state of a page whose address asks for `begun`, and whether that is the state in
     /// which the page closed.
     pub fn start(&mut self, begun: Session, hash: &str, arrival: Arrival) -> (Session, bool) {
-        self.import_all();
+        self.import_at_start();
         let (shown, open) = (self.take(SHOWN), self.take(OPEN));
         let is_known_tab = !open.is_empty() && arrival != Arrival::Visit;
         let (was_own, open) = open.split_once(' ').map_or((true, ""), |it| (it.0 == "true", it.1));
         let shown = shown.split_once('\n').filter(|it| it.0 == hash && arrival == Arrival::Reload);
         let returns = shown.is_some() || arrival == Arrival::Panic;
-        let shared = self.read(Scope::Browser, FREE_PLAY);
+        let shared = self.shared_free_play();
         let mut own = self.read(Scope::Tab, FREE_PLAY).or(shared.clone()).unwrap_or_default();
         // In earlier releases, whatever a tab had open was being edited.
         let editing = self.read(Scope::Tab, EDITING).unwrap_or(format!("{own} {open}"));
