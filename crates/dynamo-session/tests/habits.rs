@@ -59,13 +59,13 @@ fn free_play_resumes_the_users_run_after_any_detours() {
 }
 
 #[test]
-fn reset_is_undone_and_leaves_a_run_that_is_put_aside() {
+fn reset_starts_free_play_again_and_is_undone() {
     let own = run_of(&["c1 put name Alice"]);
     let [_, example, ..] = detours();
-    for (start, left) in [(own.clone(), &Session::default()), (own.reduce(example), &own)] {
+    for start in [own.clone(), own.reduce(example)] {
         let reset = start.reduce(Navigate::Reset);
         assert!(reset.document.tree.trunk().lines.is_empty());
-        assert_eq!(state(&reset.reduce(Navigate::FreePlay)), state(left));
+        assert_eq!(state(&reset.reduce(Navigate::FreePlay)), state(&reset));
         assert_eq!(state(&reset.reduce(Action::Undo).reduce(Navigate::FreePlay)), state(&own));
     }
 }

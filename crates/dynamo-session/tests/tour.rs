@@ -51,7 +51,7 @@ fn a_clicker_leads_through_every_chapter_and_a_link_continues_at_its_end() {
 }
 
 #[test]
-fn all_controls_continue_the_run_and_replace_no_work() {
+fn all_controls_continue_the_run_in_free_play() {
     let tour = after(&open("#chapter=handoff"), Touring::Next);
     let free = tour.reduce(Touring::Leave);
     assert!(free.is_own() && free.suggestion().is_none());
@@ -69,7 +69,8 @@ fn all_controls_continue_the_run_and_replace_no_work() {
     );
     assert_eq!(free.reduce(Touring::Return).suggestion(), tour.suggestion());
     let again = free.reduce(Touring::Chapter(Chapter::Gossip)).reduce(Touring::Leave);
-    assert_eq!(script(&again.reduce(Navigate::FreePlay)), script(&free));
+    assert_eq!(script(&again.reduce(Navigate::FreePlay)), script(&again));
+    assert_eq!(script(&again.reduce(Action::Undo).reduce(Navigate::FreePlay)), script(&free));
 }
 
 #[test]

@@ -10,6 +10,7 @@ mod drafts;
 mod edits;
 mod embedded;
 mod exit;
+mod free_play;
 mod hand_in;
 mod lecture;
 mod old_library;

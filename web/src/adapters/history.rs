@@ -171,9 +171,9 @@ impl History {
         let place = entry.map(|entry| entry.place);
         let known = place.filter(|place| place.load == self.entries.place().load);
         let navigation = match known.map(|place| place.run) {
-            Some(OWN_RUN) => Navigate::FreePlay,
+            Some(OWN_RUN) => Navigate::OwnRun,
             Some(run) if self.visits.has(run) && session.has(run) => Navigate::Revisit(run),
-            _ if is_free && !is_embedded() => Navigate::FreePlay,
+            _ if is_free && !is_embedded() => Navigate::OwnRun,
             // A link, or an entry from before a reload.
             _ => return address::with_address(reduce_if_some(without_side_tool(session), asked)),
         };

@@ -98,18 +98,36 @@ impl Session {
         }
     }
 
-    /// The run becomes the user's own, unless that would replace their work.
+    /// The run becomes the user's own, unless it is an example.
     pub(super) fn leave_tour(&mut self) {
         self.checkpoint();
         let example = self.document.activity.example().map(Activity::Example);
-        let plain = if self.has_run_aside() { Activity::Opened } else { Activity::Own };
         self.detach();
-        self.change(Edit::Adopt(example.unwrap_or(plain), self.user.opened));
+        self.change(Edit::Adopt(example.unwrap_or(Activity::Own), self.user.opened));
         // With the chapter's title, a link to the run would open the tour again.
         if Chapter::of(self.document.tree.trunk()).is_some() {
             self.change(Edit::Replace(self.document.tree.titled(Vec::new()), self.document.place));
         }
         self.document_mut().identity_mut().is_work = self.is_own();
         self.note_own();
+    }
+
+    /// A run that the user has changed is theirs, and an older one must not take its place. An example
+    /// and a run with a title remain what they are called, so free play is a way out of those.
+    pub(super) fn turn_to_free_play(&mut self) {
+        let document = &self.document;
+        let is_plain = matches!(document.activity, Activity::Opened | Activity::Sandbox(_));
+        if !(is_plain && document.identity.is_work) || document.has_own_text() {
+            return self.return_to_own();
+        }
+        self.checkpoint();
+        self.change(Edit::Adopt(Activity::Own, self.document.opened));
+        // The title of a lesson would count as a text of the user's.
+        self.change(Edit::Replace(self.document.tree.titled(Vec::new()), self.document.place));
+        let identity = self.document_mut().identity_mut();
+        identity.slide = None;
+        identity.trial_of = None;
+        self.note_own();
+        self.selection_mut().tool = None;
     }
 }

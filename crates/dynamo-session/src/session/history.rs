@@ -206,12 +206,6 @@ impl Session {
         next.finish(self).in_place_of(self)
     }
 
-    /// Whether a run with commands waits in free play.
-    pub(super) fn has_run_aside(&self) -> bool {
-        !self.is_own()
-            && self.trail.shelved(self.trail.own).is_some_and(|it| it.document.has_commands())
-    }
-
     /// Records the state of the open document, before another one takes its place.
     pub(super) fn shelve(&mut self) {
         if self.chapter().is_some() {

@@ -47,8 +47,10 @@ pub enum Navigate {
     Reset,
     /// The same with so many nodes.
     NewCluster(u16),
-    /// Returns to the user's own run.
+    /// Turns to free play. A run that the user is playing with comes along.
     FreePlay,
+    /// Returns to the run that waits in free play, as Back does.
+    OwnRun,
     /// Returns to a run that was open earlier.
     Revisit(Handle),
     /// Returns from trying a lesson to its list of steps.
@@ -99,7 +101,8 @@ impl Session {
             Navigate::NewRun(setup) => self.begin(*setup),
             Navigate::Reset => self.new_cluster(free_play().nodes),
             Navigate::NewCluster(nodes) => self.new_cluster(nodes),
-            Navigate::FreePlay => self.return_to_own(),
+            Navigate::FreePlay => self.turn_to_free_play(),
+            Navigate::OwnRun => self.return_to_own(),
             Navigate::Revisit(handle) => self.revisit(handle),
             Navigate::EndTrial => self.end_trial(),
         }
@@ -153,9 +156,8 @@ impl Session {
     /// Opens a cluster without commands. The key stays focused, so it is the next to be written.
     pub(super) fn begin(&mut self, setup: Setup) {
         let (focus, mode) = (self.selection.focus.clone(), self.mode());
-        let slide = self.document.identity.slide;
-        self.open_work(fresh(setup), if self.is_own() { Activity::Own } else { Activity::Opened });
-        self.document_mut().identity_mut().slide = slide;
+        self.reset(setup);
+        self.document_mut().identity_mut().is_work = true;
         self.selection_mut().focus = focus;
         self.selection_mut().show_mode(mode);
     }
@@ -177,15 +179,13 @@ impl Session {
         }
     }
 
-    /// Starts a new document. Free play turns to it only if free play is open, or empty.
+    /// Starts a new document in free play, whose last run stays in Your work. On the copy of a slide
+    /// it is another copy, so that the presentation can go on.
     fn reset(&mut self, setup: Setup) {
-        if !self.has_run_aside() {
-            return self.open_in_place(fresh(setup), Activity::Own);
-        }
-        let slide = self.document.identity.slide;
-        self.open_in_place(fresh(setup), Activity::Opened);
+        let slide = self.document.identity.slide.filter(|_| self.is_slide_copy());
+        let activity = if slide.is_some() { Activity::Opened } else { Activity::Own };
+        self.open_in_place(fresh(setup), activity);
         self.document_mut().identity_mut().slide = slide;
-        self.say("This is a new cluster. Your own run is still in Free play.".into(), false);
     }
 
     /// Starts a new document in free play.
