@@ -94,7 +94,9 @@ fn fragment_with(session: &Session, has_layers: bool) -> Result<String, String> 
     if let Some(practice) = lesson.and_then(|it| it.practice.as_ref()) {
         return Ok(format!("practice={}", practice.set));
     }
+    // A term of the glossary is shared as its run, at the moment on screen.
     let route = lesson.and_then(|_| document.activity.route());
+    let route = route.filter(|route| !matches!(route, Route::Term(_)));
     let fragment = route.unwrap_or_else(|| Route::Run(Box::new(session.link()))).fragment()?;
     let implied = lesson.map(|it| StepView::of(&it.lesson, it.step));
     let (mode, view) =

@@ -25,6 +25,7 @@ journey("the search leads to a term, an example that no card has, and a passage 
   await field(page).press("Enter");
   await page.keyboard.press("Enter");
   await page.getByRole("heading", { name: "seed" }).waitFor();
+  await expect(page).toHaveURL(/#term=seed$/);
 
   await page.goBack();
   await expect(field(page)).toHaveValue("Seeds");

@@ -11,7 +11,7 @@ use crate::document::activity::Activity;
 use crate::selection::tool::Tool;
 use crate::tour::chapter::Chapter;
 use crate::tour::famous::{Famous, RUNS};
-use crate::words::text;
+use crate::words::{slug, text};
 
 const PAGES: [(&str, Tool); 6] = [
     ("lessons", Tool::Lessons),
@@ -141,9 +141,10 @@ impl Activity {
             Activity::Lesson(it) if it.practice.is_some() => {
                 Route::Practice(it.id.clone(), it.step)
             }
-            Activity::Lesson(it) => match &it.name {
-                Some(name) => Route::Lesson(name.clone(), it.step),
-                None => Route::Markdown(it.text.clone()?, it.step),
+            Activity::Lesson(study) => match (&study.name, &study.text) {
+                (Some(name), _) => Route::Lesson(name.clone(), study.step),
+                (None, Some(text)) => Route::Markdown(text.clone(), study.step),
+                (None, None) => Route::Term(slug(&study.lesson.title)),
             },
             Activity::Example(_) | Activity::Opened => return None,
         })
