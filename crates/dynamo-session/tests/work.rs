@@ -16,6 +16,7 @@ mod lecture;
 mod old_library;
 mod random;
 mod released;
+mod reloads;
 mod removal;
 mod students;
 mod unapplied;

@@ -13,6 +13,7 @@ mod presented;
 mod reminders;
 mod start;
 mod step_edits;
+mod trial;
 
 use std::collections::BTreeMap;
 use std::rc::Rc;

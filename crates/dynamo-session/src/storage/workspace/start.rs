@@ -37,7 +37,7 @@ fn is_new_play(session: &Session) -> bool {
 impl Workspace {
     /// Notes what the page shows when it closes.
     pub fn close(&self, session: &Session, hash: &str) {
-        let session = session.behind_copy();
+        let session = self.close_trial(session, hash).behind_copy();
         // Without its lesson, a lesson's script is of no use behind a gallery.
         let is_lesson = session.document.followed_lesson().is_some_and(|it| it.text.is_none());
         let is_covered = session.selection.tool.is_some_and(|it| it.is_full_width());
@@ -66,6 +66,19 @@ impl Workspace {
     /// which the page closed.
     pub fn start(&mut self, begun: Session, hash: &str, arrival: Arrival) -> (Session, bool) {
         self.import_at_start();
+        match self.take_trial(hash, arrival) {
+            Some(step) => (self.resume_trial(step, hash), true),
+            None => self.resume(begun, hash, arrival),
+        }
+    }
+
+    /// The same for a page that was not a trial when it closed.
+    pub(super) fn resume(
+        &mut self,
+        begun: Session,
+        hash: &str,
+        arrival: Arrival,
+    ) -> (Session, bool) {
         let (shown, open) = (self.take(SHOWN), self.take(OPEN));
         let is_known_tab = !open.is_empty() && arrival != Arrival::Visit;
         let (was_own, open) = open.split_once(' ').map_or((true, ""), |it| (it.0 == "true", it.1));
