@@ -14,8 +14,10 @@ const TRIAL: &str = "trial";
 impl Workspace {
     /// Notes an open trial, and returns the state with its list of steps. Any other is returned as it is.
     pub(super) fn close_trial(&self, session: &Session, hash: &str) -> Session {
-        let list = session.document.identity.trial_of.filter(|list| session.has(*list));
-        let (Some(study), Some(_)) = (session.document.followed_lesson(), list) else {
+        let has_list = session.document.identity.trial_of.is_some_and(|list| session.has(list));
+        // Present makes a trial too, possibly of a document that is not open.
+        let is_trying = has_list && !session.is_lecture();
+        let Some(study) = session.document.followed_lesson().filter(|_| is_trying) else {
             self.library.storage.remove(Scope::Tab, TRIAL);
             return session.clone();
         };
