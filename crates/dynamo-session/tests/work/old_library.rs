@@ -12,7 +12,7 @@ use super::browser::{Fake, Tab};
 use super::{EXAMPLE, PUT, titles};
 
 /// The entry of a run, which has the same format in both releases.
-fn entry(title: &str, commands: &[&str]) -> String {
+pub fn entry(title: &str, commands: &[&str]) -> String {
     let mut tab = Tab::first();
     for command in commands {
         tab.command(command);
@@ -24,7 +24,7 @@ fn entry(title: &str, commands: &[&str]) -> String {
 }
 
 /// Stores a document as 0.2.6 does, with Share's choices, and makes it that of free play.
-fn store_old(storage: &Fake, id: &str, entry: &str) {
+pub fn store_old(storage: &Fake, id: &str, entry: &str) {
     storage.write(Scope::Browser, &format!("document.{id}"), entry);
     storage.write(Scope::Browser, &format!("embed.{id}"), "choices");
     storage.write(Scope::Browser, "free-play", id);

@@ -9,7 +9,8 @@ use dynamo_session::storage::workspace::Arrival;
 use dynamo_session::trace::order::Way;
 use dynamo_sim::Place;
 
-use super::browser::Tab;
+use super::browser::{Fake, Tab};
+use super::old_library::{entry, store_old};
 use super::edits::edit;
 use super::{EXAMPLE, PUT, titles};
 use crate::integration::driver::{Dice, labels};
@@ -207,10 +208,12 @@ fn a_full_storage_is_reported_and_the_tab_keeps_the_edit() {
 #[test]
 fn the_edits_of_version_0_2_6_are_imported_once() {
     let hash = wire::hash("crash n3").0;
-    let mut tab = with_equal_steps();
-    let key = format!("step.{}.{hash}.1", tab.list()[0].id);
-    tab.storage.write(Scope::Tab, &key, "false\ncrsh");
-    assert_eq!(tab.reload(Arrival::Reload).kept_edits(), ["2 crsh"]);
+    let storage = Fake::default();
+    store_old(&storage, "1-2", &entry("", &["crash n3", "restart n3", "crash n3"]));
+    let key = format!("step.1-2.{hash}.1");
+    storage.write(Scope::Tab, &key, "false\ncrsh");
+    let mut tab = Tab::load(storage, "#free", Arrival::Reload);
+    assert_eq!(tab.kept_edits(), ["2 crsh"]);
     assert_eq!(tab.discard_edit(2).reload(Arrival::Reload).edits(), NONE);
     assert!(tab.storage.read(Scope::Tab, &key).is_some());
 

@@ -109,8 +109,16 @@ fn show_answers_gives_every_open_task_its_result_and_reveals_the_slide() {
     assert_eq!(results.wrong, [7, 101]);
     assert_eq!(results.score(&study), 0.0);
 
-    let hand_in =
-        HandIn { name: "Ada", study: &study, results: &results, moves: &|_| None, page: None };
+    let hand_in = HandIn {
+        name: "Ada",
+        study: &study,
+        results: &results,
+        moves: &|_| None,
+        page: None,
+        handed_in_as: None,
+        attempt: None,
+        is_own_practice: false,
+    };
     assert!(hand_in.text().contains("Solution shown") && hand_in.text().contains("Answer shown"));
 }
 

@@ -9,7 +9,7 @@ use dynamo_core::wire;
 use super::Workspace;
 use crate::document::unapplied::StepEdit;
 use crate::session::Session;
-use crate::storage::library::Scope;
+use crate::storage::library::{self, Scope};
 
 const OLD_EDIT: &str = "step.";
 /// Before such a key: the text that was imported from it. The key itself stays for its release.
@@ -32,11 +32,6 @@ fn old_step_keys(session: &Session) -> Vec<String> {
 }
 
 impl Workspace {
-    /// Today's ID of the document that version 0.2.6 has stored under an ID.
-    fn current_id(&self, old_id: &str) -> String {
-        old_id.into()
-    }
-
     /// Gives a document its old edits when the user turns to it. Examples and links had no ID, so
     /// an edit of theirs goes to the first one that has such a step.
     pub(in crate::storage::workspace) fn import_step_edits(
@@ -56,9 +51,12 @@ impl Workspace {
             else {
                 continue;
             };
-            let owner = (!old_id.is_empty()).then(|| self.current_id(old_id));
+            let is_owner = match self.id(handle) {
+                Some(id) => library::old_id(id) == Some(old_id),
+                None => old_id.is_empty(),
+            };
             let mark = format!("{IMPORTED}{name}");
-            if owner.as_deref() == self.id(handle)
+            if is_owner
                 && let Some(stored) = self.read(Scope::Tab, &name)
                 && self.read(Scope::Tab, &mark).as_ref() != Some(&stored)
                 && let Some((is_value, text)) = stored.split_once('\n')
