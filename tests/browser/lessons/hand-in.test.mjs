@@ -155,6 +155,13 @@ hostJourney("a host gets no restored answer, and only the same student gets thei
       await respond(student);
       assert.equal((await text(frame)).includes("crash n5"), hasMove, student);
     }
+
+    // The host names another student while the embed stays open.
+    await frame.evaluate(() => { window.isAdas = true; });
+    await page.evaluate(() => window.respond({ user_id: "bob", state: { step: 5 } }));
+    await frame.waitForFunction(() => window.dynamo && !window.isAdas, null, { polling: 50 });
+    await respond("bob");
+    assert.ok(!(await text(frame)).includes("crash n5"));
   });
 });
 

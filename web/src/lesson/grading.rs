@@ -44,6 +44,8 @@ struct Grade {
     is_ungraded: bool,
     /// Whether the device has supplied work, which may be another student's.
     has_restored_work: bool,
+    /// The student whom the host has named.
+    student: Option<String>,
     is_loaded: bool,
     has_failed: bool,
     /// Whether the host has said that it does not know the protocol, as Canvas does.
@@ -69,14 +71,24 @@ impl Grade {
             return;
         }
         if self.is_loaded {
+            if self.student.as_ref().zip(student(message)).is_some_and(|(old, new)| *old != new) {
+                // Another student has logged in meanwhile, and gets nothing of what is on screen.
+                self.is_ungraded = true;
+                _ = gloo_utils::window().location().reload();
+                return;
+            }
             self.load(message, dispatch);
             return;
+        }
+        self.student = student(message);
+        if self.has_restored_work {
+            self.reported = 0.0;
         }
         // Loading merges, so what the device has supplied has to go first.
         dispatch.change(&|workspace, session| workspace.homework.defer_to_host(session));
         self.load(message, dispatch);
-        // Turning to the stored step would drop an attempt that was resumed before.
-        let student = student(message).unwrap_or_default();
+        // The student comes last, because `load` turns the page, which would drop their resumed moves.
+        let student = self.student.clone().unwrap_or_default();
         dispatch.change(&|workspace, session| {
             workspace.homework.name_student(&student);
             session.clone()
@@ -224,7 +236,7 @@ pub fn use_grading(session: &Session) -> Credit {
     });
     use_window_event("focus", move |_| refresh());
     let mut grade = shared.borrow_mut();
-    // Until a host responds, the student's choice of an attempt can change both.
+    // Until a host responds, the student's choice of an attempt can change the problems and their work.
     if let Some(assigned) = dispatch.workspace().homework.assigned_lesson() {
         grade.assigned = Some(assigned);
     }

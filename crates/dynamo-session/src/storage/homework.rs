@@ -132,6 +132,11 @@ impl Homework {
         if let State::Working(work) = &self.state { Some(work) } else { None }
     }
 
+    /// The same, unless a host stores it.
+    fn work_on_device(&self) -> Option<&Work> {
+        if self.host == Host::Silent { self.work() } else { None }
+    }
+
     fn work_mut(&mut self) -> Option<&mut Work> {
         if let State::Working(work) = &mut self.state { Some(work) } else { None }
     }
@@ -168,7 +173,7 @@ impl Homework {
 
     /// Stores the session's results, after merging what another tab or embed has added to them.
     fn follow_results(&mut self, mut session: Session) -> Session {
-        let Some(work) = self.work().filter(|_| self.host == Host::Silent) else { return session };
+        let Some(work) = self.work_on_device() else { return session };
         if session.is_trial() || work.results == Some(session.results(&work.study)) {
             return session;
         }

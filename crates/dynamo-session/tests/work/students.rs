@@ -304,3 +304,26 @@ fn an_embed_of_an_earlier_release_keeps_its_work_through_a_reload() {
         assert_eq!(tab.workspace.homework.note(Note::Problem, 2), "\n1 2");
     }
 }
+
+#[test]
+fn a_duplicated_tab_adds_to_the_same_attempt() {
+    let link = "#practice=clocks:2&salt=5";
+    let mut original = embed(&Fake::default(), link);
+    let duplicate = original.storage.new_tab();
+    duplicate.areas[1].replace(original.storage.areas[1].borrow().clone());
+    embed(&duplicate, link).act(answer(1, "wrong"));
+    original.act(turn(1)).act(answer(2, "wrong"));
+    let mut later = embed(&original.storage.new_tab(), link);
+    assert_eq!(results(continue_attempt(&mut later, 1)).wrong, [1, 2]);
+}
+
+#[test]
+fn another_student_who_follows_the_address_of_an_attempt_has_the_same_assignment_and_no_name() {
+    let (storage, link) = (Fake::default(), "#practice=clocks:2&salt=5");
+    let mut ada = page(&storage, link);
+    ada.act(answer(1, "wrong"));
+    let mut bob = page(&storage.new_tab(), &format!("#{}", study(&ada).id));
+    bob.workspace.homework.keep_name("Ada");
+    assert_eq!(start_afresh(&mut bob).act(answer(1, "wrong")).workspace.homework.name(), "");
+    assert_eq!(offered(&page(&storage.new_tab(), link)).len(), 2);
+}

@@ -10,8 +10,8 @@ use dynamo_session::trace::order::Way;
 use dynamo_sim::Place;
 
 use super::browser::{Fake, Tab};
-use super::old_library::{entry, store_old};
 use super::edits::edit;
+use super::old_library::{entry, store_old};
 use super::{EXAMPLE, PUT, titles};
 use crate::integration::driver::{Dice, labels};
 

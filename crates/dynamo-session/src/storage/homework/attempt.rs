@@ -116,6 +116,11 @@ impl Attempt {
             && (self.assignment == other.assignment || self.lesson == other.lesson)
     }
 
+    /// Whether it is at an assigned practice set that draws other problems for each attempt.
+    pub(super) fn is_at_drawn_assignment(&self) -> bool {
+        !self.is_own() && self.assignment != self.lesson
+    }
+
     /// Its name in storage.
     pub(super) fn key(&self) -> String {
         format!("{ATTEMPT}{}.{}", self.lesson, self.id)

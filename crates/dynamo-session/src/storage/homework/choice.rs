@@ -13,7 +13,7 @@ use std::rc::Rc;
 
 use super::attempt::{Attempt, assignment, key_prefix};
 use super::embed::{Address, Host};
-use super::{Homework, State, Work, import};
+use super::{Homework, LAST_NAME, State, Work, import};
 use crate::course::results::Results;
 use crate::course::study::Study;
 use crate::session::{Navigate, Session};
@@ -39,10 +39,8 @@ impl Homework {
     /// this is its first state.
     pub(super) fn follow_lesson(&mut self, session: Session, address: Option<Address>) -> Session {
         let session = self.follow_trial(session);
-        let Some(study) = session.document.study().filter(|_| !session.is_trial()).cloned() else {
-            return session;
-        };
-        if self.open_study(&session).is_some() {
+        let Some(study) = session.document.study().cloned() else { return session };
+        if session.is_trial() || self.open_study(&session).is_some() {
             return session;
         }
         if let Host::Storing(student) = self.host {
@@ -95,7 +93,7 @@ impl Homework {
 
     /// Embeds of one lesson each begin with an empty attempt. The first that is stored is the tab's.
     pub(super) fn join_other_embed(&mut self) {
-        let Some(work) = self.work().filter(|_| self.host == Host::Silent) else { return };
+        let Some(work) = self.work_on_device() else { return };
         let shared = self.attempt_of_tab(&work.study).filter(|it| it.lesson == work.attempt.lesson);
         if let Some(shared) = shared
             && let Some(work) = self.work_mut()
@@ -108,7 +106,7 @@ impl Homework {
         if self.embed.is_some() {
             return false;
         }
-        // A set that the reader has started has the same kind of address as an assigned one.
+        // A set's address does not say who began it, so it is the reader's own only if stored as such.
         if study.practice.is_some() && self.has_assignments {
             return self.store.read(Scope::Browser, &Attempt::own(study).key()).is_some();
         }
@@ -131,8 +129,9 @@ impl Homework {
     }
 
     fn ask_or_begin(&mut self, session: Session, study: Study) -> Session {
-        // What earlier releases have of a built-in lesson is the reader's own progress.
-        if study.name.is_none() {
+        // Work of earlier releases becomes an attempt to offer, unless it is the reader's own progress.
+        let is_built_in = study.name.is_some();
+        if !is_built_in {
             let earlier = Attempt::new(&study, import::EARLIER.into());
             import::from_device(&mut self.store, &earlier, &study);
         }
@@ -210,7 +209,12 @@ impl Homework {
     /// Answers the question: the state in which another student starts.
     pub fn start_as_another_student(&mut self, session: &Session) -> Session {
         let Some(question) = self.question(session) else { return session.clone() };
-        let attempt = self.new_attempt(&question.study);
+        let mut attempt = self.new_attempt(&question.study);
+        // An address with the seed of an earlier attempt no longer names the assignment.
+        if let Some(earlier) = question.attempts.first() {
+            attempt.assignment.clone_from(&earlier.assignment);
+        }
+        self.store.remove(Scope::Tab, LAST_NAME);
         self.answer(session, &question, &attempt)
     }
 
@@ -232,9 +236,7 @@ impl Homework {
     /// The same for more problems of the open set. If that was assigned, they are a further attempt.
     pub fn practise_again(&mut self, session: &Session, study: Study) -> Session {
         let open = self.work().map(|work| work.attempt.clone());
-        // A link that fixes its problems has assigned no others.
-        let Some(open) = open.filter(|open| !open.is_own() && open.assignment != open.lesson)
-        else {
+        let Some(open) = open.filter(Attempt::is_at_drawn_assignment) else {
             return self.practise(session, study);
         };
         let mut attempt = self.new_attempt(&study);

@@ -149,9 +149,10 @@ impl Homework {
 
     /// Stores the step of an embed.
     pub(super) fn follow_page(&mut self, session: &Session) {
-        let Some(study) = self.open_study(session).filter(|_| self.host == Host::Silent) else {
+        if self.host != Host::Silent {
             return;
-        };
+        }
+        let Some(study) = self.open_study(session) else { return };
         let Some(page) = self.embed.as_mut().and_then(|embed| embed.page.as_mut()) else { return };
         if page.step == study.step {
             return;
@@ -168,7 +169,7 @@ impl Homework {
         self.embed.as_ref()?.assigned.as_ref()
     }
 
-    /// The first lesson of an embed at the step in its address, until its host responds.
+    /// The first lesson of an embed at the step in its address. `None` once its host has responded.
     pub fn assigned_lesson(&self) -> Option<Study> {
         self.assigned().map(|assigned| assigned.study.clone())
     }

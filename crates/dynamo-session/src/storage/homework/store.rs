@@ -108,9 +108,15 @@ impl Store {
     }
 
     pub fn load(&self, key: &str) -> Option<Attempt> {
-        // The tab has a copy only while the device lacks the latest state.
-        let json = self.read(Scope::Tab, key).or_else(|| self.read(Scope::Browser, key))?;
-        serde_json::from_str(&json).ok()
+        let read = |scope| serde_json::from_str::<Attempt>(&self.read(scope, key)?).ok();
+        match (read(Scope::Tab), read(Scope::Browser)) {
+            // A duplicate of this tab has begun the graded work since.
+            (Some(in_tab), Some(shared)) if in_tab.number.is_none() && shared.number.is_some() => {
+                Some(shared)
+            }
+            // Otherwise the tab has a copy only while the device lacks the latest state.
+            (in_tab, shared) => in_tab.or(shared),
+        }
     }
 
     /// The stored state of an attempt. It is empty if nothing is stored yet, or any more.
