@@ -48,7 +48,7 @@ pub fn ending(
         (None, true) => say::lesson::DONE_TITLE,
         (None, false) => say::lesson::QUESTIONS,
     };
-    let owner = dispatch.workspace().homework.owner();
+    let generation = dispatch.workspace().homework.generation();
     let keeping = dispatch.workspace().homework.keeping();
     let question = |(index, question): (usize, &Question)| {
         let (task, options) = (Task::of_question(index), question.options());
@@ -63,7 +63,7 @@ pub fn ending(
         let is_only_reason = submitted.is_some() && options.iter().all(|it| it.why.is_empty());
         let is_ungraded = has_points && options.is_empty();
         html! {
-            <li key={format!("{owner} {} {index}", study.id)} data-say-id={index.to_string()}>
+            <li key={format!("{generation} {} {index}", study.id)} data-say-id={index.to_string()}>
                 <div id={prompt.clone()}><Text blocks={question.prompt()} /></div>
                 if !options.is_empty() { <Options prompt={prompt.clone()} {task} {options} {submitted} is_judged=true is_graded=true is_single_choice={question.is_single_choice()} {has_points} {on_submit} /> }
                 if !question.answer.is_empty() && !is_open {

@@ -140,9 +140,9 @@ impl Drawing<'_> {
         let task = study.step + 1;
         if !results.is_graded(task) {
             let head = html! { <>{ self.head() }{ title }</> };
-            let owner = self.dispatch.workspace().homework.owner();
+            let generation = self.dispatch.workspace().homework.generation();
             return Some(self.article(html! {
-                <ProblemForm key={format!("{owner} {}", self.place)} {practice} step={study.step} points={self.points()} {head} exit={self.exit()}>{ self.back().unwrap_or_default() }</ProblemForm>
+                <ProblemForm key={format!("{generation} {}", self.place)} {practice} step={study.step} points={self.points()} {head} exit={self.exit()}>{ self.back().unwrap_or_default() }</ProblemForm>
             }));
         }
         let response = results.responses.get(&task).map_or("", String::as_str);
@@ -358,12 +358,12 @@ fn prediction(
     // Once the run has shown the answer, the options close even if none was chosen.
     let is_revealed = is_over && step.act != Act::Read;
     let submitted = study.prediction.clone().or(is_revealed.then(Vec::new));
-    let owner = dispatch.workspace().homework.owner();
+    let generation = dispatch.workspace().homework.generation();
     let task = study.step + 1;
     let dispatch = dispatch.clone();
     let on_submit = move |options| dispatch.dispatch(Action::Read(Reader::Predicts(options)));
     html! {
-        <><Options key={format!("{owner} {}", study.task_id(task))} {task} options={step.prediction.clone()} {submitted} {is_judged} is_graded=false {has_points} {on_submit} /></>
+        <><Options key={format!("{generation} {}", study.task_id(task))} {task} options={step.prediction.clone()} {submitted} {is_judged} is_graded=false {has_points} {on_submit} /></>
     }
 }
 

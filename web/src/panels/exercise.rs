@@ -22,10 +22,10 @@ use crate::state::store::{Dispatch, use_dispatch};
 pub fn controls(session: &Session, shown: &Shown, dispatch: &Dispatch) -> Html {
     let Some(study) = session.document.study() else { return html! {} };
     let (lesson, step) = (study.lesson.clone(), study.step);
-    let owner = dispatch.workspace().homework.owner();
+    let generation = dispatch.workspace().homework.generation();
     html! {
         if lesson.steps.get(step).is_some_and(|it| matches!(it.act, Act::Goal(_))) {
-            <Exercise key={format!("{owner} {} {step}", study.id)} {lesson} {step} is_homework={session.is_at_homework()} shown={shown.clone()} />
+            <Exercise key={format!("{generation} {} {step}", study.id)} {lesson} {step} is_homework={session.is_at_homework()} shown={shown.clone()} />
         }
     }
 }

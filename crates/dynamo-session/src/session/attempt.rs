@@ -73,7 +73,7 @@ impl Session {
     }
 
     /// The attempt at the result of its last action, unless it has reached the goal.
-    pub(crate) fn attempt_text(&self) -> Option<String> {
+    pub(crate) fn unfinished_moves_text(&self) -> Option<String> {
         if !self.reading().has_attempt() || self.is_step_over() {
             return None;
         }
@@ -84,7 +84,7 @@ impl Session {
     }
 
     /// The state in which such a text is resumed, if it fits the open exercise.
-    pub(crate) fn with_attempt(&self, text: &str) -> Option<Session> {
+    pub(crate) fn with_moves(&self, text: &str) -> Option<Session> {
         let trunk = self.document.tree.trunk();
         let file: Saved = format!("{}{text}", trunk.without_comments()).parse().ok()?;
         let (tree, place) = grafted(trunk.clone(), &file)?;

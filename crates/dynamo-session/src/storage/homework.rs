@@ -89,7 +89,7 @@ pub struct Homework {
     host: Host,
     state: State,
     /// How often this page has turned to an attempt.
-    begun: u32,
+    generation: u32,
 }
 
 impl Homework {
@@ -112,7 +112,7 @@ impl Homework {
     /// Restores a lesson that has just opened, and stores what changes in it.
     pub(super) fn follow(&mut self, mut session: Session) -> Session {
         let address = self.embed.as_mut().and_then(Embed::take_address);
-        if self.host == Host::Responding {
+        if self.host == Host::ApplyingState {
             return session;
         }
         // One action can give an exercise its result and leave the lesson.
@@ -154,7 +154,7 @@ impl Homework {
 
     /// Changes that attempt, and stores it.
     fn change(&mut self, change: &mut dyn FnMut(&mut Attempt)) {
-        self.join_other_embed();
+        self.adopt_attempt_of_tab();
         let State::Working(work) = &self.state else { return };
         let old = self.store.latest(&work.attempt);
         let mut new = old.clone();
@@ -178,7 +178,7 @@ impl Homework {
             return session;
         }
         let study = work.study.clone();
-        self.join_other_embed();
+        self.adopt_attempt_of_tab();
         let stored = self.attempt().unwrap_or_default();
         if let Some(earlier) = stored.results(&study) {
             session = session.with_earlier_results(&study, earlier);
@@ -206,8 +206,8 @@ impl Homework {
     }
 
     /// Changes with the attempt. A form that has read notes then has to read them again.
-    pub fn owner(&self) -> u32 {
-        if self.work().is_some() { self.begun } else { 0 }
+    pub fn generation(&self) -> u32 {
+        if self.work().is_some() { self.generation } else { 0 }
     }
 
     /// The student's name, as far as it has been typed.

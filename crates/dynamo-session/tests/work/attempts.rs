@@ -108,7 +108,7 @@ fn a_solution_a_slide_and_a_trial_are_not_stored() {
 fn a_damaged_attempt_is_ignored() {
     for text in ["?", "at 3s crash n1\n", "branch a at 3s\nat 3s crash n99\n"] {
         let mut tab = student(MERGE);
-        tab.command(GET).workspace.homework.keep_note(Note::Exercise, 5, text);
+        tab.command(GET).workspace.homework.keep_note(Note::UnfinishedMoves, 5, text);
         assert_eq!(script(&tab.reload(Arrival::Reload).session), script(&student(MERGE).session));
     }
 }

@@ -17,9 +17,9 @@ const OWN: &str = "own";
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Note {
     /// The commands of an unfinished exercise.
-    Exercise,
+    UnfinishedMoves,
     /// The commands with which an exercise got its result.
-    Moves,
+    DecidingMoves,
     /// The merge that is open in an exercise.
     Merge,
     /// What is typed or selected in an exercise's controls.
@@ -35,8 +35,8 @@ pub enum Note {
 impl Note {
     fn key(self, task: usize) -> String {
         let name = match self {
-            Note::Exercise => "exercise",
-            Note::Moves => "moves",
+            Note::UnfinishedMoves => "exercise",
+            Note::DecidingMoves => "moves",
             Note::Merge => "merge",
             Note::Fields => "fields",
             Note::Ticks => "ticks",
@@ -159,7 +159,7 @@ impl Attempt {
     /// The graded tasks that have a result, a tip, moves or a part of an answer.
     pub(super) fn begun_tasks(&self, study: &Study) -> Vec<usize> {
         let results = self.results(study).unwrap_or_default();
-        let unsubmitted = [Note::Exercise, Note::Ticks, Note::Problem];
+        let unsubmitted = [Note::UnfinishedMoves, Note::Ticks, Note::Problem];
         let is_begun = |task: &usize| {
             results.is_graded(*task)
                 || results.hints.contains_key(task)

@@ -53,7 +53,7 @@ impl Homework {
             return session;
         }
         self.open_embedded(&study, address);
-        match self.known_attempt(&session, &study) {
+        match self.find_or_import_attempt(&session, &study) {
             Some(attempt) => self.resume(session, &attempt),
             None => self.ask_or_begin(session, study),
         }
@@ -72,7 +72,7 @@ impl Homework {
     }
 
     /// The attempt for a lesson, if there is nothing to ask.
-    fn known_attempt(&mut self, session: &Session, study: &Study) -> Option<Attempt> {
+    fn find_or_import_attempt(&mut self, session: &Session, study: &Study) -> Option<Attempt> {
         let attempt = match self.attempt_of_tab(study) {
             Some(attempt) => attempt,
             None if self.is_own_progress(session, study) => Attempt::own(study),
@@ -92,7 +92,7 @@ impl Homework {
     }
 
     /// Embeds of one lesson each begin with an empty attempt. The first that is stored is the tab's.
-    pub(super) fn join_other_embed(&mut self) {
+    pub(super) fn adopt_attempt_of_tab(&mut self) {
         let Some(work) = self.work_on_device() else { return };
         let shared = self.attempt_of_tab(&work.study).filter(|it| it.lesson == work.attempt.lesson);
         if let Some(shared) = shared
@@ -153,7 +153,7 @@ impl Homework {
 
     /// Makes it the attempt that this tab works on.
     pub(super) fn begin(&mut self, study: Study, attempt: &Attempt) {
-        self.begun += 1;
+        self.generation += 1;
         self.state = State::Working(Box::new(Work {
             study,
             attempt: attempt.emptied(),
@@ -172,7 +172,7 @@ impl Homework {
         self.begin(study.clone(), attempt);
         // A reload has to find the problems that were drawn, even if none is answered.
         if study.practice.is_some() {
-            self.remember(attempt);
+            self.choose_and_keep(attempt);
         }
         let mut stored = self.store.latest(attempt);
         if import::from_tab(&mut self.store, "", &mut stored, &study) {
@@ -187,7 +187,7 @@ impl Homework {
         self.resume_prediction(session)
     }
 
-    fn remember(&mut self, attempt: &Attempt) {
+    fn choose_and_keep(&mut self, attempt: &Attempt) {
         self.store.choose(attempt);
         if !attempt.is_own() && self.store.load(&attempt.key()).is_none() {
             self.store.save_in_tab(attempt);
@@ -220,7 +220,7 @@ impl Homework {
 
     fn answer(&mut self, session: &Session, question: &Question, attempt: &Attempt) -> Session {
         let study = &question.study;
-        self.remember(attempt);
+        self.choose_and_keep(attempt);
         // A host's commands reach the lesson behind the question, and are nobody's work.
         let untouched = session.with_results(study, Results::default());
         self.resume(untouched.with_lesson_at(study.clone(), study.step), attempt)
@@ -245,7 +245,7 @@ impl Homework {
     }
 
     fn open_problems(&mut self, session: &Session, study: Study, attempt: &Attempt) -> Session {
-        self.remember(attempt);
+        self.choose_and_keep(attempt);
         session.reduce(Navigate::Study(Box::new(study), 0))
     }
 }

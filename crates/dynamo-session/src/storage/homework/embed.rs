@@ -31,14 +31,14 @@ pub(super) enum Host {
     #[default]
     Silent,
     /// Its state is being applied, and nothing is stored meanwhile.
-    Responding,
+    ApplyingState,
     /// It stores the work of this student, named by a hash of their ID. If it names nobody, the users
     /// of the tab share their notes.
     Storing(u64),
 }
 
 /// The page of the lesson that was open at the last commit.
-struct Page {
+struct Position {
     /// The step in the address that its host gave. Embeds that differ in it each keep a page.
     given_step: usize,
     step: usize,
@@ -56,7 +56,7 @@ struct Assigned {
 pub(super) struct Embed {
     /// Taken by the first commit.
     address: Option<Address>,
-    page: Option<Page>,
+    page: Option<Position>,
     assigned: Option<Assigned>,
 }
 
@@ -121,7 +121,7 @@ impl Homework {
         };
         let Some(embed) = &mut self.embed else { return };
         self.store.probe();
-        embed.page = Some(Page { given_step, step: study.step });
+        embed.page = Some(Position { given_step, step: study.step });
         embed.assigned.get_or_insert_with(|| {
             let mut study = study.clone();
             study.step = given_step;
@@ -187,7 +187,7 @@ impl Homework {
     /// Withdraws the question, and returns the state without the restored work. Nothing is stored
     /// until [`Self::name_student`].
     pub fn defer_to_host(&mut self, session: &Session) -> Session {
-        self.host = Host::Responding;
+        self.host = Host::ApplyingState;
         self.state = State::NoLesson;
         let Some(assigned) = self.embed.as_mut().and_then(|embed| embed.assigned.take()) else {
             return session.clone();

@@ -33,18 +33,18 @@ impl Homework {
                 let moves = session.attempt_moves();
                 let is_solved = session.reading().has_solved();
                 if moves != open.moves || is_solved && !open.is_solved {
-                    let text = session.attempt_text().unwrap_or_default();
-                    self.keep_note(Note::Exercise, task, &text);
+                    let text = session.unfinished_moves_text().unwrap_or_default();
+                    self.keep_note(Note::UnfinishedMoves, task, &text);
                     open.moves = moves;
                     open.is_solved = is_solved;
                 }
                 OpenExercise { tree: session.document.tree.clone(), ..open }
             }
             None => {
-                let text = self.note(Note::Exercise, task);
+                let text = self.note(Note::UnfinishedMoves, task);
                 if session.document.place == Place::Trunk
                     && !text.is_empty()
-                    && let Some(resumed) = session.with_attempt(&text)
+                    && let Some(resumed) = session.with_moves(&text)
                 {
                     session = resumed;
                 }

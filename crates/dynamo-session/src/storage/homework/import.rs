@@ -21,8 +21,8 @@ pub(super) const EARLIER: &str = "earlier";
 fn old_name(note: Note, study: &Study, task: usize) -> Option<String> {
     let task_id = study.task_id(task);
     match note {
-        Note::Exercise => Some(format!("attempt.{task_id}")),
-        Note::Moves => Some(format!("moves.{task_id}")),
+        Note::UnfinishedMoves => Some(format!("attempt.{task_id}")),
+        Note::DecidingMoves => Some(format!("moves.{task_id}")),
         Note::Merge => Some(format!("merge.{task_id}")),
         Note::Ticks => Some(format!("ticks.{task_id}")),
         Note::Problem => Some(format!("problem-draft.{}&step={}", study.id, task - 1)),
@@ -45,7 +45,13 @@ impl OldWork {
         let steps = 1..=study.lesson.steps.len();
         let questions = study.tasks.iter().map(|task| task.number).filter(|it| !steps.contains(it));
         for task in steps.clone().chain(questions) {
-            for note in [Note::Exercise, Note::Moves, Note::Merge, Note::Ticks, Note::Problem] {
+            for note in [
+                Note::UnfinishedMoves,
+                Note::DecidingMoves,
+                Note::Merge,
+                Note::Ticks,
+                Note::Problem,
+            ] {
                 let name = format!("{prefix}{}", old_name(note, study, task).unwrap_or_default());
                 if let Some(text) = store.read(scope, &name) {
                     work.notes.push((note, task, text));

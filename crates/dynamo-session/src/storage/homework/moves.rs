@@ -47,12 +47,16 @@ impl Homework {
         let task = study.step + 1;
         // As with results, the first ones count, which another tab may have stored.
         if self.moves(task).is_none() {
-            self.keep_note(Note::Moves, task, &serde_json::to_string(&moves).unwrap_or_default());
+            self.keep_note(
+                Note::DecidingMoves,
+                task,
+                &serde_json::to_string(&moves).unwrap_or_default(),
+            );
         }
     }
 
     /// The student's moves in the exercise with this task number, if they were recorded.
     pub fn moves(&self, task: usize) -> Option<Moves> {
-        serde_json::from_str(&self.note(Note::Moves, task)).ok()
+        serde_json::from_str(&self.note(Note::DecidingMoves, task)).ok()
     }
 }
