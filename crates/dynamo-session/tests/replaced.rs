@@ -276,3 +276,11 @@ fn the_hashes_of_tasks_never_change() {
         ]
     );
 }
+
+#[test]
+fn full_marks_stay_but_leave_a_new_exercise_open() {
+    let (old, new) = (lesson(&[&exercise("n1")], &["A?"]), lesson(&[&exercise("n2")], &["A?"]));
+    let results = carried(&Results { is_done: true, ..answered(&[1, 101], &[]) }, &old, &new);
+    assert_eq!((results.score(&new), results.open_step(&new)), (1.0, Some(0)));
+    assert!(results.has_completed(&new));
+}

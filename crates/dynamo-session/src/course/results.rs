@@ -143,11 +143,11 @@ impl Results {
     }
 
     /// Whether nothing is left to do: every task has its result, or a lesson without any has been
-    /// read to its end. Full marks stay complete if a later version finds another task in the file.
+    /// read to its end. Full marks stay complete if a later release finds another task in the same file.
     pub fn is_complete(&self, study: &Study) -> bool {
         let is_graded = study.tasks.iter().all(|it| self.is_graded(it.number));
         match self.is_done {
-            true => is_graded || self.best >= Some(1.0),
+            true => is_graded || self.best >= Some(1.0) && self.replaced.is_empty(),
             false => is_graded && !study.tasks.is_empty(),
         }
     }

@@ -59,7 +59,7 @@ impl TaskList {
         }
     }
 
-    fn describes(&self, study: &Study) -> bool {
+    fn has_same_numbering_as(&self, study: &Study) -> bool {
         // A release may reword a built-in lesson, but never renumbers it.
         let is_same_built_in = self.lesson.is_some() && self.lesson == study.name;
         is_same_built_in || self.hashes == hashes(study)
@@ -100,7 +100,7 @@ impl Results {
 
     /// These results, which were stored for the `old` tasks, by the numbers of the study's tasks.
     pub(super) fn matched(self, old: &TaskList, study: &Study) -> Results {
-        if old.describes(study) && allows_seed(study, self.seed) {
+        if old.has_same_numbering_as(study) && allows_seed(study, self.seed) {
             return self;
         }
         let mut next = Results {
@@ -154,6 +154,7 @@ impl Results {
         if let Some(is_right) = work.is_right {
             self.note(number, is_right, work.response);
         }
+        // Only a seed other than the set's is stored.
         if let Some(seed) = work.seed
             && work.seed != self.seed
         {
