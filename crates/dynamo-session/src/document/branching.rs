@@ -60,8 +60,8 @@ impl Document {
         let (tree, place) = with_lines(&tree, place, self.tree.script(self.place))?;
         let delayed = self.clone();
         self.apply(Edit::Replace(tree, place))?;
-        self.follow_steps(old);
-        self.take_step_ids(&delayed);
+        self.inherit_ids_in_all_runs(old);
+        self.inherit_ids_in_shown_run(&delayed);
         Ok(())
     }
 
@@ -69,7 +69,7 @@ impl Document {
     pub(crate) fn take_lines(&mut self, other: &Document) -> Result<(), String> {
         let (tree, place) = with_lines(&self.tree, self.place, other.tree.script(other.place))?;
         self.apply(Edit::Replace(tree, place))?;
-        self.take_step_ids(other);
+        self.inherit_ids_in_shown_run(other);
         Ok(())
     }
 }

@@ -82,7 +82,7 @@ impl Document {
             }
             Edit::Insert(commands) => {
                 next.insert(&commands)?;
-                next.follow_steps(self);
+                next.inherit_ids_in_all_runs(self);
             }
             Edit::Comment(line, comments) => {
                 let mut script = self.run.get().script().clone();
@@ -96,7 +96,7 @@ impl Document {
             }
             Edit::Advance(line, to) => {
                 next.advance(line, to)?;
-                next.follow_steps(self);
+                next.inherit_ids_in_all_runs(self);
             }
             Edit::Postpone(from, by) => {
                 let mut tree = Tree::clone(&self.tree);
@@ -105,7 +105,7 @@ impl Document {
             }
             Edit::Replace(tree, place) => {
                 next.replace(tree, place);
-                next.follow_steps(self);
+                next.inherit_ids_in_all_runs(self);
             }
             Edit::Adopt(activity, opened) => (next.0.activity, next.0.opened) = (activity, opened),
             Edit::Show(place) => next.show(place),

@@ -114,7 +114,7 @@ impl Document {
         let tree = if self.tree.is_begun() { Tree::begin } else { Tree::new };
         let whole = self.clone();
         self.apply(Edit::Replace(tree(script), Place::Trunk))?;
-        self.take_step_ids(&whole);
+        self.inherit_ids_in_shown_run(&whole);
         Ok(())
     }
 
@@ -143,7 +143,7 @@ impl Document {
                 whole.unwrap_or_else(|| (Tree::clone(&document.tree), Place::Trunk));
             let isolated = std::mem::replace(&mut document, self.clone());
             document.apply(Edit::Replace(tree, place))?;
-            document.take_step_ids(&isolated);
+            document.inherit_ids_in_shown_run(&isolated);
         }
 
         let (mut rejected, known) = (refusals(&new), refusals(&self.run));

@@ -50,10 +50,10 @@ fn predecessors(old: &[Line], new: &[Line]) -> Vec<Option<usize>> {
     let mut found: Vec<_> = (0..new.len()).map(|line| (line < common).then_some(line)).collect();
     let mut unpaired: Vec<usize> = (common..old.len()).collect();
 
-    let unchanged = |line: &Line| wire::hash(&(&line.trigger, &line.command)).0;
-    let moved = |line: &Line| wire::hash(&line.command).0;
-    let rewritten = |line: &Line| wire::hash(&line.trigger).0;
-    for key in [unchanged, moved, rewritten] {
+    let by_both = |line: &Line| wire::hash(&(&line.trigger, &line.command)).0;
+    let by_command = |line: &Line| wire::hash(&line.command).0;
+    let by_trigger = |line: &Line| wire::hash(&line.trigger).0;
+    for key in [by_both, by_command, by_trigger] {
         let mut candidates = BTreeMap::<u64, VecDeque<usize>>::new();
         for line in unpaired {
             candidates.entry(key(&old[line])).or_default().push_back(line);
@@ -145,9 +145,9 @@ impl Document {
     }
 
     /// Gives the steps of all runs the IDs that they have in an earlier state.
-    pub(super) fn follow_steps(&mut self, old: &Document) {
+    pub(super) fn inherit_ids_in_all_runs(&mut self, old: &Document) {
         let all = self.tree.places().into_iter().map(|(place, _)| place).collect();
-        self.follow_steps_in(all, old);
+        self.inherit_ids_in(all, old);
     }
 
     /// The same after commands were added, which changes only the shown run and new branches.
@@ -157,10 +157,10 @@ impl Document {
         if !changed.contains(&self.place) {
             changed.push(self.place);
         }
-        self.follow_steps_in(changed, old);
+        self.inherit_ids_in(changed, old);
     }
 
-    fn follow_steps_in(&mut self, places: Vec<Place>, old: &Document) {
+    fn inherit_ids_in(&mut self, places: Vec<Place>, old: &Document) {
         for place in places {
             // A new branch continues the run that was shown.
             let source = match self.tree.branch(place) {
@@ -173,7 +173,7 @@ impl Document {
     }
 
     /// Gives the steps of the shown run the IDs that they have in the run that `other` shows.
-    pub(super) fn take_step_ids(&mut self, other: &Document) {
+    pub(super) fn inherit_ids_in_shown_run(&mut self, other: &Document) {
         self.continue_run(self.place, other, other.place);
     }
 

@@ -76,7 +76,7 @@ impl Document {
 
     /// Takes over the IDs and the edits of the state whose text the user has revised.
     pub(crate) fn continue_steps_of(&mut self, old: &Document) {
-        self.follow_steps(old);
+        self.inherit_ids_in_all_runs(old);
         self.0.unapplied.edits = old.step_edits().clone();
     }
 

@@ -68,7 +68,7 @@ impl Session {
     /// The state in which a document of Your work is presented from its start, given the action that
     /// shows it. It is not opened for editing.
     pub(crate) fn presenting(&self, id: &str, show: Action) -> Session {
-        let mut next = self.reduce(show).reduce(Playback::Rewind).into_authors();
+        let mut next = self.reduce(show).reduce(Playback::Rewind).marked_as_authored();
         next.begin_lecture(Presenter::Teacher);
         let before = self.reduce(Select::Tool(None)).snapshot();
         next.presentation.set_return_to_work(id, before, self.trail.clone());

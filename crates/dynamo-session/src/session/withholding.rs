@@ -32,7 +32,7 @@ impl Session {
     }
 
     /// The same state, in which the open lesson is known to be the user's own.
-    pub(crate) fn into_authors(mut self) -> Session {
+    pub(crate) fn marked_as_authored(mut self) -> Session {
         self.document_mut().identity_mut().has_source = true;
         self
     }
@@ -61,8 +61,8 @@ impl Session {
         is_problem && !self.reading().is_asking() && self.document.tree.trunk().lines.is_empty()
     }
 
-    /// Prepares the slide for its copy: the run behind a review question has all solutions, and so
-    /// gives way to the first one that is withheld. True if the slide is then at that exercise.
+    /// If the slide is past the first withheld exercise, goes back to that, so that the slide's copy
+    /// has no solution. True if the slide is then at that exercise.
     pub(super) fn return_to_withheld_exercise(&mut self) -> bool {
         let Some(deck) = self.deck() else { return false };
         let Some(exercise) = deck.withheld_exercise() else { return false };

@@ -184,7 +184,9 @@ impl Workspace {
             (None, None) => {}
             // Its first edit was undone, or its last step deleted.
             (Some(binding), None) => {
-                self.library.withdraw(&binding.version);
+                if !self.has_unseen_edits(handle, &binding.version.id) {
+                    self.library.withdraw(&binding.version);
+                }
                 self.bindings.retain(|it| it.handle != handle);
             }
             (Some(Binding { version, work: stored, name, .. }), work) if stored == work => {

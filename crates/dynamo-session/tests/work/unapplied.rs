@@ -251,3 +251,31 @@ fn no_change_of_a_document_passes_it_to_another_step() {
         }
     }
 }
+
+#[test]
+fn making_room_stores_the_edits_that_were_refused() {
+    let mut tab = with_equal_steps();
+    tab.type_in_step(2, "crsh");
+    tab.storage.is_full.set(true);
+    tab.command(PUT).type_in_step(1, "restrt");
+    tab.storage.is_full.set(false);
+    assert_eq!(tab.delete("none").kept_edits(), ["1 restrt", "2 crsh"]);
+}
+
+#[test]
+fn discarding_the_last_edit_of_a_copy_leaves_it_to_another_tabs_edit() {
+    let mut one = Tab::first();
+    let id = one.follow(EXAMPLE).type_in_step(0, "one").list()[0].id.clone();
+    one.another().open(&id).type_in_step(1, "other");
+    one.discard_edit(0);
+    assert!(one.another().open(&id).edits().contains(&"1 other".into()));
+}
+
+#[test]
+fn undoing_a_deletion_without_room_keeps_the_edits() {
+    let mut tab = with_equal_steps();
+    let id = tab.type_in_step(2, "crsh").list()[0].id.clone();
+    tab.delete(&id).storage.is_full.set(true);
+    tab.workspace.restore(&id);
+    assert_eq!(tab.reload(Arrival::Reload).open(&id).edits(), ["2 crsh"]);
+}

@@ -70,7 +70,7 @@ impl Library {
         (imported_id(old_id, entry.revision) == id).then_some(entry)
     }
 
-    /// The same for a text that is stored about a document.
+    /// A text that is stored about such a document under its old ID, whatever its revision.
     pub(super) fn original_attachment(&self, key: &str) -> Option<String> {
         let (kind, id) = key.rsplit_once('.')?;
         let old_id = old_id(id).filter(|_| !self.is_imported(id))?;
@@ -148,7 +148,7 @@ impl Library {
     /// Adds a run of the versions that had no library, and returns its ID.
     pub(crate) fn import_run(&mut self, entry: Entry) -> String {
         // Versions 0.2.x import it under its revision. If they have, the user may since have edited
-        // or deleted it there.
+        // or deleted it there. So this mark is one of theirs.
         let old_id = entry.revision.to_string();
         if self.is_imported(&old_id) {
             return self.id_from_old(&old_id).unwrap_or_default();

@@ -38,11 +38,11 @@ impl Library {
     }
 
     /// The only remover of stored entries. `names` are those of the browser's storage.
-    fn remove(&self, id: &str, names: &[String]) -> Belongings {
+    fn remove_keys(&self, id: &str, names: &[String]) -> Belongings {
         let held_name = self.stored(id).map(|entry| holder_key(&entry));
         let held_name =
             held_name.filter(|key| self.storage.read(Scope::Browser, key).as_deref() == Some(id));
-        // There was no room for a copy, and only removing the original makes some.
+        // It is not copied yet, as when there was no room, so only its old keys can be removed.
         let is_only_original = !self.has_entry(id) && self.original(id).is_some();
         self.storage.remove(Scope::Browser, &name(id));
         let mut attachments = self.take_keys_of(id, names);
@@ -61,17 +61,17 @@ impl Library {
     /// Removes a document, unless it has changed since this version.
     pub fn withdraw(&mut self, version: &Version) {
         if self.get(&version.id).is_some_and(|it| it.revision == version.revision) {
-            self.discard(version, &self.storage.names(Scope::Browser));
+            self.remove_known_version(version, &self.storage.names(Scope::Browser));
         }
     }
 
     /// Removes the latest version that this tab knows. What another tab has stored meanwhile stays.
-    fn discard(&mut self, version: &Version, names: &[String]) -> Belongings {
+    fn remove_known_version(&mut self, version: &Version, names: &[String]) -> Belongings {
         let base = self.take_unstored(&version.id).unwrap_or_else(|| version.clone());
         if self.stored(&base.id).is_some_and(|it| it.revision != base.revision) {
             return Belongings::default();
         }
-        self.remove(&base.id, names)
+        self.remove_keys(&base.id, names)
     }
 
     /// Deletes documents in one step of Undo, which may make room for those that are not stored.
@@ -80,7 +80,7 @@ impl Library {
         for id in ids {
             let Some(entry) = self.get(id) else { continue };
             let version = Version { id: id.clone(), revision: entry.revision };
-            let belongings = self.discard(&version, &names);
+            let belongings = self.remove_known_version(&version, &names);
             self.deleted.retain(|it| it.row.id != *id);
             self.deleted
                 .push(Deleted { row: Listed { id: version.id, entry, status }, belongings });
@@ -134,8 +134,10 @@ impl Library {
     }
 
     fn write_if_absent(&self, key: &str, text: &str) {
-        if self.storage.read(Scope::Browser, key).is_none() {
-            self.storage.write(Scope::Browser, key, text);
+        let is_absent = self.storage.read(Scope::Browser, key).is_none();
+        // Without room, the tab keeps it beside the entry, which is not stored either.
+        if is_absent && !self.storage.write(Scope::Browser, key, text) {
+            self.storage.write(Scope::Tab, key, text);
         }
     }
 }

@@ -32,6 +32,6 @@ impl Workspace {
     pub(super) fn with_authorship(&self, session: Session) -> Session {
         let authored = self.read(Scope::Tab, AUTHORED).unwrap_or_default();
         let is_authored = session.document.study().is_some_and(|study| *study.id == authored);
-        if is_authored { session.into_authors() } else { session }
+        if is_authored { session.marked_as_authored() } else { session }
     }
 }

@@ -100,11 +100,15 @@ impl Workspace {
         let Some(version) = self.bound_version(handle) else { return session };
         let known = self.step_edits.synced.get(&handle);
         if let Some(known) = known.filter(|known| known.version == version) {
-            if known.edits == *session.document.step_edits() {
+            // Any action may have made room for refused edits, but no frame of playback has.
+            let may_fit_now = known.is_refused && !session.player.is_playing();
+            if known.edits != *session.document.step_edits() {
+                session = self.fork_if_outdated(session, &version);
+            } else if !may_fit_now {
                 return session;
             }
-            session = self.fork_if_outdated(session, &version);
         }
+        // A fork has bound another version.
         let Some(version) = self.bound_version(handle) else { return session };
 
         let ids = stored_ids(&session);
@@ -132,6 +136,13 @@ impl Workspace {
         }
         self.step_edits.synced.insert(handle, synced);
         session
+    }
+
+    /// Whether another tab has stored edits of a document that this one has yet to see.
+    pub(super) fn has_unseen_edits(&self, handle: Handle, id: &str) -> bool {
+        let stored = self.read(Scope::Browser, &format!("{EDITS}{id}"));
+        let seen = self.step_edits.synced.get(&handle).map(Synced::print);
+        stored.is_some() && stored != seen
     }
 
     fn bound_version(&self, handle: Handle) -> Option<Version> {
@@ -164,9 +175,9 @@ impl Workspace {
     fn merge_stored_edits(&self, session: &mut Session, known: &Synced) {
         let key = format!("{EDITS}{}", known.version.id);
         let parse = |text: String| known.parse(&text);
-        let refused = self.read(Scope::Tab, &key).and_then(parse);
+        let kept_in_tab = self.read(Scope::Tab, &key).and_then(parse);
         let shared = || parse(self.read(Scope::Browser, &key).unwrap_or_default());
-        let Some(stored) = refused.or_else(shared) else { return };
+        let Some(stored) = kept_in_tab.or_else(shared) else { return };
         let all: BTreeSet<_> = stored.keys().chain(known.edits.keys()).collect();
         for id in all {
             let base = known.edits.get(id);
@@ -192,7 +203,9 @@ impl Workspace {
         } else {
             storage.write(Scope::Browser, &key, &text)
         };
-        if is_written || text.is_empty() || !storage.write(Scope::Tab, &key, &text) {
+        let needs_tab = !is_written && !text.is_empty();
+        let is_kept_in_tab = needs_tab && storage.write(Scope::Tab, &key, &text);
+        if !is_kept_in_tab {
             storage.remove(Scope::Tab, &key);
         }
         is_written
