@@ -4,13 +4,14 @@ use std::fmt;
 
 use dynamo_lessons::{Lesson, Problem};
 use dynamo_sim::ParseError;
-use dynamo_sim::script::{MAX_TEXT_BYTES, decode};
+use dynamo_sim::script::{MAX_TEXT_BYTES, decode, misreading};
 use dynamo_words as say;
 
 use crate::course::outdated;
 use crate::course::study::Study;
 use crate::session::{Action, Navigate, Session};
 use crate::storage::workspace::{Workspace, file};
+use crate::trace::problems;
 
 /// Why a text cannot be opened.
 #[derive(Clone, Debug, PartialEq)]
@@ -40,6 +41,26 @@ pub fn opening(text: &str) -> Result<Action, Unreadable> {
         return Ok(Action::Navigate(Navigate::Study(Box::new(Study::custom(text, lesson)), 0)));
     }
     Ok(Action::Navigate(Navigate::Open(Box::new(text.parse().map_err(Unreadable::Run)?))))
+}
+
+/// The same for the editor's Apply, which also refuses a script that would not do what it says.
+pub fn applying(text: &str) -> Result<Action, Unreadable> {
+    let action = opening(text)?;
+    misreading_in(text).map_or(Ok(action), |error| Err(Unreadable::Run(error)))
+}
+
+fn misreading_in(text: &str) -> Option<ParseError> {
+    if !dynamo_lessons::is_lesson(text) {
+        return misreading(text);
+    }
+    // A lesson's script is its first `dynamo` block, and ends at the first line that is no command.
+    let is_fence = |line: &str| {
+        line.trim_start().starts_with(['`', '~'])
+            && line.trim_matches(['`', '~', ' ', '\t']) == "dynamo"
+    };
+    let above = text.lines().position(is_fence)? + 1;
+    let error = misreading(&text.lines().skip(above).collect::<Vec<_>>().join("\n"))?;
+    Some(ParseError { line: error.line + above, ..error })
 }
 
 /// In UTF-16, a text takes up to twice as many bytes.
@@ -82,5 +103,10 @@ pub fn opened(
         Some(text) => workspace.open_file(session, text, show),
         None => session.reduce(show),
     };
-    Ok(next.with_author_warned())
+    let next = next.with_author_warned();
+    // Only the text has words such as `quorum`. The open run has their numbers.
+    Ok(match misreading_in(editable.unwrap_or(&text)) {
+        Some(error) => next.reduce(Action::Fail(problems::misread(&error))),
+        None => next,
+    })
 }

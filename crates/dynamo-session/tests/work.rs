@@ -13,6 +13,7 @@ mod exit;
 mod free_play;
 mod hand_in;
 mod lecture;
+mod misread;
 mod old_library;
 mod random;
 mod released;

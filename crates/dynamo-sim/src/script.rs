@@ -31,6 +31,7 @@ mod layout;
 mod levels;
 mod limits;
 mod lists;
+mod misreading;
 mod names;
 mod pace;
 mod parse;
@@ -49,6 +50,7 @@ mod syntax;
 mod token;
 mod unused;
 mod values;
+mod varied;
 mod verbs;
 mod words;
 mod workload;
@@ -69,6 +71,8 @@ pub use examples::REQUEST_EXAMPLES;
 pub use faults::{FaultChange, FaultKind};
 pub use limits::{MAX_CLIENTS, MAX_COMMANDS, MAX_LAB_NODES, MAX_NODES, MAX_TEXT_BYTES, MAX_TIME};
 pub use lists::{LatencyRule, MAX_WEIGHT};
+#[doc(hidden)]
+pub use misreading::{misreading, printed_misreading};
 #[doc(hidden)]
 pub use parse::doubtful_lines;
 pub(crate) use parse::{lines, read_branch_line, read_script};

@@ -3,6 +3,7 @@
 mod idle;
 mod lists;
 mod messages;
+mod misreading;
 mod mistakes;
 mod models;
 mod reach;

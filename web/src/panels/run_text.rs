@@ -8,7 +8,7 @@ use crate::kit::tag;
 use crate::state::store::{Dispatch, use_dispatch};
 use crate::state::surface::Surface;
 use dynamo_session::course::outdated;
-use dynamo_session::files::{Unreadable, opening};
+use dynamo_session::files::{Unreadable, applying};
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Navigate, Select, Session};
 use dynamo_session::storage::library::Entry;
@@ -142,7 +142,7 @@ pub fn RunText(props: &RunTextProps) -> Html {
 /// The action that opens a text. Unlike a stored lesson, an edited one must match its run and
 /// solve its own exercises.
 fn checked(text: &str) -> Result<Action, Unreadable> {
-    let action = opening(text)?;
+    let action = applying(text)?;
     let obstacle =
         text.parse().ok().and_then(|lesson| dynamo_lessons::obstacles(&lesson).into_iter().next());
     obstacle

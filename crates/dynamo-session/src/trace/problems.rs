@@ -1,10 +1,10 @@
 //! What goes wrong with a script, for notices: rejected commands, lines without effect, limits.
 
 use dynamo_sim::recorded::Recorded;
-use dynamo_sim::script::MAX_TIME;
+use dynamo_sim::script::{MAX_TIME, printed_misreading};
 use dynamo_sim::timeline::MAX_BYTES;
 use dynamo_sim::world::{Limit, MAX_RECORDS, MAX_WORK, Truncation};
-use dynamo_sim::{Time, TraceEvent, idle, transcript};
+use dynamo_sim::{ParseError, Time, TraceEvent, idle, transcript};
 use dynamo_words as say;
 
 use crate::trace::shared::SharedRun;
@@ -86,10 +86,21 @@ pub fn cut_short(run: &SharedRun) -> Option<String> {
     })
 }
 
+/// Says that a script does not do what it says, and how to correct it.
+pub fn misread(error: &ParseError) -> String {
+    // A notice is plain text, so code is quoted.
+    let error = error.to_string();
+    let quoted =
+        |(index, part)| if index % 2 == 1 { format!("“{part}”") } else { String::from(part) };
+    let error: String = error.split('`').enumerate().map(quoted).collect();
+    format!("This script does not do what it says. In {error}.")
+}
+
 /// The notice for a run that has just been opened, and whether it is an error.
 pub fn on_opening(run: &SharedRun, recorded: Option<&Recorded>) -> Option<(String, bool)> {
+    let misreading = || printed_misreading(run.get().script()).map(|error| misread(&error));
     // The author of a recorded run has seen which lines do nothing.
-    cut_short(run).map(|text| (text, true)).or_else(|| match recorded {
+    cut_short(run).or_else(misreading).map(|text| (text, true)).or_else(|| match recorded {
         None => did_nothing(run).map(|text| (text, true)),
         Some(recorded) => recorded.difference(&run.get()).map(|it| (differs(&it), false)),
     })

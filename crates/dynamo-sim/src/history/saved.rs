@@ -131,6 +131,15 @@ impl FromStr for Saved {
     type Err = ParseError;
 
     fn from_str(text: &str) -> Result<Saved, ParseError> {
+        Saved::read_varied(text, &[])
+    }
+}
+
+impl Saved {
+    /// Reads a file for one combination of a sweep, so that words such as `quorum` and `crash all`
+    /// refer to the varied values.
+    #[doc(hidden)]
+    pub fn read_varied(text: &str, varied: &[(String, String)]) -> Result<Saved, ParseError> {
         let all = lines(text)?;
         let end = all.iter().position(|line| first_word(line).starts_with("----"));
         let lines = &all[..end.unwrap_or(all.len())];
@@ -138,7 +147,7 @@ impl FromStr for Saved {
             Some(index) => lines.split_at(index),
             None => (&all[..], &[][..]),
         };
-        let saved = Saved::from(read_script(script)?);
+        let saved = Saved::from(read_script(script, varied)?);
         let mut reader = Reader { saved, taken: Set::new(), comments: Vec::new(), ended: false };
         for (index, source) in rest.iter().enumerate() {
             let read = reader.read(script.len() + index + 1, source);

@@ -1,6 +1,7 @@
 //! Consistency levels: `one`, `quorum` and `all` as values of R and W.
 
 use alloc::string::{String, ToString};
+use alloc::vec::Vec;
 
 use dynamo_core::collections::Set;
 use dynamo_core::{Change, Strictness};
@@ -9,7 +10,10 @@ use dynamo_words as say;
 use super::command::Command;
 use super::setting::Setting;
 use super::setup::Setup;
+use super::token::Token;
 use super::values::quorum_number;
+use super::varied::Varied;
+use super::words::Words;
 
 /// What `quorum` and `all` refer to at a line of a script.
 #[derive(Clone, Copy)]
@@ -17,6 +21,9 @@ pub(super) struct Levels {
     n: u8,
     zones: u8,
     mode: Strictness,
+    /// A value that a sweep varies overrides what the lines set.
+    is_n_varied: bool,
+    is_mode_varied: bool,
 }
 
 impl Levels {
@@ -26,21 +33,31 @@ impl Levels {
             n: setup.quorum.n(),
             zones: zones.len().clamp(1, 64) as u8,
             mode: setup.strictness,
+            is_n_varied: false,
+            is_mode_varied: false,
         }
+    }
+
+    /// For a setup that has these varied values.
+    pub(super) fn in_sweep(self, varied: &Varied) -> Self {
+        let is_varied = |name: &str| varied.iter().any(|(other, _)| other == name);
+        Levels { is_n_varied: is_varied("n"), is_mode_varied: is_varied("mode"), ..self }
     }
 
     /// Takes a line into account for the lines below it.
     pub(super) fn follow(&mut self, command: &Command) {
         match command {
-            Command::Membership { change: Change::Replicas(n), .. } => self.n = *n,
-            Command::Set(Setting::Mode(mode)) => self.mode = *mode,
+            Command::Membership { change: Change::Replicas(n), .. } if !self.is_n_varied => {
+                self.n = *n
+            }
+            Command::Set(Setting::Mode(mode)) if !self.is_mode_varied => self.mode = *mode,
             _ => {}
         }
     }
 
     /// For a request that may have its own mode.
     pub(super) fn in_mode(self, mode: Option<Strictness>) -> Self {
-        Levels { mode: mode.unwrap_or(self.mode), ..self }
+        Levels { mode: mode.filter(|_| !self.is_mode_varied).unwrap_or(self.mode), ..self }
     }
 
     /// A local quorum counts the replicas of one zone.
@@ -61,6 +78,17 @@ pub(super) fn read(text: &str, levels: Option<Levels>) -> Result<u8, String> {
         (_, Some(_)) => quorum_number(text).map_err(say::terms::or_level),
         (_, None) => quorum_number(text),
     }
+}
+
+/// The fields R and W among the words of a line.
+pub(super) fn quorum_fields(mut words: Words) -> Vec<Token> {
+    let fields = core::iter::from_fn(|| words.next()).filter(Token::is_field);
+    fields.filter(|field| matches!(field.name(), "r" | "w")).collect()
+}
+
+/// The level of such a field, if it depends on N.
+pub(super) fn relative(field: &Token) -> Option<&'static str> {
+    ["quorum", "all"].into_iter().find(|level| field.value().eq_ignore_ascii_case(level))
 }
 
 /// The error for a level of Cassandra that R and W cannot express.

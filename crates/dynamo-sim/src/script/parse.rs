@@ -15,7 +15,7 @@ use super::assignment;
 use super::command::{Command, OperationCommand};
 use super::error::ParseError;
 use super::examples;
-use super::levels::Levels;
+use super::levels::{Levels, quorum_fields};
 use super::limits::{MAX_COMMANDS, MAX_TEXT_BYTES, MAX_TIME};
 use super::names::NODE_FIELDS;
 use super::pace::Pace;
@@ -25,6 +25,7 @@ use super::setup::Setup;
 use super::source::{self, is_space};
 use super::token::Token;
 use super::values::{named_node, node};
+use super::varied::{self, Varied};
 use super::verbs::{command, commands};
 use super::words::Words;
 use super::{Expectation, Line, Pattern, Script, Trigger};
@@ -100,13 +101,13 @@ impl FromStr for Script {
     type Err = ParseError;
 
     fn from_str(text: &str) -> Result<Script, ParseError> {
-        read_script(&lines(text)?)
+        read_script(&lines(text)?, &[])
     }
 }
 
 /// Reads the lines of a script up to a rule; a transcript follows it.
-pub(crate) fn read_script(lines: &[&str]) -> Result<Script, ParseError> {
-    let mut reader = Reader::new();
+pub(crate) fn read_script(lines: &[&str], varied: &Varied) -> Result<Script, ParseError> {
+    let mut reader = Reader::new(varied);
     for (index, source) in lines.iter().enumerate() {
         let begun = source.trim_start_matches(is_space);
         // Without a header, a rule is more likely to underline a heading such as "Get started".
@@ -132,7 +133,7 @@ pub(crate) fn read_script(lines: &[&str]) -> Result<Script, ParseError> {
 /// A warning for each line that is valid, but may not mean what its author thinks. It reads up to
 /// the first line that is no part of a script.
 pub fn doubtful_lines(text: &str) -> Vec<String> {
-    let (mut reader, mut warnings) = (Reader::new(), Vec::new());
+    let (mut reader, mut warnings) = (Reader::new(&[]), Vec::new());
     for (number, source) in (1..).zip(lines(text).unwrap_or_default()) {
         let known = reader.script.lines.len();
         if reader.read(number, source).is_err() {
@@ -149,26 +150,29 @@ pub fn doubtful_lines(text: &str) -> Vec<String> {
 }
 
 /// A script as far as it has been read.
-struct Reader {
-    script: Script,
+pub(super) struct Reader<'a> {
+    pub(super) script: Script,
+    varied: &'a Varied,
     part: Part,
     has_header: bool,
     has_settings: bool,
     /// The comments that belong to the next line.
     comments: Vec<String>,
     taken: Set<RequestId>,
-    levels: Levels,
+    pub(super) levels: Levels,
     roster: Roster,
     pace: Pace,
     /// A warning about the nodes that the last command implies.
     doubt: Option<String>,
 }
 
-impl Reader {
-    fn new() -> Self {
-        let setup = Setup::default();
+impl<'a> Reader<'a> {
+    pub(super) fn new(varied: &'a Varied) -> Self {
+        let mut setup = Setup::default();
+        varied::apply(varied, &mut setup, &[]);
         Reader {
-            levels: Levels::of(&setup),
+            varied,
+            levels: Levels::of(&setup).in_sweep(varied),
             roster: Roster::of(&setup),
             script: Script::new(setup),
             part: Part::Version,
@@ -181,7 +185,13 @@ impl Reader {
         }
     }
 
-    fn read(&mut self, number: usize, source: &str) -> Result<(), ParseError> {
+    /// Goes on with the lines of a branch, which follow the script's end and reuse its numbers.
+    pub(super) fn begin_branch(&mut self) {
+        self.part = Part::Lines;
+        self.taken.clear();
+    }
+
+    pub(super) fn read(&mut self, number: usize, source: &str) -> Result<(), ParseError> {
         let words = &mut Words::read(number, source)?;
         let Some(first) = words.tokens.peek().cloned() else { return Ok(()) };
         words.names.clone_from(&self.script.setup.layout.names);
@@ -217,8 +227,10 @@ impl Reader {
             Some("dynamo") => return Err(words.error(first, "the header only in the first line")),
             Some("setup") if self.part < Part::Lines => {
                 self.has_settings = words.tokens.peek().is_some();
+                let written = (!self.varied.is_empty()).then(|| quorum_fields(words.clone()));
                 self.script.setup = read_setup(words)?;
-                self.levels = Levels::of(&self.script.setup);
+                varied::apply(self.varied, &mut self.script.setup, &written.unwrap_or_default());
+                self.levels = Levels::of(&self.script.setup).in_sweep(self.varied);
                 self.roster = Roster::of(&self.script.setup);
             }
             Some("setup") => return Err(words.error(first, say::script::SETUP)),

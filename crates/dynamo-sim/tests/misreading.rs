@@ -1,0 +1,74 @@
+//! Scripts that parse, but would not do what they say.
+
+use dynamo_sim::script::{misreading, printed_misreading};
+use dynamo_sim::{Saved, swarm};
+
+const ZONES: &str = "setup nodes=6 rf=6 zones=\"east: n1-n3, west: n4-n6\"";
+
+/// The error for a script with `; ` between its lines, which must parse as it always did.
+fn error(lines: &str) -> Option<String> {
+    let text = lines.replace("; ", "\n");
+    text.parse::<Saved>().expect(lines);
+    misreading(&text).map(|error| error.to_string())
+}
+
+#[test]
+fn a_level_that_a_later_line_outdates_is_an_error_with_the_remedy() {
+    for (script, line, remedy) in [
+        ("setup rf=3 r=quorum w=quorum; rf 5", 2, "`set r=3 w=3` after this line, or `r=2 w=2`"),
+        ("set W = ALL; put k v; at 9s replicas 4; get k", 3, "`set w=4` after"),
+        ("setup rf=5 r=quorum; rf 3", 2, "`set r=2` before"),
+        ("setup r=quorum w=quorum; rf 5; set r=3", 2, "w=3` after"),
+        ("setup r=quorum; rf 5; get k; set r=3", 2, "`set r=3` after"),
+        (&format!("{ZONES} r=quorum; set mode=local-quorum"), 2, "`set r=2` before"),
+        ("setup r=all; until 5s; branch b at 1s; at 1s rf 5", 4, "`set r=5` after"),
+    ] {
+        let error = error(script).expect(script);
+        assert!(error.starts_with(&format!("line {line},")) && error.contains(remedy), "{error}");
+    }
+}
+
+#[test]
+fn levels_that_stay_right_and_the_remedies_are_accepted() {
+    for script in [
+        "setup r=2 w=2; rf 5; get k r=quorum",
+        "setup r=one w=two; rf 5",
+        "setup r=quorum w=quorum; rf 5; set r=3 w=3; get k",
+        "setup r=quorum w=quorum; rf 5; set r=quorum; set w=quorum; get k",
+        "setup rf=5 r=quorum; set r=2; rf 3",
+        "setup rf=4 r=quorum; rf 5",
+        "setup r=quorum; set mode=strict",
+        "put k w=all w=all; rf 5 # r=quorum",
+    ] {
+        assert_eq!(error(script), None, "{script}");
+    }
+}
+
+#[test]
+fn a_ring_label_that_reads_as_an_id_is_an_error_with_the_remedy() {
+    for (nodes, positions, label) in [
+        (2, "N20: 20, N60: 60", "N20"),
+        (3, "N1: 1, N8: 8, N14: 14", "N8"),
+        (2, "N1: 1, N3: 3", "N3"),
+        (2, "n10: 5, n20: 50", "n10"),
+    ] {
+        let text = format!("# A ring\nsetup nodes={nodes} n=1 positions=\"{positions}\"\n");
+        let error = misreading(&text).expect(positions);
+        assert_eq!((error.line, error.found.as_str()), (2, label));
+        assert_eq!(text.lines().nth(1).and_then(|it| it.find(label)), Some(error.column - 1));
+        assert!(printed_misreading(&text.parse().expect("a script")).is_some());
+    }
+}
+
+#[test]
+fn positions_of_nodes_that_may_join_are_accepted() {
+    for script in [
+        "setup nodes=2 positions=\"P20: 20, P60: 60\"",
+        "setup nodes=2 positions=\"n1: 20, n2: 60, n9: 9\"",
+        "setup nodes=5 positions=\"n6: 90, n7: 10\"",
+        "setup nodes=5 positions=\"n20: 20\"; join n20",
+    ] {
+        assert_eq!(error(script), None, "{script}");
+    }
+    assert!((0..200).all(|seed| misreading(&swarm::script(seed).to_string()).is_none()));
+}
