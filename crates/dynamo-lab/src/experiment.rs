@@ -23,6 +23,8 @@ use dynamo_sim::settings::Settings;
 use dynamo_sim::{Command, Moment, Script, Seed, Setup};
 use dynamo_words as say;
 
+use crate::rejection::foreseen;
+
 /// The most combinations of values.
 pub const MAX_CELLS: usize = 1_000;
 
@@ -104,18 +106,35 @@ pub fn name(values: &[(String, String)]) -> String {
     values.collect::<Vec<_>>().join(" ")
 }
 
+/// A sentence about one combination: `r=1 w=2: ...`.
+#[doc(hidden)]
+pub fn labelled(values: &[(String, String)], sentence: &str) -> String {
+    if values.is_empty() { sentence.into() } else { format!("{}: {sentence}", name(values)) }
+}
+
 /// A run text with everything that varies.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Experiment {
     /// Every combination that is possible. The last axis varies fastest.
     pub cells: Vec<Cell>,
-    /// Combinations that contradict themselves, such as R = 3 with N = 2, and why.
+    /// Combinations that contradict themselves, such as R = 3 with N = 2, or in which a command
+    /// names a node that does not exist, and why.
     pub left_out: Vec<String>,
 }
 
 impl Experiment {
     /// Every combination of the axes. Fails if a value fits none of them.
     pub fn new(template: &Script, axes: &[Axis]) -> Result<Experiment, String> {
+        Experiment::with_templates(|_| Ok(template.clone()), axes)
+    }
+
+    /// The same with a template for each combination. A script has only numbers, so `r=quorum`
+    /// follows a varied N only if its text is read again.
+    #[doc(hidden)]
+    pub fn with_templates(
+        template: impl Fn(&[(String, String)]) -> Result<Script, String>,
+        axes: &[Axis],
+    ) -> Result<Experiment, String> {
         let count = axes.iter().try_fold(1usize, |all, axis| all.checked_mul(axis.values.len()));
         if count.is_none_or(|count| count > MAX_CELLS) {
             return Err(say::experiment::too_many(MAX_CELLS));
@@ -138,7 +157,7 @@ impl Experiment {
         }
         let (mut cells, mut wrong) = (Vec::new(), Vec::new());
         for values in combinations {
-            match with_values(template, &values) {
+            match template(&values).and_then(|script| with_values(script, &values)) {
                 Ok(script) => cells.push(Cell { values, script }),
                 Err(why) => wrong.push((values, why)),
             }
@@ -149,7 +168,16 @@ impl Experiment {
                 return Err(why.clone());
             }
         }
-        let left_out = wrong.into_iter().map(|(_, why)| why).collect();
+        let mut left_out: Vec<String> = wrong.into_iter().map(|(_, why)| why).collect();
+        // Without the fault that it cannot have, a smaller cluster would look better.
+        cells.retain(|cell| {
+            let Some(rejection) = foreseen(&cell.script) else { return true };
+            left_out.push(labelled(&cell.values, &rejection.describe(&cell.script)));
+            false
+        });
+        if cells.is_empty() {
+            return Err(left_out.join("\n"));
+        }
         Ok(Experiment { cells, left_out })
     }
 }
@@ -197,9 +225,8 @@ fn without_own(command: &mut Command, name: &str) {
 }
 
 /// The run with these values, from its beginning to its end.
-fn with_values(template: &Script, values: &[(String, String)]) -> Result<Script, String> {
-    let mut script = template.clone();
-    script.setup = Setup { seed: Seed(0), ..setup_of_requests(template) };
+fn with_values(mut script: Script, values: &[(String, String)]) -> Result<Script, String> {
+    script.setup = Setup { seed: Seed(0), ..setup_of_requests(&script) };
     script.expect.clear();
     for (name, _) in values {
         script.lines.retain(|line| !changes(&line.command, name));
@@ -207,7 +234,9 @@ fn with_values(template: &Script, values: &[(String, String)]) -> Result<Script,
     }
     let value = |name: &str| values.iter().find(|(it, _)| it == name).map(|(_, value)| value);
     // In the order of the table, so that R and W are checked against the given N.
-    for field in &FIELDS {
+    // `r=quorum` also depends on the mode and the zones, so R and W are read once more.
+    let quorums = FIELDS.iter().filter(|field| matches!(field.name, "r" | "w"));
+    for field in FIELDS.iter().chain(quorums) {
         let Some(value) = value(field.name) else { continue };
         field
             .enter(&mut script.setup, value)
@@ -216,6 +245,7 @@ fn with_values(template: &Script, values: &[(String, String)]) -> Result<Script,
     if let Some((name, expected)) = script.setup.contradiction() {
         return Err(say::experiment::contradicts(self::name(values), name, expected));
     }
+    check_levels(&script, values)?;
     for name in SETTINGS.iter().filter(|spec| spec.field.is_none()).map(|spec| spec.name) {
         let Some(value) = value(name) else { continue };
         let command = read(&format!("set {name}={value}"))?;
@@ -234,6 +264,25 @@ fn with_values(template: &Script, values: &[(String, String)]) -> Result<Script,
         }
     }
     Ok(script)
+}
+
+/// A varied `r=quorum` is one number for the whole run, so N must not change during it.
+fn check_levels(script: &Script, values: &[(String, String)]) -> Result<(), String> {
+    let is_level = |(name, value): &&(String, String)| {
+        matches!(name.as_str(), "r" | "w")
+            && ["quorum", "all"].iter().any(|level| value.eq_ignore_ascii_case(level))
+    };
+    let changes_n = |line: &&Line| {
+        matches!(line.command, Command::Membership { change: Change::Replicas(n), .. }
+            if n != script.setup.quorum.n())
+    };
+    match (values.iter().find(is_level), script.lines.iter().find(changes_n)) {
+        (Some((name, level)), Some(line)) => Err(format!(
+            "{name}={level} would not follow “{}”. Vary {name} as numbers.",
+            script.setup.quote_line(line)
+        )),
+        _ => Ok(()),
+    }
 }
 
 fn read(command: &str) -> Result<Command, String> {
@@ -301,6 +350,17 @@ until 3s
     fn combinations_that_contradict_themselves_are_left_out() {
         let found = experiment(RUN, &["n=1..3", "r=1..3"]).expect("an experiment");
         assert_eq!((found.cells.len(), found.left_out.len()), (6, 3));
+    }
+
+    #[test]
+    fn a_combination_that_lacks_a_node_is_left_out() {
+        let run = RUN.replace("until", "at 0s crash n4\nuntil");
+        let found = experiment(&run, &["nodes=3..5"]).expect("an experiment");
+        assert_eq!(found.cells.len(), 2);
+        assert!(found.left_out[0].starts_with("nodes=3: “at 0s crash n4”"), "{:?}", found.left_out);
+        assert_eq!(experiment(&run, &["nodes=3"]), Err(found.left_out[0].clone()));
+        let joined = run.replace("at 0s crash", "at 0s join n4\nat 1s crash");
+        assert!(experiment(&joined, &["nodes=3"]).is_ok());
     }
 
     #[test]

@@ -46,6 +46,8 @@ pub mod measure;
 pub mod picture;
 pub mod questions;
 mod quorums;
+#[doc(hidden)]
+pub mod rejection;
 pub mod result;
 #[doc(hidden)]
 pub mod risks;

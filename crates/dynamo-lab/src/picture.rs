@@ -12,7 +12,7 @@ use dynamo_words as say;
 
 use crate::experiment::name;
 use crate::histogram::{Example, Histogram, share_range};
-use crate::measure::Measure;
+use crate::measure::{Measure, balance_fraction};
 use crate::questions::{Published, Shows};
 use crate::result::CellResult;
 #[doc(hidden)]
@@ -115,7 +115,7 @@ fn chart(shows: Shows, results: &[CellResult], published: &[Published]) -> Pictu
             let balance = result.of(Measure::Balance);
             let (low, high) = balance.percentile_range(500)?;
             let middle = balance.percentile(500)?;
-            let part = |value: Option<u64>| value.unwrap_or_default() as f64 / 1_000.0;
+            let part = |value: Option<u64>| balance_fraction(value.unwrap_or_default());
             Some((part(middle.value), (part(low.value), part(high.value)), 0, middle.example))
         }),
         Shows::Mean(measure) => means(measure, results),
