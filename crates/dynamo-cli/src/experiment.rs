@@ -1,28 +1,33 @@
 //! `dynamo sweep FILE` and `dynamo merge`: measures one script with many seeds and settings. The
 //! seeds can be sharded across machines, and the merged shards equal the unsharded result.
 
-use std::collections::BTreeSet;
-use std::fs;
-use std::hash::{DefaultHasher, Hasher};
-use std::io::{BufRead, BufReader, Read};
-use std::ops::Range;
-use std::path::{Path, PathBuf};
+pub mod merge;
+mod outputs;
+mod row;
+mod shards;
 
+use std::ops::Range;
+use std::path::PathBuf;
+
+use dynamo_core::{BadChange, Change};
+use dynamo_lab::experiment::labelled;
+use dynamo_lab::measure::measure_with_rejections;
+use dynamo_lab::rejection::Rejection;
 use dynamo_lab::result::none_played;
-use dynamo_lab::{Axis, CellResult, Experiment, measure, result};
-use dynamo_sim::Seed;
+use dynamo_lab::{Axis, CellResult, Experiment};
 use dynamo_sim::script::unused_settings;
+use dynamo_sim::trace::Refused;
+use dynamo_sim::{Command, Saved, Script, Seed};
 use rayon::prelude::*;
 
-use crate::output::{self, send};
 use crate::panics::with_seed;
-use crate::table::{csv, table};
-use crate::{Outcome, Source, Verdict, print, progress};
+use crate::{Outcome, Source, Verdict, output, progress};
+use outputs::Outputs;
+use row::{Rejected, Row, Skipped};
+use shards::Sharding;
 
 /// The most seeds that a thread runs at a time.
 const MAX_BATCH: u64 = 256;
-/// More than the longest script and all histograms take as JSON.
-const MAX_LINE_BYTES: u64 = 16 << 20;
 
 #[derive(clap::Args)]
 #[group(skip)]
@@ -49,19 +54,6 @@ pub struct Arguments {
     csv: Option<PathBuf>,
 }
 
-#[derive(clap::Args)]
-pub struct MergeArguments {
-    /// Files written by `dynamo sweep --output`
-    #[arg(required = true)]
-    files: Vec<PathBuf>,
-    /// Write the combined results as JSON Lines; `-` is standard output
-    #[arg(long, value_name = "FILE")]
-    output: Option<PathBuf>,
-    /// Write the table as CSV; `-` is standard output
-    #[arg(long, value_name = "FILE")]
-    csv: Option<PathBuf>,
-}
-
 fn seeds(text: &str) -> Outcome<Range<u64>> {
     let ends = text
         .split_once("..")
@@ -77,13 +69,6 @@ fn shard(text: &str) -> Outcome<(u64, u64)> {
     parts.filter(|(part, parts)| (1..=*parts).contains(part)).ok_or_else(expected)
 }
 
-/// The seeds of one part. All parts together have each seed once.
-fn part(seeds: &Range<u64>, (part, parts): (u64, u64)) -> Range<u64> {
-    let count = u128::from(seeds.end - seeds.start);
-    let end = |part: u64| seeds.start + (count * u128::from(part) / u128::from(parts)) as u64;
-    end(part - 1)..end(part)
-}
-
 impl Arguments {
     pub fn source(&self) -> Option<Source> {
         let file = self.file.clone()?;
@@ -93,14 +78,38 @@ impl Arguments {
 
 pub fn sweep(source: &Source, arguments: &Arguments) -> Outcome<Verdict> {
     let outputs = Outputs::new(arguments.output.as_deref(), arguments.csv.as_deref())?;
-    let experiment = Experiment::new(&source.read()?, &arguments.vary)?;
+    let experiment = combinations(source, &arguments.vary)?;
     output::check(&[&arguments.output, &arguments.csv], &[source.path()])?;
     for why in &experiment.left_out {
         note!("skipped: {why}");
     }
     warn_about_unused_settings(&experiment);
-    let results = play(&experiment, &part(&arguments.seeds, arguments.shard))?;
-    outputs.write(&results, &results)
+    let (shard, shards) = arguments.shard;
+    let sharding = Sharding { seeds: (arguments.seeds.start, arguments.seeds.end), shards };
+    let (mut rows, skipped) = play(&experiment, &sharding.seeds_of(shard));
+    for Skipped { cell, text } in &skipped {
+        note!("skipped: {}", labelled(cell, text));
+    }
+    for row in &mut rows {
+        row.notes.part_of.insert(sharding);
+        row.forget_complete_sweeps();
+    }
+    let first = rows.first_mut().ok_or("No combination is left. Correct the rejected line.")?;
+    if !first.notes.part_of.is_empty() {
+        first.notes.skipped = skipped;
+    }
+    outputs.write(&rows, &[])
+}
+
+/// The text is read once for each combination, because `quorum` and `crash all` depend on it.
+fn combinations(source: &Source, axes: &[Axis]) -> Outcome<Experiment> {
+    let (text, saved) = source.read_file()?;
+    let template = |values: &[(String, String)]| {
+        let varied = Saved::read_varied(&text, values);
+        let varied = varied.map_err(|error| labelled(values, &error.to_string()))?;
+        Ok(varied.tree.script(saved.shown))
+    };
+    Experiment::with_templates(template, axes)
 }
 
 /// Warns about the settings that have no effect in any cell.
@@ -115,8 +124,9 @@ fn warn_about_unused_settings(experiment: &Experiment) {
     warnings.iter().for_each(|warning| note!("warning: {warning}"));
 }
 
-/// Runs these seeds of every cell on all cores.
-fn play(experiment: &Experiment, seeds: &Range<u64>) -> Outcome<Vec<CellResult>> {
+/// Runs these seeds of every cell on all cores. A cell is skipped as soon as a run lacks a node or
+/// a zone.
+fn play(experiment: &Experiment, seeds: &Range<u64>) -> (Vec<Row>, Vec<Skipped>) {
     let blank = none_played(experiment);
     let count = seeds.end - seeds.start;
     let runs = count.saturating_mul(blank.len() as u64);
@@ -124,134 +134,47 @@ fn play(experiment: &Experiment, seeds: &Range<u64>) -> Outcome<Vec<CellResult>>
     let size = (runs / (16 * rayon::current_num_threads() as u64)).clamp(1, MAX_BATCH);
     let bar = progress::bar(runs);
     let cell = |blank: &CellResult| {
-        let batch = |index: u64| -> Outcome<CellResult> {
-            // A script is not `Send`, so each batch parses its own.
-            let mut script = blank.script(0).map_err(|error| error.to_string())?;
-            let mut result = blank.clone();
+        let batch = |index: u64| {
             let from = seeds.start + index * size;
-            for seed in from..seeds.end.min(from.saturating_add(size)) {
-                script.setup.seed = Seed(seed);
-                result.add_run(seed, &with_seed(seed, || measure(&script)));
-            }
-            bar.inc(result.runs());
-            Ok(result)
+            let row = play_batch(blank, from..seeds.end.min(from.saturating_add(size)));
+            row.inspect(|row| bar.inc(row.result.runs()))
         };
         let batches = (0..count.div_ceil(size)).into_par_iter().map(batch);
-        batches.try_reduce(|| blank.clone(), |mut sum, more| sum.add(&more).map(|()| sum))
+        let row = batches
+            .try_reduce(|| Row::new(blank.clone()), |mut sum, more| sum.add(more).map(|()| sum));
+        row.map_err(|text| Skipped { cell: blank.cell.clone(), text })
     };
-    blank.par_iter().map(cell).collect()
+    blank.par_iter().map(cell).partition_map(|row| match row {
+        Ok(row) => rayon::iter::Either::Left(row),
+        Err(skipped) => rayon::iter::Either::Right(skipped),
+    })
 }
 
-pub fn merge(arguments: &MergeArguments) -> Outcome<Verdict> {
-    let outputs = Outputs::new(arguments.output.as_deref(), arguments.csv.as_deref())?;
-    let (mut all, mut seen, mut duplicates) = (Vec::new(), BTreeSet::new(), 0);
-    let mut origins = Vec::new();
-    for file in &arguments.files {
-        let name = file.display();
-        let input = fs::File::open(file).map_err(|error| format!("{name}: {error}"))?;
-        let results =
-            read_results(BufReader::new(input)).map_err(|error| format!("{name}, {error}"))?;
-        for (index, result) in results.into_iter().enumerate() {
-            // A scheduler may run a shard twice. Any other overlap is still an error.
-            if !seen.insert((result.seeds.clone(), fingerprint(&result))) {
-                duplicates += 1;
-                continue;
-            }
-            result::merge(&mut all, vec![result]).map_err(|error| format!("{name}: {error}"))?;
-            origins.resize(all.len(), format!("{name}:{}", index + 1));
+fn play_batch(blank: &CellResult, seeds: Range<u64>) -> Outcome<Row> {
+    // A script is not `Send`, so each batch parses its own.
+    let mut script = blank.script(0).map_err(|error| error.to_string())?;
+    let mut row = Row::new(blank.clone());
+    for seed in seeds {
+        script.setup.seed = Seed(seed);
+        let (samples, rejections) = with_seed(seed, || measure_with_rejections(&script));
+        if let Some(rejection) = rejections.iter().find(|it| it.lacks_target()) {
+            return Err(format!("with seed {seed}, {}", rejection.describe(&script)));
         }
-    }
-    let inputs: Vec<&Path> = arguments.files.iter().map(PathBuf::as_path).collect();
-    output::check(&[&arguments.output, &arguments.csv], &inputs)?;
-    if duplicates > 0 {
-        note!("identical duplicates skipped: {duplicates}");
-    }
-    outputs.write(&all, &labelled(&all, origins))
-}
-
-/// If two rows have the same label, their scripts differ, and a column says where each is from.
-fn labelled(results: &[CellResult], origins: Vec<String>) -> Vec<CellResult> {
-    let labels: BTreeSet<_> = results.iter().map(|result| &result.cell).collect();
-    let mut rows = results.to_vec();
-    if labels.len() < rows.len() {
-        note!(
-            "warning: the shards come from different scripts, which are not combined. The column \
-             `script` names the first file and line with each."
-        );
-        for (row, origin) in rows.iter_mut().zip(origins) {
-            row.cell.push(("script".into(), origin));
+        if let Some(rejection) = rejections.iter().find(|it| !is_in_setup(it, &script)) {
+            row.add_rejected(Rejected { runs: 1, seed, text: rejection.describe(&script) });
         }
+        row.result.add_run(seed, &samples);
     }
-    rows
+    Ok(row)
 }
 
-fn with_valid_seeds(result: CellResult) -> Outcome<CellResult> {
-    let mut ranges = result.seeds.clone();
-    ranges.sort_unstable();
-    match ranges.iter().flat_map(|(from, to)| [from, to]).is_sorted() {
-        true => Ok(result),
-        false => {
-            Err("expected `seeds` to be ascending ranges without overlap, such as [[0,20]]".into())
-        }
-    }
-}
-
-/// Recognizes a result without keeping it in memory.
-fn fingerprint(result: &CellResult) -> u64 {
-    let mut hasher = DefaultHasher::new();
-    hasher.write(format!("{result:?}").as_bytes());
-    hasher.finish()
-}
-
-/// Reads one result per line, and stops at the first line that is none.
-fn read_results(mut input: impl BufRead) -> Outcome<Vec<CellResult>> {
-    let mut results = Vec::new();
-    loop {
-        let mut line = String::new();
-        let result = match input.by_ref().take(MAX_LINE_BYTES).read_line(&mut line) {
-            Ok(0) => return Ok(results),
-            Ok(bytes) if bytes as u64 == MAX_LINE_BYTES => {
-                Err("too long for a sweep result".into())
-            }
-            Ok(_) => serde_json::from_str(&line).map_err(|error| error.to_string()),
-            Err(error) => Err(error.to_string()),
-        };
-        let result = result.and_then(with_valid_seeds);
-        results.push(result.map_err(|error| format!("line {}: {error}", results.len() + 1))?);
-    }
-}
-
-/// Where results go. Without any file, they are printed as a table.
-struct Outputs<'a> {
-    json: Option<&'a Path>,
-    csv: Option<&'a Path>,
-}
-
-impl<'a> Outputs<'a> {
-    fn new(json: Option<&'a Path>, csv: Option<&'a Path>) -> Outcome<Self> {
-        match json {
-            Some(path) if json == csv => Err(format!(
-                "--output and --csv both name {}. Give each its own file.",
-                path.display()
-            )),
-            _ => Ok(Outputs { json, csv }),
-        }
-    }
-
-    /// `rows` are the results as the table labels them.
-    fn write(&self, results: &[CellResult], rows: &[CellResult]) -> Outcome<Verdict> {
-        if let Some(path) = self.json {
-            let line = |result| serde_json::to_string(result).map(|line| line + "\n");
-            let lines: Result<String, _> = results.iter().map(line).collect();
-            send(path, &lines.map_err(|error| error.to_string())?)?;
-        }
-        match self.csv {
-            Some(path) => send(path, &csv(rows))?,
-            None if self.json.is_none() => print(&table(rows))?,
-            None => {}
-        }
-        let Some(warning) = result::truncation_warning(results) else { return Ok(Verdict::Holds) };
-        note!("{warning} `dynamo check` with that seed names the limit.");
-        Ok(Verdict::Truncated)
-    }
+/// A sweep starts with an N that is ordered before the first request, so that line is left with
+/// nothing to change.
+fn is_in_setup(rejection: &Rejection, script: &Script) -> bool {
+    let sets_n = |command: &Command| {
+        matches!(command, Command::Membership { change: Change::Replicas(n), .. }
+            if *n == script.setup.quorum.n())
+    };
+    rejection.why == Refused::Membership(BadChange::Same)
+        && script.lines.get(rejection.line).is_some_and(|line| sets_n(&line.command))
 }

@@ -19,7 +19,9 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
-use dynamo_sim::script::{MAX_TEXT_BYTES, decode, doubtful_lines, setting_name, unused_settings};
+use dynamo_sim::script::{
+    MAX_TEXT_BYTES, decode, doubtful_lines, misreading, setting_name, unused_settings,
+};
 use dynamo_sim::{ParseError, Saved, Script};
 
 use output::{print, write};
@@ -71,7 +73,7 @@ enum Command {
     /// a violation
     Sweep(sweep::Arguments),
     /// Combine the results of sharded sweeps
-    Merge(experiment::MergeArguments),
+    Merge(experiment::merge::Arguments),
     /// Compare choices of N, R and W for your latencies, a failure and a latency target
     Tune(tune::Arguments),
     /// List the commands of scripts, with examples
@@ -103,6 +105,8 @@ struct Source {
 enum Verdict {
     Holds = 0,
     Violated = 1,
+    /// A command named a node or a zone that did not exist, so the run is not that of the script.
+    MissingTarget = WRONG_USE as isize,
     /// A run reached a limit, so the rest of it is unchecked.
     Truncated = 3,
 }
@@ -127,7 +131,7 @@ fn main() -> ExitCode {
         Command::Timeline(arguments) => timeline::timeline(&arguments),
         Command::Shrink(arguments) => shrink::shrink(&arguments),
         Command::Sweep(arguments) => sweep::sweep(&arguments),
-        Command::Merge(arguments) => experiment::merge(&arguments),
+        Command::Merge(arguments) => experiment::merge::merge(&arguments),
         Command::Tune(arguments) => tune::tune(&arguments),
         Command::Commands => print(&help::commands()).map(|()| Verdict::Holds),
         Command::Settings => print(&help::settings()).map(|()| Verdict::Holds),
@@ -160,21 +164,33 @@ impl Source {
         if self.is_standard_input() { Path::new("/dev/stdin") } else { &self.file }
     }
 
+    /// The script to check. Expectations are about its own end, so one that has them ends there.
     fn read(&self) -> Outcome<Script> {
-        Ok(self.read_saved()?.script())
+        let (_, saved) = self.read_file()?;
+        Ok(if saved.tree.trunk().expect.is_empty() { as_played(&saved) } else { saved.script() })
     }
 
-    /// The file, with the chosen branch as the shown one.
-    fn read_saved(&self) -> Outcome<Saved> {
+    /// The file's text and its content, with the chosen branch as the shown one.
+    fn read_file(&self) -> Outcome<(String, Saved)> {
         let read = match self.is_standard_input() {
             true => read_script(io::stdin()),
             false => fs::File::open(&self.file).and_then(read_script),
         };
         read.map_err(|error| error.to_string())
             .and_then(|bytes| decode(&bytes).map_err(|error| error.to_string()))
-            .and_then(|text| choose(&text, self.branch.as_deref()))
+            .and_then(|text| choose(&text, self.branch.as_deref()).map(|saved| (text, saved)))
             .map_err(|error| format!("{}: {error}", self.name()))
     }
+}
+
+/// The script of a file, up to its playhead at least: the page plays past the end of a script.
+fn as_played(saved: &Saved) -> Script {
+    let mut script = saved.script();
+    let playhead = saved.bookmark.as_ref().map(|bookmark| bookmark.moment.time);
+    if playhead > Some(script.horizon()) {
+        script.until = playhead;
+    }
+    script
 }
 
 /// Reads no more than the longest script takes in UTF-16.
@@ -213,6 +229,9 @@ fn choose(text: &str, branch: Option<&str>) -> Outcome<Saved> {
             false => format!("{error}\n{}", help::POINTER),
         }
     })?;
+    if let Some(error) = misreading(text) {
+        return Err(error.to_string());
+    }
     warn_about_unused_defaults(text, &saved.script());
     for warning in doubtful_lines(text) {
         note!("warning: {warning}");

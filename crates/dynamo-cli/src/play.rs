@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use dynamo_check::{Review, Summary, unmet, write_report};
+use dynamo_lab::rejection::Rejection;
 use dynamo_lab::{CellResult, Measure};
 use dynamo_sim::trace::idle::idle;
 use dynamo_sim::transcript::{DotNames, each_row, row};
@@ -23,9 +24,7 @@ pub fn run(arguments: &RunArguments) -> Outcome<Verdict> {
         }))?;
     }
     // Within a long transcript, they are easy to miss.
-    for rejected in rejected_lines(&run) {
-        note!("warning: {rejected}");
-    }
+    warn_about_rejected_lines(&run);
     Ok(judge(&arguments.source, &run, &review.findings))
 }
 
@@ -48,7 +47,7 @@ fn print_json(run: &Run, review: &Review) -> Outcome<()> {
 
 pub fn check(arguments: &RunArguments) -> Outcome<Verdict> {
     let (run, mut review) = Review::play(arguments.source.read()?);
-    review.warnings.extend(rejected_lines(&run));
+    review.warnings.extend(rejected_lines(&run, |_| true));
     review.warnings.extend(idle(run.script(), run.trace(), run.script().horizon()));
     if arguments.json {
         let measured = CellResult::of_run(run.script()).measures;
@@ -66,8 +65,24 @@ pub fn check(arguments: &RunArguments) -> Outcome<Verdict> {
     Ok(judge(&arguments.source, &run, &review.findings))
 }
 
-/// Each line that was rejected, with the reason that the transcript gives.
-fn rejected_lines(run: &Run) -> Vec<String> {
+/// Lines that lack their node or zone are left to [`report_missing_targets`].
+pub fn warn_about_rejected_lines(run: &Run) {
+    for rejected in rejected_lines(run, |it| !it.lacks_target()) {
+        note!("warning: {rejected}");
+    }
+}
+
+/// Names the lines whose node or zone did not exist, and returns whether there are any.
+pub fn report_missing_targets(source: &Source, run: &Run) -> bool {
+    let lines = rejected_lines(run, Rejection::lacks_target);
+    for line in &lines {
+        note!("{}: {line} Correct the line, or the setup.", source.name());
+    }
+    !lines.is_empty()
+}
+
+/// Each line with such a rejection, and the reason that the transcript gives.
+fn rejected_lines(run: &Run, is_wanted: fn(&Rejection) -> bool) -> Vec<String> {
     let (script, trace) = (run.script(), run.trace());
     let end = trace.count_until(Moment::end_of(script.horizon()));
     let (mut names, mut rejected) = (DotNames::default(), BTreeMap::new());
@@ -78,7 +93,9 @@ fn rejected_lines(run: &Run) -> Vec<String> {
         if !matches!(record.event, TraceEvent::DiskCompleted { .. }) {
             names.see(&lookup, record);
         }
-        if let TraceEvent::CommandRefused { line, .. } = record.event {
+        if let TraceEvent::CommandRefused { line, ref why, .. } = record.event
+            && is_wanted(&Rejection { line: line as usize, why: why.clone() })
+        {
             rejected.entry(line).or_insert_with(|| {
                 let line = script.setup.quote_line(script.lines.get(line as usize)?);
                 lookup.tidy();
@@ -119,7 +136,9 @@ fn with_review(run: &Run, review: &Review, mut object: Value) -> String {
         "text": summary.to_string(),
     });
     object["warnings"] = warnings.clone().into();
-    object["holds"] = (complaint(run, found).is_none() && run.truncation().is_none()).into();
+    let is_complete = run.truncation().is_none()
+        && (has_violation(found) || rejected_lines(run, Rejection::lacks_target).is_empty());
+    object["holds"] = (is_complete && complaint(run, found).is_none()).into();
     if let Some(truncation) = run.truncation() {
         object["truncated"] = json!({
             "micros": truncation.at.as_micros(),
@@ -131,9 +150,20 @@ fn with_review(run: &Run, review: &Review, mut object: Value) -> String {
 }
 
 pub fn judge(source: &Source, run: &Run, found: &[Finding]) -> Verdict {
+    let lacks_target = report_missing_targets(source, run);
+    let verdict = judge_checks(source, run, found);
+    // A violation counts whatever else was meant to happen, and a minimized script may lack nodes.
+    if lacks_target && !has_violation(found) { Verdict::MissingTarget } else { verdict }
+}
+
+fn has_violation(found: &[Finding]) -> bool {
+    found.iter().any(|finding| finding.status == Status::Violated)
+}
+
+fn judge_checks(source: &Source, run: &Run, found: &[Finding]) -> Verdict {
     if let Some(truncation) = run.truncation() {
         note!("{}: {truncation}", source.name());
-        if found.iter().all(|finding| finding.status != Status::Violated) {
+        if !has_violation(found) {
             return Verdict::Truncated;
         }
     }

@@ -3,6 +3,7 @@
 use std::iter::once;
 
 use dynamo_lab::Measure::{self, Get, Put};
+use dynamo_lab::measure::balance_fraction;
 use dynamo_lab::{CellResult, csv};
 
 /// What a column says about one combination.
@@ -13,8 +14,8 @@ enum Figure {
     Never,
     Count(u64),
     Millis(f64),
-    /// A percentile of too few samples. CSV has it anyway, beside the number of samples.
-    TooFew(Option<f64>),
+    /// A percentile of too few samples.
+    TooFew,
     Decimal(f64),
 }
 
@@ -22,7 +23,7 @@ impl Figure {
     fn for_table(self) -> String {
         match self {
             Figure::Missing => "-".into(),
-            Figure::TooFew(_) => "too-few".into(),
+            Figure::TooFew => "too-few".into(),
             Figure::Never => "never".into(),
             Figure::Count(count) => count.to_string(),
             Figure::Millis(millis @ ..10.0) => format!("{millis:.2}"),
@@ -34,13 +35,11 @@ impl Figure {
 
     fn for_csv(self) -> String {
         match self {
-            Figure::Missing => String::new(),
+            Figure::Missing | Figure::TooFew => String::new(),
             // Data frame libraries read this as a number.
-            Figure::Never | Figure::TooFew(None) => "inf".into(),
+            Figure::Never => "inf".into(),
             Figure::Count(count) => count.to_string(),
-            Figure::Millis(value) | Figure::TooFew(Some(value)) | Figure::Decimal(value) => {
-                csv::decimal(value)
-            }
+            Figure::Millis(value) | Figure::Decimal(value) => csv::decimal(value),
         }
     }
 }
@@ -82,7 +81,7 @@ fn percentile(result: &CellResult, measure: Measure, thousandths: u64) -> Figure
     let millis = point.value.map(|micros| micros as f64 / 1_000.0);
     match all.estimate(thousandths) {
         Some(_) => millis.map_or(Figure::Never, Figure::Millis),
-        None => Figure::TooFew(millis),
+        None => Figure::TooFew,
     }
 }
 
@@ -101,7 +100,7 @@ fn failed(result: &CellResult, kind: Measure) -> Figure {
 
 fn balance(result: &CellResult) -> Figure {
     let median = result.of(Measure::Balance).percentile(500).and_then(|it| it.value);
-    median.map_or(Figure::Missing, |thousandths| Figure::Decimal(thousandths as f64 / 1_000.0))
+    median.map_or(Figure::Missing, |thousandths| Figure::Decimal(balance_fraction(thousandths)))
 }
 
 fn mean(result: &CellResult, measure: Measure) -> Figure {

@@ -9,7 +9,8 @@ use dynamo_sim::Run;
 use dynamo_sim::script::unused_settings;
 use dynamo_words::health as say;
 
-use crate::{Outcome, Source, Verdict, output, print, write};
+use crate::play::{report_missing_targets, warn_about_rejected_lines};
+use crate::{Outcome, Source, Verdict, as_played, output, print, write};
 
 /// The shortest interval. Replicas are counted this often.
 const SHORTEST: Duration = dynamo_check::audit::health::SAMPLE_EVERY;
@@ -40,13 +41,12 @@ pub fn timeline(arguments: &Arguments) -> Outcome<Verdict> {
     if is_printed(csv) && is_printed(svg) {
         return Err("Only one of --csv and --svg can be `-`. Give the other a file name.".into());
     }
-    let saved = source.read_saved()?;
+    let (_, saved) = source.read_file()?;
     output::check(&[csv, svg], &[source.path()])?;
-    let mut script = saved.script();
-    // The page plays live traffic past the end of its script.
-    script.until = script.horizon().max(saved.bookmark.unwrap_or_default().moment.time).into();
+    let script = as_played(&saved);
     unused_settings(&script, &[]).iter().for_each(|warning| note!("warning: {warning}"));
     let run = Run::new(script);
+    warn_about_rejected_lines(&run);
     let until = run.script().horizon().min(run.known_until());
     let timeline = Timeline::of(&run, until, interval.unwrap_or_else(|| interval_for(until)));
     if timeline.total.requests() == 0 {
@@ -66,10 +66,11 @@ pub fn timeline(arguments: &Arguments) -> Outcome<Verdict> {
     if csv.is_none() && svg.is_none() {
         print(&text(&timeline))?;
     }
-    Ok(run.truncation().map_or(Verdict::Holds, |truncation| {
+    let verdict = run.truncation().map_or(Verdict::Holds, |truncation| {
         note!("{}: {truncation}", source.name());
         Verdict::Truncated
-    }))
+    });
+    Ok(if report_missing_targets(source, &run) { Verdict::MissingTarget } else { verdict })
 }
 
 /// The rows in aligned columns, then the faults and the totals.

@@ -10,6 +10,10 @@ mod explain;
 mod files;
 #[path = "commands/help.rs"]
 mod help;
+#[path = "commands/results.rs"]
+mod results;
+#[path = "commands/shards.rs"]
+mod shards;
 #[path = "commands/tune.rs"]
 mod tune;
 
@@ -190,19 +194,19 @@ fn sweep_and_merge_write_the_same_csv_without_formulas() {
     let file = concat!(env!("CARGO_TARGET_TMPDIR"), "/for-csv.jsonl");
     let text = "dynamo 1\nsetup nodes=3 latency=constant-3ms disk-write=1ms\n\
                 at 0s c1 put cart milk via n1\nat 1s c2 get cart via n1\nuntil 2s\n";
-    let sweep = ["sweep", "-", "--vary=w=1..2", "--seeds=0..4", "--csv=-", "--output"];
+    let sweep = ["sweep", "-", "--vary=w=1..2", "--seeds=0..10", "--csv=-", "--output"];
     let (code, csv, _) = dynamo(&[&sweep[..], &[file]].concat(), text);
     let rows: Vec<Vec<&str>> = csv.lines().map(|line| line.split(',').collect()).collect();
     assert_eq!((code, rows.len()), (0, 3), "{csv}");
     let first = |name| rows[1][rows[0].iter().position(|it| *it == name).expect(name)];
     let names = ["w", "runs", "put_p50_ms", "siblings_per_read", "keys_moved_per_run"];
-    assert_eq!(names.map(first), ["1", "4", "7.008", "1", ""]);
+    assert_eq!(names.map(first), ["1", "10", "7.008", "1", ""]);
     assert_eq!(dynamo(&["merge", file, "--csv", "-"], "").1, csv);
 
     let results = std::fs::read_to_string(file).expect("results");
     std::fs::write(file, results.replace(r#"["w","1"]"#, r#"["@w","=SUM(A1,A2)"]"#)).unwrap();
     let csv = dynamo(&["merge", file, "--csv", "-"], "").1;
-    assert!(csv.starts_with("'@w,w,runs,") && csv.contains("\n\"'=SUM(A1,A2)\",,4,"), "{csv}");
+    assert!(csv.starts_with("'@w,w,runs,") && csv.contains("\n\"'=SUM(A1,A2)\",1,10,"), "{csv}");
 
     let (code, _, error) = dynamo(&[&sweep[..], &["-"]].concat(), text);
     assert!(code == 2 && error.contains("--output and --csv both name -"), "{error}");

@@ -115,8 +115,34 @@ fn csv_keeps_its_columns_and_their_values() {
     };
     for csv in samples("sweeps/merged.csv") {
         let now = dynamo(&["merge", &csv.related("sweeps/merged.jsonl").path, "--csv", "-"], 0);
-        assert_eq!(&columns(&csv.text) - &columns(&now), BTreeSet::new());
+        let released =
+            without_uncertain_percentiles(&csv.text, &csv.related("sweeps/merged.jsonl").text);
+        assert_eq!(&columns(&released) - &columns(&now), BTreeSet::new());
     }
+}
+
+/// Empties the percentiles that have too few samples in these results, which 0.2 printed.
+fn without_uncertain_percentiles(csv: &str, results: &str) -> String {
+    let mut rows: Vec<Vec<&str>> = csv.lines().map(|line| line.split(',').collect()).collect();
+    for (name, measure, thousandths) in [
+        ("get_p50_ms", Measure::Get, 500),
+        ("get_p99_ms", Measure::Get, 990),
+        ("get_p999_ms", Measure::Get, 999),
+        ("put_p50_ms", Measure::Put, 500),
+        ("put_p99_ms", Measure::Put, 990),
+        ("put_p999_ms", Measure::Put, 999),
+        ("replication_p99_ms", Measure::Spread, 990),
+        ("hint_p99_ms", Measure::Hint, 990),
+        ("gossip_p99_ms", Measure::News, 990),
+    ] {
+        let column = rows[0].iter().position(|it| *it == name).expect(name);
+        for (row, cell) in rows[1..].iter_mut().zip(cells(results)) {
+            if cell.of(measure).estimate(thousandths).is_none() {
+                row[column] = "";
+            }
+        }
+    }
+    rows.iter().map(|row| row.join(",") + "\n").collect()
 }
 
 /// The values of a column of a table whose first columns contain no commas.
