@@ -14,10 +14,10 @@ const CASES: [(&str, &str); 2] = [(LABELS, "P20"), (RESIZED, "set r=3 w=3")];
 #[test]
 fn apply_refuses_it_with_the_remedy_also_in_a_lesson() {
     for (script, remedy) in CASES {
-        let error = applying(script).err().expect(script).to_string();
+        let error = applying(script).expect_err(script).to_string();
         assert!(error.contains(remedy), "{error}");
         let lesson = format!("# A\n\nText.\n\n```dynamo\n{script}```\n\n## B\n\nText.\n");
-        let error = applying(&lesson).err().expect(script).to_string();
+        let error = applying(&lesson).expect_err(script).to_string();
         assert!(error.contains(remedy) && !error.starts_with("line 1,"), "{error}");
     }
     assert!(applying(&LABELS.replace('N', "P")).is_ok());
