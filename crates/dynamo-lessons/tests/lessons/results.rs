@@ -184,7 +184,13 @@ fn a_merge_has_to_keep_what_the_solution_kept() {
     const ADMIN: &str = "[{'mail':'a','is':'x'},{'mail':'b','is':'admin'}]";
     const LEDGER: &str = "[] | [{'is':'out','sum':20}] | [{'is':'out','sum':30}]";
     const BOTH: &str = "[{'is':'out','sum':20},{'is':'out','sum':30}]";
+    const AMOUNT: &str = "tea | tea, milk 0,5 l | tea, jam";
+    const FIELDS: &str = "Ada,London,admin | Ada,Paris,admin | Ada,London,guest";
     for (conflict, model, answer, flaw) in [
+        // Stored results depend on these, although the merge table reads such commas differently.
+        (AMOUNT, "tea, milk 0,5 l, jam", "jam tea milk 0.5 l", ""),
+        (AMOUNT, "tea, milk 0,5 l, jam", "tea, jam", "loses “milk”"),
+        (FIELDS, "Ada,Paris,guest", "Ada,guest,Paris", ""),
         (LIST, "milk, tea, jam, ham", "Jam,tea , milk, figs", ""),
         (LIST, "milk, tea, jam", "milk, tea", "loses “jam”"),
         (LIST, "milk, tea, jam", "milk tea jam", "with commas"),
