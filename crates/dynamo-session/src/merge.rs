@@ -11,14 +11,17 @@ mod folds;
 mod line;
 mod lines;
 mod lists;
+mod migration;
 mod numbers;
 mod order;
+mod plain;
 mod prose;
 pub(crate) mod reading;
 mod replacements;
 mod row;
 mod rules;
 mod sentences;
+mod separators;
 mod table;
 
 use std::rc::Rc;
@@ -28,7 +31,6 @@ pub use comparison::Comparison;
 pub use draft::{Choice, Draft, Rule, Start};
 pub use dropped::dropped;
 use dynamo_core::{ClientId, Key, RequestId, Sibling, Value};
-use dynamo_scene::json::Matching;
 use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Command, View};
@@ -36,7 +38,7 @@ pub use effects::{Change, Edit, Loss, Verdict};
 pub use folds::folds;
 pub use line::{Line, Phrase, Remedy, Warning, Wording};
 pub use lists::{Content, List};
-pub use replacements::Replacement;
+use migration::migrated;
 pub use row::{Cell, Kind, Row};
 
 /// A merge that the user has begun.
@@ -63,7 +65,7 @@ impl Merging {
         let ancestry = Rc::new(Ancestry::of(view, &key, &puts));
         // An author's choices from free play must not reappear in the exercise.
         let draft = Rc::new(match fingerprint::of_conflict(&ancestry) ^ u64::from(is_exercise) {
-            conflict if conflict == draft.conflict => migrated(draft, &ancestry),
+            conflict if conflict == draft.conflict => migrated(draft, &ancestry, is_exercise),
             conflict => {
                 Draft { conflict, hides_ancestor: draft.hides_ancestor, ..Draft::default() }
             }
@@ -88,26 +90,13 @@ impl Merging {
         }
         let is_text = self.comparison().lists().iter().any(|it| it.content == Content::Text);
         let draft = self.draft.starting(Start::Rule(Rule::Union));
-        Some(if is_text { draft.matching("", Matching::Whole) } else { draft })
+        Some(if is_text { draft.matching("", plain::ITEMS) } else { draft })
     }
 
     /// The siblings side by side.
     pub fn comparison(&self) -> Comparison {
         Comparison::of(&self.ancestry, &self.draft, self.is_exercise)
     }
-}
-
-/// Earlier releases stored row numbers in place of IDs. A number that may now mean another row gets
-/// an ID that no row has, so its typed text is still shown.
-fn migrated(draft: &Draft, ancestry: &Rc<Ancestry>) -> Draft {
-    let mut draft = draft.clone();
-    let numbered = Draft { hides_ancestor: false, ..draft.clone() };
-    let table = Comparison::of(ancestry, &numbered, false).table;
-    for (id, _) in draft.rows.iter_mut().filter(|it| it.0 <= u64::from(u16::MAX)) {
-        let row = table.rows.get(*id as usize).filter(|_| (*id as usize) < table.lists.unchanged);
-        *id = row.map_or(u64::MAX - *id, |it| it.id);
-    }
-    draft
 }
 
 /// A client's last read of a key, if it returned siblings and the client has not written since.

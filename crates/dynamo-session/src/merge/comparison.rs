@@ -3,10 +3,12 @@
 use std::rc::Rc;
 
 use dynamo_core::Value;
+use itertools::Itertools;
 
 use super::ancestry::Ancestry;
 use super::draft::{Choice, Draft, Rule, Start};
 use super::lists::List;
+use super::replacements::Fork;
 use super::row::{Cell, Row};
 use super::table::Table;
 
@@ -33,7 +35,8 @@ impl Comparison {
         texts.extend(draft.typed().map(|it| Value::new(it).is_ok().then_some(it)));
         let earlier = texts.len();
         texts.extend(ancestry.earlier.iter().map(text));
-        let table = Table::of(&texts, ancestry.siblings.len(), earlier, &draft.matchings);
+        let forks = forks(&ancestry, earlier);
+        let table = Table::of(&texts, ancestry.siblings.len(), earlier, forks, &draft.matchings);
         Comparison { table, ancestry, earlier, is_exercise }
     }
 
@@ -147,4 +150,18 @@ impl Comparison {
         })?;
         text.map(Value::new).transpose().map_err(dynamo_words::siblings::too_long)
     }
+}
+
+/// Each pair of siblings with each of its latest common ancestors. The earlier versions begin at
+/// the column `first_earlier`.
+fn forks(ancestry: &Ancestry, first_earlier: usize) -> Vec<Fork> {
+    let mut forks = Vec::new();
+    for (at, version) in ancestry.earlier.iter().enumerate() {
+        for (one, other) in (0..ancestry.siblings.len()).tuple_combinations() {
+            if ancestry.bases[one][other].contains(version) {
+                forks.push(Fork { sides: [one, other], base: first_earlier + at });
+            }
+        }
+    }
+    forks
 }

@@ -1,6 +1,5 @@
 //! A line that runs across the cards of a merge: what each sibling and the result say in it.
 
-use super::draft::Draft;
 use super::row::{Cell, Kind, Row};
 
 /// One line of every card.
@@ -71,8 +70,6 @@ pub enum Remedy {
     Choose(usize),
     /// Enters this sum of the changes.
     AddUp(String),
-    /// Continues with this draft, which compares a list in another way.
-    Compare(Draft),
 }
 
 impl Line {

@@ -6,8 +6,7 @@ use super::comparison::Comparison;
 use super::draft::{Choice, Draft, Rule};
 use super::effects::{Change, Edit, Loss};
 use super::line::{Line, Phrase, Remedy, Warning, Wording};
-use super::replacements::Replacement;
-use super::row::{Cell, Heading, Kind, Row, shortened};
+use super::row::{Cell, Doubt, Heading, Kind, Row, shortened};
 use super::table::Place;
 use super::{folds, sentences};
 
@@ -25,12 +24,6 @@ impl Comparison {
                 Place::Row(at) => lines.extend(self.line(draft, at, &results)),
             }
         }
-        for Replacement { row, sentence, remedy, draft } in self.replacements(draft) {
-            if let Some(line) = lines.iter_mut().find(|line| line.row == Some(row)) {
-                let (label, remedy) = (remedy.into(), Remedy::Compare(draft));
-                line.warnings.push(Warning { sentence, label, remedy });
-            }
-        }
         folds::mark_headings(&mut lines);
         sentences::reflow(lines, self.rows())
     }
@@ -41,13 +34,20 @@ impl Comparison {
             return None;
         }
         let (mut names, mut is_left_by_rule) = (Vec::new(), true);
+        let mut unclear = 0;
         for (row, result) in self.rows().iter().zip(self.results(draft)) {
             if result.is_none() {
                 names.push(row.subject());
+                unclear += usize::from(row.doubt == Some(Doubt::Comma));
                 is_left_by_rule &= draft.choice(row).is_none() && row.kind != Kind::Presence;
             }
         }
         let why = match self.rule(draft).filter(|_| is_left_by_rule) {
+            _ if is_left_by_rule && unclear == names.len() => {
+                " (a comma may separate items or be part of a number)"
+            }
+            // The rows are open for different reasons.
+            _ if unclear > 0 => "",
             Some(Rule::ThreeWay) if self.ancestry.siblings.len() == 2 => " (changed by both sides)",
             Some(Rule::ThreeWay) => " (changed by several sides)",
             Some(Rule::Union) => " (the values differ)",

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use dynamo_scene::json::{Matching, Notation};
+use dynamo_scene::json::Matching;
 
 /// What a list consists of.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -11,7 +11,7 @@ pub enum Content {
     Records,
     /// Other JSON values.
     Values,
-    /// Plain text. Its items are matched whole, and its words by position.
+    /// Plain text. `plain.rs` names its matchings.
     Text,
 }
 
@@ -45,12 +45,7 @@ impl Lists {
     }
 
     /// Begins a plain text at a row.
-    pub fn text(&mut self, row: usize, values: &[&str]) -> Matching {
-        let has_many = |it: &&str| Notation::Commas.entries(it).is_some_and(|it| it.len() > 1);
-        let mut offered = vec![Matching::Position, Matching::Whole];
-        if values.iter().all(|it| Notation::is_plain_list(it)) && values.iter().any(has_many) {
-            offered.reverse();
-        }
+    pub fn text(&mut self, row: usize, offered: Vec<Matching>) -> Matching {
         self.begin(row, "", Content::Text, offered)
     }
 

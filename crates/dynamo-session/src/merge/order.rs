@@ -1,5 +1,7 @@
 //! Puts the entries of several lists in one order.
 
+use std::collections::BTreeMap;
+
 use dynamo_scene::json::Matched;
 
 use crate::sort::InOrder;
@@ -35,15 +37,31 @@ pub fn arranged(orders: &[Vec<usize>], columns: &[usize]) -> Vec<usize> {
     all
 }
 
-/// Like [`arranged`], but if the columns are equally long and every entry has the same index in all
-/// of them, entries stay in the order of those indices. Two replaced items then cannot swap.
-pub fn arranged_in_place(orders: &[Vec<usize>], columns: &[usize]) -> Vec<usize> {
+/// Like [`arranged`], but an entry that has one of the `places` stands with the entry it replaced.
+pub fn arranged_in_places(
+    orders: &[Vec<usize>],
+    columns: &[usize],
+    places: &BTreeMap<usize, usize>,
+) -> Vec<usize> {
     let all = arranged(orders, columns);
+    if places.is_empty() {
+        return all;
+    }
+    let place = |entry: &usize| *places.get(entry).unwrap_or(entry);
+    let by_place: Vec<Vec<usize>> =
+        orders.iter().map(|it| it.iter().map(place).collect()).collect();
+    let ranks: BTreeMap<usize, usize> = arranged(&by_place, columns).into_iter().zip(0..).collect();
+    all.into_iter().in_order(|entry| ranks[&place(entry)]).collect()
+}
+
+/// The entries in the order of their indices, if the columns are equally long and every entry has
+/// the same index in all of them. This needs no ancestor to keep two replaced items from swapping.
+pub fn arranged_by_index(orders: &[Vec<usize>], columns: &[usize]) -> Option<Vec<usize>> {
     let lists = || columns.iter().map(|it| &orders[*it]).filter(|it| !it.is_empty());
     let index = |entry: &usize| lists().find_map(|list| list.iter().position(|it| it == entry));
     let length = lists().next().map(Vec::len);
     let is_in_place = lists().all(|list| {
         Some(list.len()) == length && list.iter().enumerate().all(|(at, it)| index(it) == Some(at))
     });
-    if is_in_place { all.into_iter().in_order(index).collect() } else { all }
+    is_in_place.then(|| arranged(orders, columns).into_iter().in_order(index).collect())
 }

@@ -1,77 +1,116 @@
-//! Items that several sides replaced with different ones. Three-way keeps all replacements, which is
-//! right for a cart and wrong for an address.
+//! Which items of a list took the place of which. An item is an index, and an order lists the items
+//! of one column.
 
-use dynamo_scene::json::Matching;
-use itertools::Itertools;
+use std::collections::{BTreeMap, BTreeSet};
 
-use super::comparison::Comparison;
-use super::draft::{Draft, Rule};
-use super::effects::Edit;
-use super::lists::{Content, List};
-use super::row::{Cell, Kind};
-
-/// A list whose result has several replacements for one item.
-#[derive(Debug, PartialEq)]
-pub struct Replacement {
-    /// The row of that item.
-    pub row: usize,
-    /// What happened.
-    pub sentence: String,
-    /// The label for comparing the list in the other way.
-    pub remedy: &'static str,
-    /// The draft that does so.
-    pub draft: Draft,
+/// The columns of two siblings and of a latest common ancestor.
+#[derive(Clone, Copy)]
+pub struct Fork {
+    pub sides: [usize; 2],
+    pub base: usize,
 }
 
-impl Comparison {
-    /// At most one for each list, and none unless the draft applies Three-way.
-    pub fn replacements(&self, draft: &Draft) -> Vec<Replacement> {
-        if self.rule(draft) != Some(Rule::ThreeWay) {
-            return Vec::new();
-        }
-        let results = self.results(draft);
-        let replacement = |list: &List| {
-            let is_text = list.content == Content::Text;
-            let (row, sentence) = self.replaced(list, &results)?;
-            Some(Replacement {
-                row,
-                sentence,
-                remedy: if is_text { "Compare as words" } else { "Match by position" },
-                draft: draft.matching(&list.label, Matching::Position),
-            })
-        };
-        let lists = self.lists().iter().filter(|list| list.offered.contains(&Matching::Position));
-        lists.filter_map(replacement).collect()
-    }
+/// Items that a sibling added exactly where it removed others.
+struct Replacement {
+    old: Vec<usize>,
+    new: Vec<usize>,
+}
 
-    fn replaced(&self, list: &List, results: &[Option<Cell>]) -> Option<(usize, String)> {
-        // A list precedes those inside it.
-        let owner = |at: &usize| self.lists().iter().rfind(|other| other.rows.contains(at));
-        let is_item = |at: &usize| self.rows()[*at].kind == Kind::Item && owner(at) == Some(list);
-        let items = list.rows.clone().filter(is_item).collect_vec();
-        let sides = |at: usize, edit: Edit| {
-            let changes = self.changes(&self.rows()[at]).into_iter();
-            changes.filter(|change| change.edit == edit).collect_vec()
-        };
-        let kept = items.iter().filter(|at| matches!(results[**at], Some(Some(_))));
-        let additions = kept.map(|at| sides(*at, Edit::Added)).collect_vec();
-        let adds_more = |one: usize, other: usize| {
-            additions.iter().any(|changes| {
-                let is_by = |column| changes.iter().any(|change| change.column == column);
-                is_by(one) && !is_by(other)
-            })
-        };
-        items.iter().find_map(|at| {
-            let removals = sides(*at, Edit::Removed);
-            let is_replaced_twice = removals.iter().any(|one| {
-                let mut others = removals.iter().map(|change| change.column);
-                others.any(|other| adds_more(one.column, other) && adds_more(other, one.column))
-            });
-            let who = if self.ancestry.siblings.len() == 2 { "Both" } else { "Several" };
-            let item = self.rows()[*at].subject();
-            let sentence =
-                format!("{who} sides replaced “{item}”. The result keeps what each wrote instead.");
-            is_replaced_twice.then_some((*at, sentence))
-        })
+/// Consecutive items that another version lacks, between two that it has.
+struct Gap {
+    previous: Option<usize>,
+    items: Vec<usize>,
+    next: Option<usize>,
+}
+
+/// For each replacement, the item whose place it takes. `orders` begins with the `sources`, from
+/// which a result is made.
+pub fn places(orders: &[Vec<usize>], sources: usize, forks: &[Fork]) -> BTreeMap<usize, usize> {
+    let mut places = BTreeMap::new();
+    for (column, order) in orders[..sources].iter().enumerate() {
+        // Earlier versions are listed newest first.
+        let base = forks.iter().filter(|it| it.sides.contains(&column)).map(|it| it.base).min();
+        let mut own = BTreeMap::new();
+        for Replacement { old, new } in base.map_or(Vec::new(), |it| between(&orders[it], order)) {
+            for (at, item) in new.into_iter().enumerate() {
+                own.insert(item, old[at.min(old.len() - 1)]);
+            }
+        }
+        for item in order {
+            // An item that has different places in two columns keeps its own neighbours instead.
+            let place = own.get(item).copied();
+            let agreed = places.entry(*item).or_insert(place);
+            if *agreed != place {
+                *agreed = None;
+            }
+        }
     }
+    places.into_iter().filter_map(|(item, place)| Some((item, place?))).collect()
+}
+
+/// The items that Three-way cannot place: several for one place, or one for several places.
+pub fn contested(orders: &[Vec<usize>], forks: &[Fork]) -> BTreeSet<usize> {
+    let mut contested = BTreeSet::new();
+    for Fork { sides: [left, right], base } in forks {
+        let on_the_right = between(&orders[*base], &orders[*right]);
+        for one in between(&orders[*base], &orders[*left]) {
+            for other in &on_the_right {
+                if !one.old.iter().any(|item| other.old.contains(item)) {
+                    contested.extend(one.new.iter().filter(|item| other.new.contains(item)));
+                    continue;
+                }
+                // If one side has all that the other wrote, they agree.
+                let only_left = missing_from(&orders[*right], &one.new);
+                let only_right = missing_from(&orders[*left], &other.new);
+                if !only_left.is_empty() && !only_right.is_empty() {
+                    contested.extend(only_left.into_iter().chain(only_right));
+                }
+            }
+        }
+    }
+    contested
+}
+
+fn missing_from(order: &[usize], items: &[usize]) -> Vec<usize> {
+    items.iter().copied().filter(|item| !order.contains(item)).collect()
+}
+
+/// The replacements that lead from an ancestor to a sibling.
+fn between(base: &[usize], side: &[usize]) -> Vec<Replacement> {
+    let mut removals = gaps(base, side);
+    let mut replacements = Vec::new();
+    for added in gaps(side, base) {
+        // One neighbour is enough, because the sibling may have moved the other.
+        let found = removals.iter().position(|it| it.previous == added.previous);
+        let found = found.or_else(|| removals.iter().position(|it| it.next == added.next));
+        let Some(at) = found else { continue };
+        let old = removals.remove(at).items;
+        if old.len() == added.items.len() {
+            let pairs = old.into_iter().zip(added.items);
+            replacements
+                .extend(pairs.map(|(old, new)| Replacement { old: vec![old], new: vec![new] }));
+        } else {
+            replacements.push(Replacement { old, new: added.items });
+        }
+    }
+    replacements
+}
+
+/// The runs of items in `order` that `other` lacks.
+fn gaps(order: &[usize], other: &[usize]) -> Vec<Gap> {
+    let mut is_shared = vec![false; order.iter().chain(other).max().map_or(0, |last| last + 1)];
+    for item in other {
+        is_shared[*item] = true;
+    }
+    let mut gaps = Vec::new();
+    let mut start = 0;
+    for run in order.split(|item| is_shared[*item]) {
+        if !run.is_empty() {
+            let previous = order[..start].last().copied();
+            let next = order.get(start + run.len()).copied();
+            gaps.push(Gap { previous, items: run.into(), next });
+        }
+        start += run.len() + 1;
+    }
+    gaps
 }

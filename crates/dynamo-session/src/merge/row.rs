@@ -20,6 +20,17 @@ pub enum Kind {
     Json,
     /// A run of words.
     Words,
+    /// A comma-separated field, or a whole line of them.
+    Field,
+}
+
+/// Why a rule must leave a row open although it could fill it.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Doubt {
+    /// It has a comma that can be read as a separator and as part of a number.
+    Comma,
+    /// Its item is one of several replacements for one item, or replaces several items.
+    Place,
 }
 
 /// A part of the value.
@@ -43,6 +54,7 @@ pub struct Row {
     pub cells: Vec<Cell>,
     /// The `Presence` row of what contains it.
     pub(super) within: Option<usize>,
+    pub(super) doubt: Option<Doubt>,
 }
 
 /// The name of a nested object or array. Its fields are those of a [`Row`].
@@ -95,7 +107,7 @@ impl Row {
 
     /// Whether a result can be typed.
     pub fn is_editable(&self) -> bool {
-        matches!(self.kind, Kind::String | Kind::Json | Kind::Words)
+        matches!(self.kind, Kind::String | Kind::Json | Kind::Words | Kind::Field)
     }
 
     /// The user's text in a cell, if there is any.
@@ -109,7 +121,7 @@ impl Row {
                 text.replace(' ', "␣").replace('\n', "↵")
             }
             Kind::Words => text.trim_start().into(),
-            Kind::Json | Kind::Item | Kind::Presence => text.clone(),
+            Kind::Json | Kind::Item | Kind::Presence | Kind::Field => text.clone(),
         };
         (!text.is_empty()).then_some(text)
     }
@@ -119,6 +131,7 @@ impl Row {
         let respelled = Some(canonical(typed));
         match self.kind {
             Kind::String => Some(quoted(typed)),
+            Kind::Field => Some(typed.into()),
             Kind::Json if self.cells.contains(&respelled) => respelled,
             Kind::Words if typed.is_empty() || typed.starts_with(['␣', '↵']) => {
                 Some(typed.replace('␣', " ").replace('↵', "\n"))

@@ -1,11 +1,12 @@
 //! The rules that fill the result of a row. None applies until the user chooses it.
 
-use dynamo_scene::json::{Matching, Notation, syntax_error};
+use dynamo_scene::json::syntax_error;
 use itertools::Itertools;
 
 use super::comparison::Comparison;
 use super::draft::{Draft, Rule, Start};
-use super::row::{Cell, Row};
+use super::plain::{ITEMS, can_be_united};
+use super::row::{Cell, Doubt, Row};
 
 impl Comparison {
     /// The rules that a draft may name.
@@ -36,20 +37,26 @@ impl Comparison {
             return next;
         }
         if rule == Rule::Union {
-            return next.matching("", Matching::Whole);
+            return next.matching("", ITEMS);
         }
         // Trying Union first must not change what another rule gives.
         if self.rule(draft) == Some(Rule::Union) {
-            next.matchings.retain(|(_, matching)| *matching != Matching::Whole);
+            next.matchings.retain(|(_, matching)| *matching != ITEMS);
         }
         next
     }
 
-    /// Whether the siblings are short texts or lists of them, and not numbers or other JSON.
+    /// Whether the siblings are short texts or lists of them, and not records, numbers or other JSON.
     fn has_plain_lists(&self) -> bool {
-        let columns = 0..self.ancestry.siblings.len();
-        let mut texts = columns.filter_map(|column| self.ancestry.sibling(column).value.as_deref());
-        texts.clone().all(Notation::is_plain_list) && texts.any(|text| syntax_error(text).is_some())
+        let texts = |versions: &[usize]| {
+            versions
+                .iter()
+                .filter_map(|at| self.ancestry.versions[*at].value.as_deref())
+                .collect_vec()
+        };
+        let values = texts(&self.ancestry.siblings);
+        can_be_united(&values, &texts(&self.ancestry.earlier))
+            && values.iter().any(|text| syntax_error(text).is_some())
     }
 
     /// The result of a row under a rule, or without one. `None` leaves it open.
@@ -59,6 +66,8 @@ impl Comparison {
             Some(Rule::Keep(column)) if self.applies(row, column) => {
                 Some(row.cells[column].clone())
             }
+            _ if row.doubt == Some(Doubt::Comma) && self.differs(row) => None,
+            Some(Rule::ThreeWay) if row.doubt == Some(Doubt::Place) => None,
             Some(Rule::Union) => {
                 let present = self.options(row).into_iter().filter_map(|it| row.cells[it].clone());
                 present.dedup().at_most_one().ok()

@@ -1,7 +1,9 @@
 //! Compares versions of a value as a table.
 
 mod result;
+mod text;
 
+use std::collections::BTreeMap;
 use std::ops::Range;
 
 use dynamo_core::collections::Set;
@@ -13,7 +15,9 @@ use super::fingerprint;
 use super::lists::Lists;
 use super::order::moved;
 use super::prose::{self, Run};
-use super::row::{Cell, Heading, Kind, Row, shortened};
+use super::replacements::{self, Fork};
+use super::row::{Cell, Doubt, Heading, Kind, Row, shortened};
+use super::separators::Style;
 use crate::sort::InOrder;
 
 /// Values that are nested deeper than this are chosen as a whole.
@@ -29,6 +33,9 @@ pub struct Table {
     /// The columns from which a result can be made. They are ordered by their texts, so that the
     /// order of the siblings has no effect.
     sources: Vec<usize>,
+    forks: Vec<Fork>,
+    /// How each column writes its commas, if the value is a plain text.
+    styles: Vec<Style>,
     root: Option<Part>,
 }
 
@@ -55,6 +62,8 @@ struct Entries {
     parts: Vec<(String, Part)>,
     /// The order of the parts in each column.
     orders: Vec<Vec<usize>>,
+    /// For each part that replaced another, that other part.
+    places: BTreeMap<usize, usize>,
     order_row: Option<usize>,
     notation: Notation,
 }
@@ -69,6 +78,19 @@ struct Path {
     /// How the list is matched of which it is an item.
     matching: Option<Matching>,
     within: Option<usize>,
+    reading: Reading,
+}
+
+/// What the text of a part is.
+#[derive(Clone, Copy, Default, PartialEq)]
+enum Reading {
+    /// The text itself shows it.
+    #[default]
+    Any,
+    /// A line of comma-separated fields.
+    Line,
+    /// One of those fields.
+    Field,
 }
 
 impl Table {
@@ -78,6 +100,7 @@ impl Table {
         texts: &[Option<&str>],
         siblings: usize,
         sources: usize,
+        forks: Vec<Fork>,
         matchings: &[(String, Matching)],
     ) -> Table {
         let mut table = Table {
@@ -86,6 +109,8 @@ impl Table {
             ids: Set::new(),
             siblings,
             sources: (0..sources).in_order(|it| texts[*it]).collect(),
+            forks,
+            styles: Vec::new(),
             root: None,
         };
         table.root = Some(table.part(texts, &Path::default(), true));
@@ -106,6 +131,7 @@ impl Table {
             kind,
             cells,
             within,
+            doubt: None,
         });
         self.rows.len() - 1
     }
@@ -130,6 +156,14 @@ impl Table {
             && self.sources.iter().any(|it| {
                 texts[*it].is_none() && path.within.is_none_or(|at| self.rows[at].has(*it))
             });
+        match path.reading {
+            Reading::Line => return self.line(texts, path, is_missing),
+            Reading::Field => {
+                self.row(Kind::Field, path, cells(texts, str::to_owned));
+                return Shape::Cells;
+            }
+            Reading::Any => {}
+        }
         let is_root = path.depth == 0;
         let is_item = path.matching.as_ref().is_some_and(|it| *it != Matching::Position);
         let are_equal = |all: &[&str]| {
@@ -155,7 +189,8 @@ impl Table {
                 Heading { label, name, depth, within }
             });
             let matching = (notation == Notation::Array).then(|| self.array(texts, path));
-            let entries = self.entries(notation, matching, texts, path);
+            let lists = json_entries(matching.as_ref(), texts);
+            let entries = self.entries(notation, matching, &lists, texts, path);
             return Shape::Entries(Box::new(Entries { heading, ..entries }));
         } else if !is_root || values.iter().all(|it| syntax_error(it).is_none()) {
             let is_string = texts.iter().flatten().all(|it| it.starts_with('"'));
@@ -165,12 +200,7 @@ impl Table {
                 cells(texts, canonical),
             );
         } else {
-            if self.lists.text(self.rows.len(), &values) == Matching::Whole {
-                let items = self.entries(Notation::Commas, Some(Matching::Whole), texts, path);
-                return Shape::Entries(Box::new(items));
-            }
-            let oldest = texts[self.sources.len()..].iter().flatten().next_back();
-            self.words(oldest.unwrap_or(&values[0]), texts, path);
+            return self.text(texts, path);
         }
         Shape::Cells
     }
@@ -228,17 +258,13 @@ impl Table {
         &mut self,
         notation: Notation,
         matching: Option<Matching>,
+        lists: &[Vec<Entry<'_>>],
         texts: &[Option<&str>],
         path: &Path,
     ) -> Entries {
-        let lists = texts.iter().map(|text| match &matching {
-            Some(it) if notation == Notation::Array => Some(it.entries(&json::items((*text)?)?)),
-            _ => notation.entries((*text)?),
-        });
-        let lists: Vec<Vec<Entry<'_>>> = lists.map(Option::unwrap_or_default).collect();
         let columns: Vec<usize> =
             self.sources.iter().copied().chain(self.sources.len()..texts.len()).collect();
-        let (all, orders) = json::matched(&lists, &columns);
+        let (all, orders) = json::matched(lists, &columns);
         let longest = self.sources.iter().copied().max_by_key(|it| lists[*it].len()).unwrap_or(0);
         let punctuation = notation.punctuation(texts[longest].unwrap_or(""), &lists[longest]);
         let name = |at: usize| match unquoted(&all[at].0.name) {
@@ -263,6 +289,7 @@ impl Table {
                 indent: if begins_list { path.label.len() + joint.len() } else { path.indent },
                 matching: matching.clone(),
                 within: path.within,
+                reading: path.reading,
             }
         };
         let mut parts = Vec::new();
@@ -270,7 +297,16 @@ impl Table {
             parts.push((entry.prefix.into(), self.part(texts, &child(name(at)), true)));
         }
         let mut order_row = None;
+        let mut places = BTreeMap::new();
         if notation != Notation::Object {
+            places = replacements::places(&orders, self.sources.len(), &self.forks);
+            for at in replacements::contested(&orders, &self.forks) {
+                let (_, part): &(String, Part) = &parts[at];
+                // An empty object or array has no row.
+                if !part.rows.is_empty() {
+                    self.rows[part.rows.start].doubt = Some(Doubt::Place);
+                }
+            }
             let moved = moved(&all, &orders[..self.sources.len()]);
             let cell = |(order, text): (&Vec<usize>, &Option<&str>)| {
                 let names = order.iter().filter(|it| moved[**it]).map(|it| name(*it));
@@ -281,8 +317,17 @@ impl Table {
                 order_row = Some(self.row(Kind::Order, &child("order".into()), cells));
             }
         }
-        Entries { heading: None, punctuation, parts, orders, order_row, notation }
+        Entries { heading: None, punctuation, parts, orders, places, order_row, notation }
     }
+}
+
+/// The items of each array if there is a `matching`, and otherwise the fields of each object.
+fn json_entries<'a>(matching: Option<&Matching>, texts: &[Option<&'a str>]) -> Vec<Vec<Entry<'a>>> {
+    let lists = texts.iter().map(|text| match matching {
+        Some(matching) => Some(matching.entries(&json::items((*text)?)?)),
+        None => json::fields((*text)?),
+    });
+    lists.map(Option::unwrap_or_default).collect()
 }
 
 /// The fields of a record, except one, without the punctuation of JSON.

@@ -10,6 +10,8 @@ use super::*;
 
 mod buttons;
 mod cards;
+mod places;
+mod seeded;
 
 pub(super) fn version(client: usize, value: Option<&str>, parents: &[usize]) -> Version {
     let put = RequestId { client: ClientId(client as u16), operation: 1 };
@@ -145,8 +147,8 @@ fn the_matching_is_a_choice_that_fills_nothing() {
         ("| [{'x':2,'y':1}] | [{'x':1,'y':2}]", vec![Position, Whole, field("x"), field("y")]),
         ("| ['tea','jam'] | ['tea','oil']", vec![Whole, Position]),
         ("| ['Bob','Rome'] | ['Ann','Oslo']", vec![Position, Whole]),
-        (ADDRESS, vec![Whole, Position]),
-        ("| Hi, call me. | Hi, text me.", vec![Position, Whole]),
+        (ADDRESS, vec![Whole, Position, plain::FIELDS]),
+        ("| Hi, call me. | Hi, text me.", vec![Position, Whole, plain::FIELDS]),
     ] {
         assert_eq!(fork(values, &Draft::default()).lists()[0].offered, offered, "{values}");
         for matching in offered {
@@ -268,7 +270,6 @@ fn an_exercise_shows_nothing_that_depends_on_the_ancestor() {
                 Comparison::of(&ancestry(&format!("{ancestor}| {siblings}")), &by(Union), true);
             assert_eq!(table.rules(), [Keep(0), Keep(1)]);
             assert!(table.text(&by(Union)).is_err() && table.text(&by(ThreeWay)).is_err());
-            assert!(table.replacements(&by(ThreeWay)).is_empty());
             assert!(warnings(&table, &by(Keep(0))).iter().all(|text| !text.contains("counter")));
             let rows = table.rows().iter().map(|it| (it, table.total(it), table.changes(it)));
             format!("{:?} {:?}", rows.collect_vec(), table.lists())
@@ -316,13 +317,13 @@ fn a_draft_can_be_stored_and_old_row_numbers_count_only_where_the_rows_are_the_s
         TEAM.split('|').zip(1..).map(|(team, at)| format!("{{'a':{at},'team':{team}}}")).join("|");
     // Rows 2 and 3 were the two versions of b, and are now its email and its role.
     let old = Draft::parse("0\nfalse\nfalse\n0 1\n2 \"x\"\n3 0\nfield \"team\"").expect("a draft");
-    let draft = migrated(&old, &ancestry(&values));
+    let draft = migrated(&old, &ancestry(&values), false);
     assert_eq!(
         outcome(&values, &draft),
         "open: team: b.role | If a is a counter, c1’s +1 is lost: it should be 4."
     );
     assert_eq!(fork(&values, &draft).strays(&draft), ["x"]);
-    assert_eq!(migrated(&draft, &ancestry(&values)), draft);
+    assert_eq!(migrated(&draft, &ancestry(&values), false), draft);
 }
 
 #[test]
@@ -331,13 +332,14 @@ fn a_time_is_one_word_and_stored_choices_beside_it_still_apply() {
     assert_eq!(outcome(times, &by(ThreeWay)), "open: after “Standup at”");
     // Row 1 was the hour.
     let numbered = Draft::default().with(1, Choice::Typed("11".into()));
-    let draft = migrated(&numbered, &ancestry(times));
+    let draft = migrated(&numbered, &ancestry(times), false);
     assert_eq!(fork(times, &draft).strays(&draft), ["11"]);
 
     let places = "At 9:30 in Rome | At 9:30 in Oslo | At 9:30 in Lima";
     let cells = [" Oslo", " Lima"].map(|text| Some(text.into()));
     for id in [fingerprint::of_row("after “:30 in”", &cells, &Default::default()), 1] {
-        let draft = migrated(&Draft::default().with(id, Choice::Sibling(1)), &ancestry(places));
+        let draft =
+            migrated(&Draft::default().with(id, Choice::Sibling(1)), &ancestry(places), false);
         assert!(outcome(places, &draft).starts_with("At 9:30 in Lima |"));
     }
 }
@@ -356,28 +358,9 @@ fn two_edits_with_no_space_between_them_stay_open() {
     }
     // Row 3 was the day, and is now the place.
     let values = "due 3/14 in Rome | due 4/14 in Oslo | due 3/20 in Lima";
-    let draft = migrated(&Draft::default().with(3, Choice::Typed("21".into())), &ancestry(values));
+    let draft =
+        migrated(&Draft::default().with(3, Choice::Typed("21".into())), &ancestry(values), false);
     assert_eq!(fork(values, &draft).strays(&draft), ["21"]);
-}
-
-#[test]
-fn three_way_says_when_both_sides_replaced_an_item() {
-    let said = |values, rule| fork(values, &by(rule)).replacements(&by(rule));
-    let streets = "4 Elm Road, Eastwick | 9 Oak Lane, Eastwick | 2 Mill Way, Eastwick";
-    let [found] = &said(streets, ThreeWay)[..] else { panic!("one sentence") };
-    assert_eq!(
-        found.sentence,
-        "Both sides replaced “4 Elm Road”. The result keeps what each wrote instead."
-    );
-    assert_eq!(outcome(streets, &by(ThreeWay)).split(", ").count(), 3);
-    assert_eq!(outcome(streets, &found.draft), "open: the start");
-    assert!(fork(streets, &found.draft).replacements(&found.draft).is_empty());
-    let tags = "{'t':['a','b']} | {'t':['a','c']} | {'t':['a','d']}";
-    assert_eq!(said(tags, ThreeWay)[0].remedy, "Match by position");
-    assert!(said(streets, Union).is_empty());
-    for values in ["a, b | a, b, c | a, b, d", "a, b | a, c | a, c, d", "a, b | a, c | a, b, d"] {
-        assert!(said(values, ThreeWay).is_empty(), "{values}");
-    }
 }
 
 #[test]

@@ -99,7 +99,6 @@ impl Cards<'_> {
             let onclick = match remedy {
                 Remedy::Choose(column) => self.take(at, *column).reform(|_| ()),
                 Remedy::AddUp(total) => self.add_up(&self.comparison.rows()[at], total),
-                Remedy::Compare(draft) => self.switch_to(draft.clone()),
             };
             self.warning(sentence, tag::button("link", label, onclick))
         };

@@ -26,6 +26,7 @@ pub fn MatchingField(MatchingFieldProps { list, on_choose }: &MatchingFieldProps
     let (node, onchange) = use_select(now.to_string(), chosen);
     let option = |(at, matching): (usize, &Matching)| {
         let name = match (matching, list.content) {
+            (Matching::Field(_), Content::Text) => "fields".into(),
             (Matching::Field(name), _) => format!("“{}”", text(name)),
             (Matching::Whole, Content::Records) => "the whole record".into(),
             (Matching::Whole, Content::Values) => "value".into(),

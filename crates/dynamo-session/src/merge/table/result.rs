@@ -3,7 +3,7 @@
 use itertools::Itertools;
 
 use super::{Entries, Notation, Part, Shape, Table};
-use crate::merge::order::{arranged, arranged_in_place};
+use crate::merge::order::{arranged, arranged_by_index, arranged_in_places};
 use crate::merge::row::{Cell, Heading};
 
 /// What a line of the cards shows.
@@ -84,10 +84,23 @@ impl Table {
             entries.order_row.is_none_or(|row| self.rows[row].cells[**column] == cells[row])
         });
         let ranked = lead.into_iter().chain(columns).copied().collect_vec();
-        match entries.notation {
-            Notation::Array => arranged_in_place(&entries.orders, &ranked),
-            _ => arranged(&entries.orders, &ranked),
+        let Entries { orders, places, parts, .. } = entries;
+        let is_tuple = match entries.notation {
+            Notation::Object => return arranged(orders, &ranked),
+            Notation::Array => true,
+            // Without an ancestor, a result as long as its siblings is the only sign of replacements.
+            Notation::Commas => {
+                let kept = parts.iter().filter(|(_, part)| cells[part.rows.start].is_some());
+                self.forks.is_empty() && kept.count() == orders[ranked[0]].len()
+            }
+        };
+        if is_tuple && let Some(order) = arranged_by_index(orders, &ranked) {
+            return order;
         }
+        // The ancestors relate the entries that only one side has kept.
+        let bases = self.forks.iter().map(|fork| fork.base).dedup();
+        let ranked = ranked[..1].iter().copied().chain(bases).chain(columns.iter().copied());
+        arranged_in_places(orders, &ranked.collect_vec(), places)
     }
 
     /// The entries of all versions. So that a choice moves as few lines as possible, they have fixed
@@ -100,7 +113,7 @@ impl Table {
         });
         let earlier = self.sources.len()..entries.orders.len();
         let versions = self.sources.iter().copied().chain(earlier).collect_vec();
-        let mut shown = arranged(&entries.orders, &versions);
+        let mut shown = arranged_in_places(&entries.orders, &versions, &entries.places);
         for (place, entry) in shown.iter_mut().filter(|at| written.contains(at)).zip(&written) {
             *place = *entry;
         }

@@ -126,9 +126,17 @@ fn a_remedy_inside_a_deleted_value_restores_that_value() {
 }
 
 #[test]
-fn an_item_that_both_sides_replaced_has_the_warning() {
-    let lines = cards("a, b | a, c | a, d", &by(ThreeWay));
-    assert_eq!(lines[3], "no b removed | no b removed | no b ! Compare as words");
+fn the_fields_of_a_changed_line_stand_under_its_first_field() {
+    assert_eq!(
+        cards("id,to\nAda,Rome | id,to\nAda,Oslo | id,to\nAda,Rome\nBob,Ely", &by(ThreeWay)),
+        [
+            "id,to | id,to | id,to",
+            "Ada: | Ada: | Ada:",
+            "  field 1: Ada | field 1: Ada | field 1: Ada",
+            "  field 2: [Oslo] was Rome | field 2: [Rome] | field 2: [Oslo]",
+            "[no Bob,Ely] | [Bob,Ely] added | [Bob,Ely]",
+        ]
+    );
 }
 
 #[test]
