@@ -130,11 +130,22 @@ journey("records are matched as the user says, and a low window shows three rows
   for (const it of await page.locator(".is-choice").all()) await expect(it).toBeInViewport({ ratio: 0.99 });
   await clean(page, "the matching of records", { part: ".merge" });
   await button(page, "Edit as text").tap();
-  await expect(page.getByLabel("Merged value")).toHaveValue("");
+  await expect(page.getByLabel("Merged value")).toHaveValue(`{"balance":,"log":${JSON.stringify([entries[0], entries[2], entries[1]])}}`);
   await button(page, "Show the table").tap();
   await button(page, "Add up the changes").tap();
   const { balance, log } = JSON.parse(await submit(page));
   assert.deepEqual([balance, log.toSorted((a, b) => a.amount - b.amount)], [50, [entries[1], entries[2], entries[0]]]);
+});
+
+journey("comma-separated fields keep their columns, also in the text", async ({ page }) => {
+  await merge(page, ["Ada,Paris,guest", "Ada,Rome,admin"], "Ada,London,admin");
+  await expect(page.getByLabel("Compare as").getByRole("option", { selected: true })).toHaveText("fields");
+  await button(page, /^Three-way/).click();
+  await button(page, "Edit as text").click();
+  await expect(page.locator("#merge-text")).toHaveValue("Ada,,guest");
+  await button(page, "Show the table").click();
+  await row(page, "field 2").getByRole("radio", { name: "Paris" }).check();
+  assert.equal(await submit(page), "Ada,Paris,guest");
 });
 
 journey("a long result is whole without field-sizing, and dots are explained", async ({ page }) => {

@@ -124,6 +124,19 @@ impl Comparison {
         Ok(self.table.write(&cells, self.model(draft)))
     }
 
+    /// The merged value as far as it is settled, for the user to complete.
+    pub fn settled_text(&self, draft: &Draft) -> String {
+        let settled = |(result, row): (Option<Cell>, &Row)| match (result, draft.choice(row)) {
+            (Some(cell), _) => cell,
+            // The row is open because this is not yet valid JSON.
+            (None, Some(Choice::Typed(text))) => Some(text.clone()),
+            (None, _) => row.gap(),
+        };
+        let cells: Vec<Cell> =
+            self.results(draft).into_iter().zip(self.rows()).map(settled).collect();
+        self.table.write(&cells, self.model(draft)).unwrap_or_default()
+    }
+
     /// The column whose formatting and order the result follows.
     pub(super) fn model(&self, draft: &Draft) -> Option<usize> {
         let is_only = |column: &usize| {

@@ -126,6 +126,18 @@ impl Row {
         (!text.is_empty()).then_some(text)
     }
 
+    /// What stands for an open row in a text. A value leaves a gap, so that nothing moves into its
+    /// place, and an item is left out.
+    pub(super) fn gap(&self) -> Cell {
+        match self.kind {
+            Kind::Words => {
+                let words = self.cells.iter().flatten().find(|it| !it.is_empty())?;
+                Some(words[..words.len() - words.trim_start().len()].into())
+            }
+            _ => (self.is_editable() || self.is_key()).then(String::new),
+        }
+    }
+
     /// The cell for a typed text. `None` if it must be JSON and is not.
     pub(super) fn parse(&self, typed: &str) -> Option<String> {
         let respelled = Some(canonical(typed));

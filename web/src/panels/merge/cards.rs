@@ -181,14 +181,17 @@ impl Cards<'_> {
         }
     }
 
-    /// Each value as one text. The result is empty while a row is open.
+    /// Each value as one text. While a row is open, the result has what is settled so far.
     fn as_text(&self, lines: &[Line]) -> Strip {
         let (draft, choose) = (self.draft.clone(), self.choose.clone());
         let oninput = on_type(move |text| choose.emit(draft.starting(Start::Typed(text))));
         let (value, placeholder) = match self.comparison.text(self.draft) {
             Ok(Some(text)) => (text, ""),
             Ok(None) => (String::new(), say::merge::DELETES),
-            Err(_) => (String::new(), "Type the merged value, or start from a sibling with Keep."),
+            Err(_) => (
+                self.comparison.settled_text(self.draft),
+                "Type the merged value, or start from a sibling with Keep.",
+            ),
         };
         let field = html! {
             <textarea id="merge-text" class="input mono" rows="6" spellcheck="false" autocapitalize="none" autocorrect="off" aria-label={say::siblings::THE_MERGED_VALUE} {placeholder} {value} {oninput} />

@@ -165,6 +165,24 @@ fn union_adds_no_fields_to_a_row() {
 }
 
 #[test]
+fn the_text_starts_from_what_is_settled() {
+    for (values, draft, expected) in [
+        ("a, b | a, b, c | a, b, d", Draft::default(), "a, b"),
+        ("a, b | a, x, c | a, y", by(ThreeWay), "a"),
+        ("Ada,London,admin | Ada,Paris,guest | Ada,Rome,admin", by(ThreeWay), "Ada,,guest"),
+        ("{'a':1,'b':1} | {'a':2,'b':2} | {'a':3,'b':1}", by(ThreeWay), "{'a':,'b':2}"),
+        ("At 9 in Rome. | At 10 in Oslo. | At 11 in Rome.", by(ThreeWay), "At  in Oslo."),
+        ("tea | | tea, jam", by(ThreeWay), "tea, jam"),
+        ("| red | blue", Draft::default(), ""),
+    ] {
+        assert_eq!(fork(values, &draft).settled_text(&draft).replace('"', "'"), expected);
+    }
+    let table = fork("| {'a':1} | {'a':2}", &Draft::default());
+    let unfinished = Draft::default().with(table.rows()[0].id, Choice::Typed("[1,".into()));
+    assert_eq!(table.settled_text(&unfinished), r#"{"a":[1,}"#);
+}
+
+#[test]
 fn stored_choices_keep_the_comparison_in_which_they_were_made() {
     let cart = "tea | tea, milk 0.5 l | tea, jam";
     let row = "Ada,London,admin | Ada,Paris,admin | Ada,London,guest";
