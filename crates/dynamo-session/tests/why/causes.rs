@@ -266,6 +266,19 @@ fn under_traffic_no_fault_is_left_out() {
 }
 
 #[test]
+fn a_fault_that_another_one_hides_is_named_too() {
+    let joining = "mode=strict r=3 / crash n2 / join n6 / crash n6 n3 / get basket via n1";
+    assert_says(
+        Asked::of(joining).opening(),
+        "n2, n3 and n6 were down, and a strict R = 3 needs every replica (n6 was about to become a replica).",
+    );
+
+    let slow = |times| format!("mode=strict r=3 / slow n3 {times} / crash n3 / get basket via n1");
+    assert_says(Asked::of(&slow(10)).opening(), "slow even before that");
+    assert!(!Asked::of(&slow(2)).opening().contains("slow"));
+}
+
+#[test]
 fn a_slow_node_is_named_on_the_card_in_the_steps_and_among_the_events() {
     let asked = Asked::of(SLOW_PUT);
     assert_says(&asked.remark().expect("a remark"), "n3 was slow");

@@ -16,6 +16,9 @@ use crate::integration::driver::first_clicks::Click;
 use crate::integration::driver::{Case, Dice, after, command, script, view};
 
 const SEEDS: u64 = 40;
+/// Stories in which one fault hides another: a crash blocks the join of a node that is down too, a
+/// coordinator or a replica is also slow, and a suspicion begins just after a restart.
+const HIDDEN_FAULTS: [u64; 4] = [171_050_010, 171_050_017, 171_050_272, 171_050_330];
 const CLICKS: usize = 12;
 
 fn story(seed: u64) -> Session {
@@ -135,7 +138,7 @@ fn faults_met(run: &SharedRun, view: &View, id: RequestId) -> Vec<usize> {
 fn named_faults_matter_and_a_fault_that_decides_is_named() {
     let mut named = 0;
     let mut troubled = 0;
-    for seed in dynamo_seeds::seeds(SEEDS) {
+    for seed in dynamo_seeds::seeds(SEEDS).chain(HIDDEN_FAULTS) {
         let session = &story(seed);
         let run = &session.document.run;
         let view = &end_of(run);

@@ -5,13 +5,14 @@
 use alloc::vec::Vec;
 
 use dynamo_core::collections::sorted;
-use dynamo_core::{Endpoint, NodeId};
+use dynamo_core::{Duration, Endpoint, NodeId};
 
 use super::past::Past;
 use super::progress::is_pending;
 use super::{
     Account, Attempt, Claim, End, Failure, Fault, Halt, Obstacle, RingCount, Skip, Statement,
 };
+use crate::machine::MachineFault;
 use crate::script::{Command, FaultKind, MessageFault, MessageRef};
 use crate::time::{Moment, Time};
 use crate::trace::{EventId, Loss, Trace, TraceEvent};
@@ -59,6 +60,11 @@ fn is_only_late(claim: &Claim) -> bool {
         )
 }
 
+/// Whether a statement is about a fault that keeps a node from responding at all.
+fn stops_node(statement: &Statement) -> bool {
+    matches!(statement.claim, Claim::Faulty { why, .. } if why != Fault::Slow)
+}
+
 impl Account {
     /// What made a request fail.
     pub fn causes_of_failure(&self, trace: &Trace, view: &View, failure: &Failure) -> Vec<Cause> {
@@ -66,6 +72,7 @@ impl Account {
         // `failure.causes` has the symptoms of the last try, and `failure.all` those of every try.
         let mut symptoms = failure.causes.clone();
         symptoms.retain(|symptom| symptom.claim.is_cause());
+        symptoms.extend(self.faults_of_next_primaries(past, failure));
         let causes = self.root_causes(trace, view, &symptoms);
         if causes.iter().any(|cause| cause.origin.is_some()) {
             return causes;
@@ -73,6 +80,34 @@ impl Account {
         // The last try may have met no fault, but run out of the time that earlier ones had used.
         symptoms.extend(failure.all.iter().filter_map(|earlier| past.root(earlier)));
         self.root_causes(trace, view, &symptoms)
+    }
+
+    /// The faults of nodes that a blocked membership change will make primaries of a get's key.
+    /// Without the fault that blocks the change, the get would have met these instead.
+    pub(super) fn faults_of_next_primaries(
+        &self,
+        past: Past<'_>,
+        failure: &Failure,
+    ) -> Vec<Statement> {
+        // A put already goes to the primaries of both rings.
+        let attempt = self.decisive().filter(|_| self.is_get());
+        let Some(&Attempt { coordinator: Endpoint::Node(by), end: Some((end, _)), .. }) = attempt
+        else {
+            return Vec::new();
+        };
+        let known = past.membership(by, end);
+        let Some(pending) = &known.pending else { return Vec::new() };
+        let current = known.ring.preference(&self.started.key, known.n());
+        let next = pending.next.preference(&self.started.key, known.n());
+        let newcomers = next.primaries().iter().filter(|node| !current.primaries().contains(node));
+
+        // A newcomer whose fault came first blocks the change itself, and so stays out of the get.
+        let follows_blocker = |fault: &Statement| {
+            let mut causes = failure.causes.iter();
+            causes.any(|cause| stops_node(cause) && cause.proof < fault.proof)
+        };
+        let faults = newcomers.filter_map(|node| past.fault(by.into(), *node, end));
+        faults.filter(stops_node).filter(follows_blocker).collect()
     }
 
     /// The ring on which a failed put lacked the quorum that it had on another.
@@ -189,13 +224,22 @@ impl Account {
         {
             all.push(fault(Fault::Cut(by), partition));
         }
-        // A slow node is replaced or awaited like a dead one, but it seldom fails a request. So its
-        // slowness is named only for a success.
-        if *why != Fault::Slow
-            && self.success().is_some()
-            && let Some(slowdown) = past.slowdown(*node, at)
-        {
-            all.push(fault(Fault::Slow, slowdown));
+        if *why == Fault::Slow {
+            return all;
+        }
+        // A slow node is replaced or awaited like a dead one.
+        if self.success().is_some() {
+            all.extend(past.slowdown(*node, at).map(|proof| fault(Fault::Slow, proof)));
+            return all;
+        }
+        // It fails a request only if its response misses the deadline, or has raised a suspicion
+        // before. A slow coordinator does the same to the responses of all nodes.
+        let config = &past.view.settings.config;
+        let was_asked = attempt.contact(*node).is_some();
+        let timeout = if was_asked { config.deadline } else { config.answer_within };
+        all.extend(past.slowness_beyond(*node, timeout, at));
+        if let Endpoint::Node(coordinator) = by {
+            all.extend(past.slowness_beyond(coordinator, timeout, at));
         }
         all
     }
@@ -210,7 +254,11 @@ impl Account {
             Claim::Halted { node, why: Halt::DiskFull } => past.full_disk(node, proof),
             // The fault is over, and the suspicion has outlasted it.
             Claim::Skipped { by, node, why: Skip::Suspected | Skip::StillSuspected } => {
-                Some(past.fault(by, node, proof)?.proof)
+                // It may even have ended while the node waited for the response that it had cost.
+                let timeout = past.view.settings.config.answer_within.as_micros();
+                let asked = Time(past.time(proof).0.saturating_sub(timeout));
+                let asked = EventId(past.trace.count_until(Moment::end_of(asked)) as u32);
+                Some(past.fault(by, node, proof).or_else(|| past.fault(by, node, asked))?.proof)
             }
             Claim::Undelivered { kind, from, to, ref why } => match (why, to) {
                 (Obstacle::Down | Obstacle::Cut | Obstacle::Paused | Obstacle::Stalled, _) => {
@@ -294,6 +342,21 @@ fn rank(statement: &Statement) -> NodeId {
 }
 
 impl Past<'_> {
+    /// The slowness of a node, if it can make a round trip outlast a timeout.
+    fn slowness_beyond(self, node: NodeId, timeout: Duration, at: EventId) -> Option<Statement> {
+        let proof = self.slowdown(node, at)?;
+        let TraceEvent::CommandApplied {
+            command: Command::Machine(_, MachineFault::Slow(times)),
+            ..
+        } = self.trace.get(proof)?.event
+        else {
+            return None;
+        };
+        let round_trip = 2.0 * self.view.settings.latency.body.p99() * f64::from(times);
+        let claim = Claim::Faulty { node, why: Fault::Slow };
+        (round_trip > timeout.as_micros() as f64).then_some(Statement { claim, proof, at })
+    }
+
     /// The slowness of a node that suspects another, unless that one had a fault of its own.
     fn slow_suspecter(self, symptom: &Statement) -> Option<Statement> {
         let Claim::Skipped { by: Endpoint::Node(by), node, why: Skip::Suspected } = symptom.claim

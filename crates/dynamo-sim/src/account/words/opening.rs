@@ -65,6 +65,21 @@ impl Words<'_> {
     /// The setting or the membership change for which a failed request could not do without its
     /// missing nodes.
     pub fn rule_of_failure(self, trace: &Trace, failure: &Failure) -> Option<String> {
+        let rule = self.rule_of_quorum(trace, failure);
+        // Otherwise the opening would name a node that the request has not used, without a reason.
+        let past = Past { trace, view: self.view };
+        let newcomer = self.account.faults_of_next_primaries(past, failure).pop();
+        let Some(Claim::Faulty { node, .. }) = newcomer.map(|fault| fault.claim) else {
+            return rule;
+        };
+        let note = format!("{} was about to become a replica", self.name(node));
+        Some(match rule {
+            Some(rule) => format!("{rule} ({note})"),
+            None => note,
+        })
+    }
+
+    fn rule_of_quorum(self, trace: &Trace, failure: &Failure) -> Option<String> {
         let claims = || failure.all.iter().map(|statement| &statement.claim);
         if let Some(ring) = self.account.ring_without_quorum(failure) {
             return Some(self.rule_of_rings(trace, ring));
