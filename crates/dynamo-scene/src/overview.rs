@@ -90,7 +90,7 @@ impl Placement {
         if self.events != Some(events) {
             let records = self.events.map(|from| from..events);
             self.inventory.follow(trace, chronicle, view, records);
-            self.rebalance = Rebalance::of(view, chronicle, events, &self.inventory);
+            self.rebalance = Rebalance::of(trace, view, chronicle, events, &self.inventory);
             self.requested = chronicle.requested(events).cloned();
             (self.events, self.outage) = (Some(events), None);
         }

@@ -213,6 +213,25 @@ impl Chronicle {
         self.changes[..until].iter().filter(move |it| it.1 == of).map(|it| (it.0, &it.2))
     }
 
+    /// The steps of several changes, in the order in which they happened.
+    pub(super) fn steps_of_all<'a>(
+        &'a self,
+        changes: &[Stamp],
+        events: usize,
+    ) -> impl Iterator<Item = (EventId, &'a Step)> {
+        let until = self.changes.partition_point(|it| is_among(it.0, events));
+        let steps = self.changes[..until].iter().filter(|(_, stamp, _)| changes.contains(stamp));
+        steps.map(|(id, _, step)| (*id, step))
+    }
+
+    /// Whether a change had yet to be agreed, or to move some of its data, at a record.
+    pub(super) fn was_unfinished(&self, change: Stamp, at: EventId, events: usize) -> bool {
+        let steps = || self.steps(change, events);
+        let was_agreed = steps().any(|(id, step)| id < at && matches!(step, Step::Advanced));
+        let moves_data = |step: &Step| matches!(step, Step::Copied { .. } | Step::Dropped(..));
+        !was_agreed || steps().any(|(id, step)| id > at && moves_data(step))
+    }
+
     /// The last command among the first records.
     pub fn last_command(&self, events: usize) -> Option<EventId> {
         Some(self.commands.iter().rfind(|it| is_among(it.0, events))?.0)

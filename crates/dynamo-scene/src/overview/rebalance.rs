@@ -4,14 +4,15 @@ use alloc::vec::Vec;
 
 use dynamo_core::collections::{Map, sorted};
 use dynamo_core::membership::Stamp;
-use dynamo_core::{Change, Key, Member, NodeId, Position, Ring, Shared, Stage};
-use dynamo_sim::{EventId, View};
+use dynamo_core::{Change, History, Key, Member, NodeId, Operation, Position, Ring, Shared, Stage};
+use dynamo_sim::{EventId, Trace, TraceEvent, View};
 
 use super::acknowledged::Refuge;
 use super::chronicle::{Chronicle, Step};
 use super::inventory::{Inventory, Spoke, State};
 
-/// The membership change in progress, or else the last one.
+/// The membership change in progress, or else the last one. Its figures include the changes that it
+/// had to wait for.
 #[derive(Clone, Debug)]
 pub struct Rebalance {
     /// The change.
@@ -45,6 +46,7 @@ pub struct Rebalance {
 
 impl Rebalance {
     pub(super) fn of(
+        trace: &Trace,
         view: &View,
         chronicle: &Chronicle,
         events: usize,
@@ -56,13 +58,20 @@ impl Rebalance {
             pending.map(|it| it.stamp).or(known.history.iter().next_back().map(|it| *it.0))?;
         let entry = known.history.get(&stamp).filter(|_| known.rejection(&stamp).is_none())?;
         let is_done = entry.stage == Stage::InEffect;
-        let rings = match pending.filter(|_| !is_done) {
+        let mut rings = match pending.filter(|_| !is_done) {
             Some(pending) => [known.ring.clone(), pending.next.clone()],
             None => [known.previous_ring().clone(), known.ring.clone()],
         };
-        let (mut copies, mut drops, mut agreed, mut last) = (Vec::new(), Vec::new(), None, None);
-        // A removal completes a leave that was blocked, and the keys then move for that leave.
-        // A change of weight is a leave and a join.
+        let submission = |stamp| chronicle.steps(stamp, events).next().map(|(id, _)| id);
+        // All figures start from one moment: the last at which no change was waiting.
+        let mut changes = overlapping(view, chronicle, events, stamp);
+        let began = changes.iter().filter_map(|stamp| submission(*stamp)).min();
+        if changes.len() > 1
+            && let Some(ring) = began.and_then(|id| ring_at_submission(trace, view, id))
+        {
+            rings[0] = ring;
+        }
+        // A removal completes a leave that was blocked, and a change of weight is a leave and a join.
         let earlier = known.history.iter().rev().find(|it| *it.0 < stamp);
         let leave = earlier.filter(|(_, it)| match (&entry.change, &it.change) {
             (Change::Remove(one), Change::Leave(other)) => one == other,
@@ -71,42 +80,53 @@ impl Rebalance {
             }
             _ => false,
         });
-        let of_leave = leave.into_iter().flat_map(|it| chronicle.steps(*it.0, events));
-        for (id, step) in of_leave.chain(chronicle.steps(stamp, events)) {
+        changes.extend(leave.map(|(stamp, _)| *stamp));
+
+        let mut agreed = None;
+        let mut last = None;
+        let mut replicas: Map<(NodeId, &Key), Vec<&Step>> = Map::new();
+        for (id, step) in chronicle.steps_of_all(&changes, events) {
             // Nodes go on learning of a change long after its keys have moved.
             if agreed.is_none() || matches!(step, Step::Copied { .. }) {
                 last = Some(id);
             }
             match step {
-                Step::Copied { from, to, key, sent } => copies.push((*to, key, *sent, *from)),
-                Step::Dropped(node, key) => drops.push((*node, key)),
+                Step::Copied { to: node, key, .. } | Step::Dropped(node, key) => {
+                    replicas.entry((*node, key)).or_default().push(step);
+                }
                 Step::Advanced => agreed = agreed.or(Some(id)),
                 Step::Learned { .. } => {}
             }
         }
-        // The second change of such a pair counts, even if it copies nothing.
-        last = last.max(chronicle.steps(stamp, events).next().map(|(id, _)| id));
-        // A key that is written during its transfer is copied twice, but moves once.
-        let mut copies = sorted(copies);
-        copies.dedup_by_key(|it| (it.0, it.1));
-        // A replica that has left a node and returned, or the reverse, has not moved.
-        let (mut flows, mut dropped) = (Map::new(), Map::new());
+        // The last of several changes counts, even if it copies nothing.
+        last = last.max(submission(stamp));
+
         let n = rings[1].replicas(view.founding.n());
-        let began = chronicle.steps(stamp, events).next().map(|(id, _)| id);
-        let copied: Vec<&Key> = sorted(copies.iter().map(|it| it.1).collect());
+        let is_copy = |step: &&Step| matches!(step, Step::Copied { .. });
+        let copied = replicas.iter().filter(|(_, steps)| steps.iter().any(is_copy));
+        let copied: Vec<&Key> = sorted(copied.map(|((_, key), _)| *key).collect());
         // A put during the change goes to the new owner too, so its key needs no copy. That owner has
         // no gain from it, and so the old one has no loss.
         let has_come_by_put = |key: &Key| {
             let last_put = view.dot_events.get(key).and_then(|puts| puts.last()).copied();
             last_put > began && copied.binary_search(&key).is_err() && has_new_owner(&rings, key, n)
         };
-        for (node, key) in drops {
-            match copies.binary_search_by(|it| (it.0, it.1).cmp(&(node, key))) {
-                Ok(at) => _ = copies.remove(at),
-                Err(_) if has_come_by_put(key) => {}
-                Err(_) => *dropped.entry(node).or_default() += 1,
+        let mut copies = Vec::new();
+        let mut dropped = Map::new();
+        for (&(node, key), steps) in replicas.iter() {
+            match (steps[0], steps[steps.len() - 1]) {
+                // A key that is written during its transfer is copied twice, but moves once.
+                (Step::Copied { from, sent, .. }, Step::Copied { .. }) => {
+                    copies.push((node, key, *sent, *from));
+                }
+                (Step::Dropped(..), Step::Dropped(..)) if !has_come_by_put(key) => {
+                    *dropped.entry(node).or_default() += 1;
+                }
+                // A replica that has left a node and returned, or the reverse, has not moved.
+                _ => {}
             }
         }
+        let mut flows = Map::new();
         let mut transfers = Map::new();
         for &(to, _, sent, from) in &copies {
             *flows.entry((from, to)).or_default() += 1;
@@ -165,6 +185,30 @@ impl Rebalance {
         let received: u32 = self.flows.iter().filter(|it| it.0.1 == node).map(|it| *it.1).sum();
         i64::from(received) - i64::from(self.dropped.get(&node).copied().unwrap_or_default())
     }
+}
+
+/// A change, and the earlier ones that were unfinished when it or one of these was submitted.
+fn overlapping(view: &View, chronicle: &Chronicle, events: usize, last: Stamp) -> Vec<Stamp> {
+    let known = view.newest();
+    let earlier = known.history.iter().rev().map(|(stamp, _)| *stamp);
+    let mut changes = Vec::from([last]);
+    let mut first = last;
+    for stamp in earlier.filter(|stamp| *stamp < last && known.rejection(stamp).is_none()) {
+        let submission = chronicle.steps(first, events).next();
+        if !submission.is_some_and(|(id, _)| chronicle.was_unfinished(stamp, id, events)) {
+            break;
+        }
+        changes.push(stamp);
+        first = stamp;
+    }
+    changes
+}
+
+/// The ring in effect on the node that has stored a new change in this record.
+fn ring_at_submission(trace: &Trace, view: &View, stored: EventId) -> Option<Shared<Ring>> {
+    let TraceEvent::DiskCompleted { asked, .. } = trace.get(stored)?.event else { return None };
+    let Operation::Keep { history } = trace.operation(asked)? else { return None };
+    Some(view.founding.with(History::clone(history)).ring.clone())
 }
 
 /// Whether the second ring gives a key to a node that the first does not.

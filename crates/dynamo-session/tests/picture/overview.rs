@@ -20,7 +20,7 @@ use dynamo_sim::{Moment, Time, TraceEvent, View};
 
 use super::shapes::{Bounds, Picture, has};
 use super::{SIZES, check_node_reach, check_room};
-use crate::integration::driver::{Case, Dice, after, command, opened, view, with_setup};
+use crate::integration::driver::{Case, Dice, after, after_all, command, opened, view, with_setup};
 
 fn picture(session: &Session, mode: Mode, size: Size) -> Picture {
     let sight = Sight { mode, ..Sight::of(session, session.playhead()) };
@@ -496,6 +496,40 @@ fn a_new_weight_or_new_tokens_are_compared_with_the_state_before_the_click() {
             let [old, new] = [&before, &now].map(|it| replicas(it, node).len() as i64);
             assert_eq!(change.gain(node), new - old, "{node}");
         }
+    }
+}
+
+#[test]
+fn changes_that_waited_for_each_other_are_counted_from_before_the_first() {
+    let start = after(
+        &Session::default().reduce(Select::Mode(Mode::Keys)),
+        Action::InTurn(Input::AddKeys(48)),
+    );
+    let before = view(&start);
+    for lines in [
+        &["crash n3", "join n6", "remove n3"][..],
+        &["crash n1", "join n6", "join n7", "remove n1"],
+        &["crash n3", "join n6", "leave n2", "restart n3"],
+        &["crash n3", "replicas 4", "remove n3"],
+        &["crash n3", "leave n3", "remove n3"],
+    ] {
+        let _case = Case(lines.join(", "));
+        let session = after_all(&start, lines);
+        let session = session.paused_at(Moment::end_of(session.document.run.horizon()));
+        let now = view(&session);
+        let change =
+            session.document.run.placement(&now, None).rebalance.clone().expect("a change");
+        assert!(change.is_done && change.is_latest);
+        assert_eq!(change.rings[0], before.ring);
+        let mut moved = 0;
+        for &node in now.nodes.keys() {
+            let is_new = !before.nodes.contains_key(&node);
+            let old = if is_new { Default::default() } else { replicas(&before, node) };
+            let new = replicas(&now, node);
+            assert_eq!(change.gain(node), new.len() as i64 - old.len() as i64, "{node}");
+            moved += new.iter().filter(|key| !old.contains(*key)).count();
+        }
+        assert_eq!(change.moved() as usize, moved);
     }
 }
 
