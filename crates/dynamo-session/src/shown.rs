@@ -2,6 +2,7 @@
 
 pub mod cover;
 pub mod exercise;
+pub mod export;
 mod finished;
 pub mod health;
 pub mod log;

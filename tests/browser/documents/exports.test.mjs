@@ -43,6 +43,15 @@ journey("the ring at this moment is a picture, and the run a transcript and a lo
   assert.match(log, /n4 \{[^}]*"n4":\d+[^}]*\}\n[\d.]+m?s stores basket as a hint for n3|n4 \{.*\}\n.*hint/);
 });
 
+journey("a transcript and a log of traffic reach the playhead", async ({ page }) => {
+  await page.evaluate(() => dynamo.open("setup textbook\nworkload clients=1 rate=2 length=unlimited"));
+  await seek(page, 40_000_000);
+  await page.getByRole("button", { name: "Share" }).click();
+  assert.match((await exported(page, "Transcript")).bytes.toString(), /^until 40s$[^]*^ 39\d{3}\./m);
+  assert.match((await exported(page, "Log for ShiViz")).bytes.toString(), /^39\.\d+s /m);
+  assert.match(await page.evaluate(() => dynamo.transcript()), /^ 39\d{3}\./m);
+});
+
 journey("a run is an animation that plays in an image, and stands still for reduced motion", async ({ page, context }) => {
   await page.getByRole("button", { name: "Share" }).click();
   const { name, bytes } = await exported(page, "Animation (SVG)");

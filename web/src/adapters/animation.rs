@@ -5,17 +5,13 @@ use std::rc::Rc;
 use dynamo_scene::film::{self, CAPTION, Film};
 use dynamo_scene::layout::Size;
 use dynamo_scene::svg::Picture;
-use dynamo_session::document::player::Speed;
-use dynamo_session::session::{Clock, Playback, Select, Session};
+use dynamo_session::session::Session;
+use dynamo_session::shown::export::{self, SCENE, Scenes};
 use dynamo_session::shown::sight::{Frame, Magnifier, Sight};
-use dynamo_sim::{Moment, Time};
 
 use crate::adapters::standalone::written_out;
 use crate::platform::stage_room;
 
-/// The milliseconds of one frame of playback, and the frames between two scenes.
-const FRAME: f64 = 20.0;
-const FRAMES: usize = 5;
 /// One minute.
 const MOST_SCENES: usize = 600;
 /// The scenes between two pictures of a view, and their height.
@@ -40,18 +36,37 @@ pub(super) fn with_view(
     let size = stage.map_or(Size::default(), |(width, height)| Size::new(width, height));
     // The static page shows the step of the tour that is playing.
     let is_tour = stage.is_some() && session.chapter().is_some();
-    let mut session = if is_tour { session.clone() } else { started(session) };
-    let (mut film, frame) = (Film::default(), Frame { size, has_power: is_tour });
-    let (mut diagram, mut height) = (Vec::new(), 0.0);
+    let frame = Frame { size, has_power: is_tour };
+    let shoot = |scenes: &mut Scenes| record(scenes, frame, stage.is_some(), draw);
+    let (film, height) = match is_tour {
+        true => shoot(&mut Scenes::until_pause(session.clone())),
+        false => export::animation(session, shoot),
+    };
+    let title = session.document.title().unwrap_or_else(|| dynamo_words::page::NAME.into());
+    if stage.is_some() {
+        return film.document(size, &title);
+    }
+    let drawn = film.document(Size::new(size.width, size.height + CAPTION + height), &title);
+    // The page's security policy would reject the style while the looks are written out.
+    let style = format!("<style>{}</style><g id=\"film-moving\"", film::STYLE);
+    written_out(&drawn).unwrap_or(drawn).replacen("<g id=\"film-moving\"", &style, 1)
+}
+
+/// Draws as many scenes as fit into a file. Also returns the height of the view below the caption.
+fn record(scenes: &mut Scenes, frame: Frame, is_stage: bool, draw: Option<&Draw>) -> (Film, f64) {
+    let size = frame.size;
+    let mut film = Film::default();
+    let mut diagram = Vec::new();
+    let mut height = 0.0;
     film.below = draw.map(|_| (Box::default(), size.height + CAPTION));
-    for scene in 0..MOST_SCENES {
+    for (scene, session) in scenes.take(MOST_SCENES).enumerate() {
         let mut sight = Sight::of(&session, session.playhead());
         sight.is_animated = session.player.is_playing();
-        sight.magnifier = Magnifier::of(&session, stage_room::get().filter(|_| stage.is_none()));
+        sight.magnifier = Magnifier::of(&session, stage_room::get().filter(|_| !is_stage));
         sight.marked = session.marked_nodes();
         let fixed = session.player.fixed_caption().map(String::from);
         let line = fixed.or_else(|| sight.caption(session.caption()));
-        let seconds = (scene * FRAMES) as f64 * FRAME / 1_000.0;
+        let seconds = scene as f64 * SCENE;
         if let (Some(draw), Some((below, _))) = (&draw, &mut film.below) {
             if (scene % VIEW_SCENES == 0 || !session.player.is_playing())
                 && let Some(it) = draw(&sight, (size.width, VIEW_HEIGHT))
@@ -66,36 +81,13 @@ pub(super) fn with_view(
         Rc::make_mut(&mut sight.view).flights.retain(|_, it| {
             !it.message.is_background() || focus.is_some() && it.message.key() == focus.as_ref()
         });
-        let mut items = if stage.is_some() { sight.items(frame) } else { sight.exported() };
-        items.extend(
-            line.filter(|_| stage.is_none()).into_iter().flat_map(|it| film::caption(&it, size)),
-        );
+        let mut items = if is_stage { sight.items(frame) } else { sight.exported() };
+        items
+            .extend(line.filter(|_| !is_stage).into_iter().flat_map(|it| film::caption(&it, size)));
         film.push(seconds, items);
-        if !session.player.is_playing() || film.is_full() {
+        if film.is_full() {
             break;
         }
-        session = (0..FRAMES).fold(session, |session, _| session.reduce(Clock::Tick(FRAME)));
     }
-    let title = session.document.title().unwrap_or_else(|| dynamo_words::page::NAME.into());
-    if stage.is_some() {
-        return film.document(size, &title);
-    }
-    let drawn = film.document(Size::new(size.width, size.height + CAPTION + height), &title);
-    // The page's security policy would reject the style while the looks are written out.
-    let style = format!("<style>{}</style><g id=\"film-moving\"", film::STYLE);
-    written_out(&drawn).unwrap_or(drawn).replacen("<g id=\"film-moving\"", &style, 1)
-}
-
-fn started(session: &Session) -> Session {
-    let last = session.pictured_run().index().steps.all().last().map(|it| it.end);
-    let goes_on = session.document.study().is_none() && last > Some(session.playhead());
-    // An example may begin after the workload that stores its keys, which alone would fill the file.
-    let staged = session.document.activity.staging().filter(|it| it.start > Time::ZERO);
-    let start =
-        if goes_on { Some(session.playhead()) } else { staged.map(|it| Moment::at(it.start)) };
-    let start = start.map_or(Playback::Rewind, Playback::Seek);
-    let actions = [Playback::Speed(Speed::Automatic), start, Playback::Pause, Playback::Toggle];
-    actions
-        .into_iter()
-        .fold(session.reduce(Select::Pick(None)), |session, action| session.reduce(action))
+    (film, height)
 }

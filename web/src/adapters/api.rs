@@ -5,6 +5,7 @@ use std::str::FromStr;
 
 use dynamo_session::host;
 use dynamo_session::session::{Branching, Clock, Navigate};
+use dynamo_session::shown::export;
 use dynamo_session::tour::famous;
 use dynamo_sim::{Moment, ParseError, Place, Run, Saved, Script, Time, transcript};
 use dynamo_words as say;
@@ -152,12 +153,9 @@ impl Dynamo {
         Ok(hash(&Run::new(parse::<Script>(text)?)))
     }
 
-    /// The script and its recorded events, up to its horizon.
+    /// The script and its recorded events, up to its horizon or the playhead, whichever is later.
     pub fn transcript(&self) -> String {
-        let session = self.page.session();
-        // This extends a partial run in place.
-        session.pictured_run().clone().known_to(session.pictured_run().horizon());
-        let run = session.pictured_run().get();
+        let run = export::run(&self.page.session());
         transcript::transcript(run.script(), run.trace(), run.script().horizon())
     }
 

@@ -9,9 +9,9 @@ use dynamo_scene::svg;
 use dynamo_scene::svg::Picture;
 use dynamo_session::selection::tab::Tab;
 use dynamo_session::session::{Action, Session};
-use dynamo_session::shown::cover;
 use dynamo_session::shown::health::counts;
 use dynamo_session::shown::sight::{Magnifier, Sight};
+use dynamo_session::shown::{cover, export};
 use dynamo_sim::shiviz::shiviz;
 use dynamo_words as say;
 use wasm_bindgen::prelude::*;
@@ -73,9 +73,6 @@ pub fn take_along(
     dispatch: &Dispatch,
 ) {
     let diagram = view.map(|it| &it.picture);
-    // Not borrowed here, because an animation simulates further.
-    let run = session.pictured_run();
-    let until = run.horizon().max(session.playhead().time).min(run.known_until());
     let (ending, text) = match what {
         Export::Png => return png(session.clone(), diagram, dispatch.clone()),
         Export::Svg => ("svg", picture(session, diagram)),
@@ -83,8 +80,11 @@ pub fn take_along(
         Export::Animation => {
             ("animated.svg", animation::with_view(session, None, view.map(|it| &*it.draw)))
         }
-        Export::Transcript => ("transcript.txt", dynamo_check::report(&run.get())),
-        Export::ShiViz => ("log", shiviz(run.get().trace(), until)),
+        Export::Transcript => ("transcript.txt", dynamo_check::report(&export::run(session))),
+        Export::ShiViz => {
+            let run = export::run(session);
+            ("log", shiviz(run.trace(), run.script().horizon().min(run.known_until())))
+        }
     };
     dispatch.dispatch(match files::text(&text) {
         Ok(content) => files::export(session, ending, &content),

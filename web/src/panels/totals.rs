@@ -60,6 +60,7 @@ pub fn Totals(TotalsProps { report, has_latency }: &TotalsProps) -> Html {
         let (dispatch, report) = (dispatch.clone(), report.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
             let title = dispatch.session().document.title().map_or(say::NAME.into(), say::of);
+            let report = report.exported(&dispatch.session());
             dispatch.dispatch(files::save_text(&title, ending, &text(&report, &title)));
         });
         tag::button("button is-small", name, onclick)

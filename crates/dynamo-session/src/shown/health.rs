@@ -91,6 +91,15 @@ impl Report {
         Some(last.unwrap_or_else(|| Rc::new(Report::new(document, (of, shown), until, end))))
     }
 
+    /// The report for a file. While the run plays, the one on screen is up to a second behind.
+    pub fn exported(self: &Rc<Self>, session: &Session) -> Rc<Report> {
+        if self.is_added {
+            return self.clone();
+        }
+        let paused = session.paused_at(session.playhead());
+        Report::of(&paused, Some(self.clone())).unwrap_or_else(|| self.clone())
+    }
+
     fn new(
         document: &Document,
         (of, shown): (Vec<SharedRun>, usize),

@@ -58,6 +58,15 @@ impl Run {
         self.approach(time, usize::MAX);
     }
 
+    /// Moves the horizon to `time`, unless it is later already, and simulates up to the horizon.
+    #[doc(hidden)]
+    pub fn prolong(&mut self, time: Time) {
+        if time > self.script.horizon() {
+            self.script.until = Some(time);
+        }
+        self.extend_to(self.script.horizon());
+    }
+
     /// Plays on towards a time, by about this many records at most. Returns whether it has got there
     /// or is full.
     pub fn approach(&mut self, time: Time, most: usize) -> bool {

@@ -1,0 +1,69 @@
+//! Every export ends at the playhead, or later.
+
+use dynamo_session::session::{Playback, Session};
+use dynamo_session::shown::export;
+use dynamo_session::shown::health::Report;
+use dynamo_sim::{Moment, Run, Time};
+
+use super::driver::{clicked, opened, script, waited};
+
+const TRAFFIC: &str = "setup textbook\nworkload clients=1 rate=2 length=unlimited";
+
+fn paused(script: &str, seconds: u64) -> Session {
+    opened(script).reduce(Playback::Seek(Moment::at(Time(seconds * 1_000_000))))
+}
+
+/// The times of the first and the last scene, in a file that holds so many.
+fn span(session: &Session, most_scenes: usize) -> [Time; 2] {
+    export::animation(session, |scenes| {
+        let times = Vec::from_iter(scenes.take(most_scenes).map(|scene| scene.playhead().time));
+        [times[0], times[times.len() - 1]]
+    })
+}
+
+#[test]
+fn a_transcript_reaches_the_playhead_and_its_script_gives_it_again() {
+    let session = paused(TRAFFIC, 40);
+    let before = script(&session);
+    let transcript = dynamo_check::report(&export::run(&session));
+    assert!(transcript.contains("\nuntil 40s\n"));
+    assert!(transcript.lines().any(|row| row.starts_with(" 39") && row.contains("c1")));
+    assert_eq!(dynamo_check::report(&Run::new(transcript.parse().expect("a script"))), transcript);
+    assert_eq!(script(&session), before);
+}
+
+#[test]
+fn a_transcript_before_the_end_of_the_script_is_that_of_the_script() {
+    let session = paused(TRAFFIC, 1);
+    assert_eq!(export::run(&session).script().to_string(), script(&session));
+}
+
+#[test]
+fn an_animation_that_cannot_hold_the_whole_run_has_its_end() {
+    let clicks = clicked(&["c1 put basket a", "crash n3", "c1 put basket b", "restart n3"]);
+    let finite = paused("setup textbook\nworkload clients=1 rate=5 length=20s", 21);
+    for session in [paused(TRAFFIC, 40), finite, clicks] {
+        let steps = session.document.run.index().steps.all();
+        let last_motion = steps.last().expect("a step").end.min(session.playhead()).time;
+        let end = if session.is_live() { session.playhead().time } else { last_motion };
+        let [first, last] = span(&session, 30);
+        assert!(first <= session.playhead().time && last >= end, "{first} to {last}, of {end}");
+    }
+}
+
+#[test]
+fn an_animation_goes_on_to_what_the_user_has_seen_after_the_end_of_the_script() {
+    let session = paused("setup textbook\nput basket a\ndelete basket\nuntil 4s", 40);
+    let collection = session.document.run.index().steps.all().last().expect("a step").end.time;
+    assert!(collection > session.document.run.horizon());
+    let [first, last] = span(&session, 600);
+    assert!(first < Time(1_000) && last >= collection, "{first} to {last}, of {collection}");
+}
+
+#[test]
+fn the_chart_of_a_playing_run_is_saved_up_to_the_playhead() {
+    let session = waited(&paused(TRAFFIC, 12).reduce(Playback::Toggle), 300);
+    let shown = Report::of(&session, None).expect("a report");
+    assert!(shown.until() < session.playhead().time);
+    assert_eq!(shown.exported(&session).until(), session.playhead().time);
+}
