@@ -1,12 +1,14 @@
 //! Vector clocks as people write them: `[n1:2, n2:1]`, the paper's `([Sx, 2], [Sy, 1])`,
 //! `{A=2, B=1}`, or only the counters, as in `(2, 1, 0)`. A text that fits no form is rejected.
 
+use dynamo_sim::script::half_width;
+
 const MOST: usize = 64;
-const OPENING: [char; 7] = ['[', '(', '{', '<', '⟨', '〈', '（'];
-const CLOSING: [char; 7] = [']', ')', '}', '>', '⟩', '〉', '）'];
-const COMMAS: [char; 5] = [',', ';', '|', '，', '、'];
+const OPENING: [char; 8] = ['[', '(', '{', '<', '⟨', '〈', '「', '【'];
+const CLOSING: [char; 8] = [']', ')', '}', '>', '⟩', '〉', '」', '】'];
+const COMMAS: [char; 4] = [',', ';', '|', '、'];
 /// What may stand between a node and its counter in place of a colon.
-const LINKS: [&str; 6] = ["->", "=>", "=", "→", "↦", "："];
+const LINKS: [&str; 5] = ["->", "=>", "=", "→", "↦"];
 const QUOTES: [char; 6] = ['"', '“', '”', '\'', '‘', '’'];
 const FORMS: &str = "Write a clock as [n1:2, n2:1], ([Sx, 2], [Sy, 1]) or [2, 1].";
 
@@ -40,6 +42,7 @@ impl Word<'_> {
 
 /// A clock with colons for all links, and without a label as in `D3([Sx, 2])` or `VC(a) = [1, 0]`.
 fn normalized(typed: &str) -> String {
+    let typed = &*half_width(typed);
     // Voldemort prints a time after the brackets, which has no part in the order.
     let stamped = typed.rsplit_once("ts:").filter(|(clock, time)| {
         clock.trim_end().ends_with(CLOSING) && time.trim().parse::<u64>().is_ok()
@@ -191,6 +194,10 @@ mod tests {
             "{'n1' => 2, 'n2' => 1}",
             "[(2, n1), (1, n2)]",
             "（2，1）",
+            "２　１",
+            "［ｎ１：２，ｎ２：１］",
+            "「２、１」",
+            "【n1：2；n2：1】",
             "2 | 1",
             "version(1:2, 2:1) ts:1767000000",
         ] {

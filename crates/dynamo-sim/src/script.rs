@@ -84,6 +84,8 @@ pub use setting_spec::{FIELDS, Field, SettingGroup, SettingSpec};
 pub use setting_table::SETTINGS;
 pub use setup::{Driven, Setup};
 pub use source::decode;
+#[doc(hidden)]
+pub use source::half_width;
 pub(crate) use source::is_space;
 #[doc(hidden)]
 pub use suggest::closest_events;

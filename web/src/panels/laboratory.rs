@@ -21,6 +21,7 @@ use dynamo_lab::study::Study;
 use dynamo_lab::{Axis, Experiment, Measure, QUESTIONS, Question, Shows, csv};
 use dynamo_session::shown::Shown;
 use dynamo_sim::Script;
+use dynamo_sim::script::half_width;
 use dynamo_words as say;
 
 use crate::adapters::files;
@@ -350,7 +351,7 @@ fn read(axes: &str) -> Result<Vec<Axis>, String> {
         axis.values.retain(|value| seen.insert(value.clone()));
         axis
     };
-    axes.split_whitespace().map(|axis| axis.parse().map(distinct)).collect()
+    half_width(axes).split_whitespace().map(|axis| axis.parse().map(distinct)).collect()
 }
 
 fn prepare(shown: &Shown, form: &Form) -> Result<Running, String> {

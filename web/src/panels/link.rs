@@ -8,6 +8,7 @@ use dynamo_core::Endpoint;
 use dynamo_session::session::Action;
 use dynamo_session::shown::Shown;
 use dynamo_sim::Command;
+use dynamo_sim::script::half_width;
 use dynamo_sim::script::{Cut, LinkCommand, ParseError};
 use dynamo_words as say;
 
@@ -138,7 +139,7 @@ fn command(from: Endpoint, to: Endpoint, values: &[String; 3]) -> Result<Command
     }
     let mut read = Ok(Command::Link(LinkCommand::usual(from, to)));
     for ((name, ..), value) in words::LINK_FIELDS.iter().zip(values) {
-        let value = value.trim();
+        let value = half_width(value.trim());
         if !value.is_empty() {
             text += &format!(" {name}={value}");
             let expected = |wrong: ParseError| say::form::expected(&wrong.expected);

@@ -9,6 +9,7 @@ use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Explain, Navigate, Select};
 use dynamo_session::shown::Shown;
 use dynamo_sim::explain::Question;
+use dynamo_sim::script::half_width;
 use dynamo_sim::swarm::FaultKind;
 use dynamo_sim::{Bookmark, PickName, Saved};
 use dynamo_words as say;
@@ -213,7 +214,11 @@ fn progress(seen: &Seen) -> Html {
 
 fn begin(shown: &Shown, form: &Form, running: &Running) -> Seen {
     let setup = shown.view.settings.over(&shown.run.get().script().setup);
-    let bound = form.bound.trim().parse().ok().filter(|bound| (1..=words::MOST).contains(bound));
+    let bound = half_width(&form.bound)
+        .trim()
+        .parse()
+        .ok()
+        .filter(|bound| (1..=words::MOST).contains(bound));
     let Some(bound) = bound else { return Seen::Wrong(say::search::BAD_BOUND.into()) };
     let goal = form.goal;
     if goal.is_void_in(&setup) {

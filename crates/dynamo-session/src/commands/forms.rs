@@ -2,7 +2,7 @@
 
 use dynamo_core::{Change, Key, NodeId, Value};
 use dynamo_sim::script::{
-    ContextChoice, FIELDS, OperationCommand, OperationKind, ParseError, Setting,
+    ContextChoice, FIELDS, OperationCommand, OperationKind, ParseError, Setting, half_width,
 };
 use dynamo_sim::{Command, Setup};
 use dynamo_words as say;
@@ -128,7 +128,8 @@ fn quorum_number(letter: &str, text: &str, n: u8) -> Result<Option<u8>, String> 
     if text.trim().is_empty() {
         return Ok(None);
     }
-    let number = text.trim().parse::<u8>().ok().filter(|number| (1..=n).contains(number));
+    let number =
+        half_width(text).trim().parse::<u8>().ok().filter(|number| (1..=n).contains(number));
     let wrong = || say::form::not_whole(letter, n);
     number.map(Some).ok_or_else(wrong)
 }
@@ -136,6 +137,7 @@ fn quorum_number(letter: &str, text: &str, n: u8) -> Result<Option<u8>, String> 
 /// The command that changes a live setting. Another N is a membership command. `n` and `members`
 /// limit the accepted values.
 pub fn setting(name: &str, text: &str, n: u8, members: usize) -> Result<Command, String> {
+    let text = half_width(text);
     let text = text.trim();
     let number = |letter: &str| match quorum_number(letter, text, n) {
         Ok(Some(_)) => Ok(()),
@@ -178,6 +180,10 @@ pub fn setup(
         let Some((name, text)) = fields.iter().find(|(name, _)| *name == field.name) else {
             continue;
         };
+        // Keys and names stay as they are typed.
+        let narrow = half_width(text);
+        let is_number = narrow.trim_start().starts_with(|first: char| first.is_ascii_digit());
+        let text = if is_number && field.name != "key-positions" { &narrow } else { text };
         if let Err(expected) = field.enter(&mut setup, text) {
             errors.push((*name, say::form::expected(expected)));
         }
@@ -210,6 +216,15 @@ mod tests {
     fn command(form: OperationForm, verb: Verb) -> Result<String, OperationErrors> {
         let request = RequestId { client: ClientId(1), operation: 4 };
         form.operation(verb, request, 3).map(|request| Command::Operation(request).to_string())
+    }
+
+    #[test]
+    fn numbers_can_be_typed_in_full_width() {
+        assert_eq!(quorum_number("R", "　２", 3), Ok(Some(2)));
+        let loss = setting("loss", "０。１", 3, 5).map(|command| command.to_string());
+        assert_eq!(loss.as_deref(), Ok("set loss=0.1"));
+        let changed = setup(Setup::default(), &[("nodes", "７".into())]);
+        assert_eq!(changed.map(|setup| setup.nodes), Ok(7));
     }
 
     fn form() -> OperationForm {

@@ -52,6 +52,19 @@ pub fn lines(text: &str) -> Vec<&str> {
     }
 }
 
+/// A typed text with ASCII in place of the full-width digits, letters, signs and spaces of East Asian
+/// input methods. It is for numbers and names: keys and values stay as they are typed.
+pub fn half_width(text: &str) -> String {
+    let narrow = |c: char| match c {
+        '！'..='～' => char::from(b'!' + (c as u32 - '！' as u32) as u8),
+        '\u{3000}' => ' ',
+        // In Chinese and Japanese mode, the key for a decimal point gives this.
+        '。' => '.',
+        _ => c,
+    };
+    text.chars().map(narrow).collect()
+}
+
 /// Whether a character outside quotes only separates words, or is invisible.
 pub(crate) fn is_space(c: char) -> bool {
     c.is_whitespace() || is_invisible(c)

@@ -11,6 +11,7 @@ use std::rc::Rc;
 use dynamo_lab::study::Study;
 use dynamo_lab::tune::{Depth, Input, Inputs, Tuning};
 use dynamo_session::shown::Shown;
+use dynamo_sim::script::half_width;
 use dynamo_words::{lab, share, tune as say};
 
 use super::phase::Phase;
@@ -60,13 +61,14 @@ struct State {
 
 impl State {
     fn read(&self) -> Result<Inputs, (Input, String)> {
-        let texts = Input::ALL.iter().zip(&self.texts).map(|(it, text)| (it.0, text.as_str()));
+        let typed = Vec::from_iter(self.texts.iter().map(|text| half_width(text)));
+        let texts = Input::ALL.iter().zip(&typed).map(|(it, text)| (it.0, text.as_str()));
         Inputs::read(&texts.filter(|(input, _)| self.has(*input)).collect::<Vec<_>>())
     }
 
     fn has(&self, input: Input) -> bool {
         match input {
-            Input::Delay => self.texts[Input::DataCentres as usize].trim() != "1",
+            Input::Delay => half_width(&self.texts[Input::DataCentres as usize]).trim() != "1",
             Input::MeasuredAt | Input::WriteMedian | Input::WriteP99 => self.is_measured,
             _ => true,
         }

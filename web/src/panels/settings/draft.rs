@@ -5,6 +5,7 @@ use std::rc::Rc;
 use dynamo_session::commands::forms::{self, SetupError};
 use dynamo_session::commands::premise::Premise;
 use dynamo_session::commands::settings::{PARTITIONING, Values, repartition};
+use dynamo_sim::script::half_width;
 use dynamo_sim::script::{SETTINGS, SettingSpec};
 use dynamo_sim::{Command, Setup};
 
@@ -93,7 +94,7 @@ impl Draft {
     /// that its setup lacks.
     pub fn commands(&self, members: usize, is_new_run: bool) -> Option<Vec<Command>> {
         let now = self.current.setup.quorum.n();
-        let n = self.value("n").trim().parse().unwrap_or(now);
+        let n = half_width(&self.value("n")).trim().parse().unwrap_or(now);
         let (mut commands, mut errors) = (Vec::new(), Vec::new());
         for spec in self.pending() {
             if is_new_run && spec.field.is_some() || PARTITIONING.contains(&spec.name) {

@@ -7,6 +7,7 @@ use crate::state::store::use_dispatch;
 use dynamo_session::session::{Action, Input, Select};
 use dynamo_sim::Command;
 use dynamo_sim::script::Workload;
+use dynamo_sim::script::half_width;
 use dynamo_words as say;
 
 use crate::kit::hooks::find;
@@ -94,7 +95,7 @@ fn read(fields: &[String]) -> Result<Command, (usize, String)> {
         if text.split_whitespace().count() != 1 {
             return Err((index, say::load::expected_one_value(hint)));
         }
-        line.push_str(&format!(" {name}={}", text.trim()));
+        line.push_str(&format!(" {name}={}", half_width(text).trim()));
         ends.push(line.chars().count());
     }
     line.parse::<Command>().map_err(|wrong| {
@@ -122,6 +123,7 @@ mod tests {
             typed(Some((2, "2"))),
             Err((2, "Expected a fraction from 0 to 1, such as 0.5.".into()))
         );
+        assert_eq!(typed(Some((2, "０．５"))), typed(None));
         assert_eq!(typed(Some((1, "2 keys=3"))).map_err(|(at, _)| at), Err(1));
         let too_many = "Expected rate x length of at most 5000 operations.";
         assert_eq!(typed(Some((5, "300s"))), Err((5, too_many.into())));
