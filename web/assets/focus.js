@@ -12,7 +12,7 @@
   /** These are pressed again and again, so a new heading leaves the focus on them. */
   const REPEATED = ".timebar :not(.step-edit), [role=tab], dialog *";
   /** Fields for a value, which grow with their text. */
-  const VALUES = "textarea[enterkeyhint], .exercise textarea";
+  const VALUES = "textarea[enterkeyhint]";
   /** For a part of the page, what is next when one of its controls goes. Elsewhere, the nearest is. */
   const SUCCESSORS = {
     ".merge": ["#merge-put", ".next", "#merge-open", ".write [type=submit]"],

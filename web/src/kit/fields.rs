@@ -41,7 +41,8 @@ pub fn keeps_all_keys(event: &Event) -> bool {
     is_within(event, "input, textarea, select, [contenteditable], dialog")
 }
 
-/// A key handler for the text area of a value: Enter submits it, and Shift+Enter starts a line.
+/// A key handler for the text area of a value: Enter submits it, and Shift+Enter starts a line. The
+/// area needs `enterkeyhint`, so that `web/assets/enter.js` handles brackets and phones.
 pub fn on_enter(then: impl Fn() + 'static) -> Callback<KeyboardEvent> {
     Callback::from(move |key: KeyboardEvent| {
         if key.key() == "Enter" && !key.shift_key() && !key.is_composing() {

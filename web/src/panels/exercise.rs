@@ -111,7 +111,7 @@ fn Exercise(ExerciseProps { lesson, step, is_homework, shown }: &ExerciseProps) 
                 html! {
                     <label class={classes!("labelled", "is-text", value.starts_with(['{', '[']).then_some("is-document"))}>
                         { &label }
-                        <textarea class="input" aria-label={label.clone()} rows="1" wrap="off" autocomplete="off" spellcheck="false"
+                        <textarea class="input" aria-label={label.clone()} rows="1" wrap="off" enterkeyhint="send" autocomplete="off" spellcheck="false"
                             autocapitalize="none" autocorrect="off" {value} {onkeydown} oninput={on_type(move |text| remember.emit(text))} />
                     </label>
                 }

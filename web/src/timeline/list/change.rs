@@ -92,7 +92,7 @@ fn use_commands_field(props: &ChangeProps) -> (Html, bool) {
     let field = html! {
         <>
             { Field { id: "step-text", label, error: draft.error.as_deref(), ..Field::default() }.around(html! {
-                <textarea id="step-text" class="input mono" rows="2" spellcheck="false" autocapitalize="none" autocorrect="off" aria-describedby="step-text-more" value={draft.text.clone()} {oninput} {onkeydown} onchange={apply.reform(|_| ())} />
+                <textarea id="step-text" class="input mono" rows="2" enterkeyhint={draft.is_value.then_some("done")} spellcheck="false" autocapitalize="none" autocorrect="off" aria-describedby="step-text-more" value={draft.text.clone()} {oninput} {onkeydown} onchange={apply.reform(|_| ())} />
             }) }
             <div class="actions">
                 <button type="button" class="button" onmousedown={keep_focus} onclick={press_apply}>{ "Apply" }</button>
