@@ -83,7 +83,7 @@ use crate::oracle::Overruled;
 pub(crate) use faults::{Faults, NOW, Source};
 pub use known::Known;
 pub(crate) use reads::{Gap, gap};
-pub(crate) use replay::{BUDGET, Causes, Observer, PATIENCE, is_fault, occurs};
+pub(crate) use replay::{BUDGET, Causes, Observer, PATIENCE, START, is_fault, occurs};
 pub(crate) use replicas::ring_change;
 pub(crate) use revivals::{Revival, Revivals, deleted_at, is_fenced, tombstone_life};
 pub(crate) use trails::{Repeat, Trails};

@@ -7,12 +7,16 @@ use alloc::vec::Vec;
 use dynamo_core::Node;
 use dynamo_sim::{EventId, Finding, Moment, Record, Run, Script, Status, Time, TraceEvent};
 
-use crate::causes::{BUDGET, Causes, Evidence, Observer, PATIENCE, Source, occurs};
+use crate::causes::{BUDGET, Causes, Evidence, Observer, PATIENCE, START, Source, occurs};
 use crate::check::Breach;
 use crate::checks::Checks;
 use crate::known::Known;
 use crate::reasons::{Candidates, Remedy, longer_timeouts, with_settings};
 use crate::running::Citation;
+
+/// A remedy is tested with this many further seeds, or with as many as fit into so many events.
+const OTHER_SEEDS: usize = 19;
+const OTHER_SEEDS_BUDGET: usize = BUDGET / 10;
 
 /// The results of one run whose causes have been tested.
 #[derive(Clone, Default)]
@@ -86,11 +90,27 @@ fn test_remedies(
     let mut budget = BUDGET;
     for settings in candidates.settings {
         let Some(changed) = with_settings(script, &settings) else { continue };
-        if !occurs(&changed, until, observer, &mut budget)? {
+        if !occurs(&changed, until, observer, &mut budget)? && !is_luck(changed, until, observer) {
             return Some(Remedy::Confirmed(settings));
         }
     }
     Some(Remedy::Refuted)
+}
+
+/// Whether the breach returns under another seed. A setting also changes which nodes respond first,
+/// and can prevent a breach by that alone.
+fn is_luck(mut script: Script, until: Moment, observer: &mut dyn Observer) -> bool {
+    let mut budget = OTHER_SEEDS_BUDGET;
+    for _ in 0..OTHER_SEEDS {
+        script.setup.seed.0 = script.setup.seed.0.wrapping_add(1);
+        budget = budget.saturating_sub(START + script.lines.len());
+        match occurs(&script, until, observer, &mut budget) {
+            Some(true) => return true,
+            Some(false) => {}
+            None => break,
+        }
+    }
+    false
 }
 
 struct Recurrence<'a> {

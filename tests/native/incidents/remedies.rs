@@ -37,8 +37,8 @@ fn a_recommended_setting_prevents_the_result() {
         ("", split, "register", "mode=strict"),
         // With fallbacks, a larger R alone does not help.
         ("r=1", split, "register", "mode=strict r=2"),
-        // Nor does a larger W, since all three replicas had the write.
-        ("", wipes, "durability", "n=4"),
+        // Nor does a larger W, since all three replicas had the write. R + W stays above N.
+        ("", wipes, "durability", "n=4 r=3"),
         ("versions=clocks", rivals, "durability", "versions=dotted"),
     ] {
         let run = play(&format!("{RING} {setting}; {lines}"));
@@ -49,6 +49,31 @@ fn a_recommended_setting_prevents_the_result() {
 
         let untested = dynamo_check::findings(&run).into_iter().find(|it| it.check == check);
         assert!(untested.expect("a check").to_string().contains("; possible remedy: "));
+    }
+}
+
+#[test]
+fn a_recommended_setting_works_under_other_seeds_too() {
+    const CLUSTER: &str = "positions=even latency=lognormal-4ms-7ms anti-entropy=off";
+    let wipes = "at 0s c1 put basket milk w=3; at 3s wipe n1 n2; at 6s restart n1 n2; \
+                 at 9s c1 get basket via n1";
+    // Only some seeds let n2, which has missed the put, respond before n3.
+    let split = "at 0s cut n2 from n1 n3 n4 n5; at 0s c1 put basket milk via n1 mode=strict; \
+                 at 1s wipe n3; at 2s restart n3; at 3s heal; at 9s c1 get basket";
+    for lines in [wipes, split] {
+        let with =
+            |fields: String| finding(&play(&format!("{CLUSTER} {fields}; {lines}")), "register");
+        let results = (1..=20).map(|seed| with(format!("seed={seed}")));
+        let stale: Vec<_> = results.filter(|result| result.status != Status::Holds).collect();
+        assert!(!stale.is_empty(), "{lines}");
+        for result in stale {
+            let text = result.to_string();
+            let (_, remedy) = text.trim_end_matches('.').rsplit_once(" use ").expect(&text);
+            assert!(!remedy.contains("n="), "{text}");
+            for seed in 1..=20 {
+                assert_eq!(with(format!("seed={seed} {remedy}")).status, Status::Holds, "{text}");
+            }
+        }
     }
 }
 

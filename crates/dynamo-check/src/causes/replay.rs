@@ -28,7 +28,7 @@ pub(crate) const BUDGET: usize = 250_000;
 /// A replay whose events take more work than this on average counts as a longer one.
 const WORK_PER_EVENT: u64 = 4 * EVENT_WORK;
 /// Starting a replay takes about as long as this many events.
-const START: usize = 200;
+pub(crate) const START: usize = 200;
 /// A result that comes this much later in a replay has not gone away.
 pub(crate) const PATIENCE: Duration = Duration::seconds(10);
 

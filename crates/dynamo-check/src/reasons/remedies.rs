@@ -1,4 +1,4 @@
-//! The settings that may prevent a result. One is recommended only if a replay with it confirms that.
+//! The settings that may prevent a result. One is recommended only if replays with it confirm that.
 
 use alloc::format;
 use alloc::string::String;
@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 use dynamo_core::{RequestId, Strictness, Versioning};
 use dynamo_sim::disk::DiskFault;
 use dynamo_sim::script::{OperationKind, setting_name};
-use dynamo_sim::{Command, Finding, Script};
+use dynamo_sim::{Command, Finding, Script, Setup};
 
 use crate::causes::{Evidence, Gap, Known, Reason, Revival, Source};
 use crate::oracle::Overruled;
@@ -47,14 +47,18 @@ impl Candidates {
         };
         let (settings, advice) = match evidence.reason() {
             Reason::Destroyed(loss) | Reason::Unrecovered(loss) if !loss.is_fence => {
-                let mut settings = vec![format!("w={n}"), format!("n={}", n + 1)];
+                // A further replica keeps a write alive, but only a larger R makes a read find it.
+                let is_read = breach.missed_by.is_some() || breach.check == "register";
+                let last_resort =
+                    if is_read { format!("r={n}") } else { one_more_replica(setup, n) };
+                let mut settings = vec![format!("w={n}"), last_resort];
                 let is_buffer = matches!(loss.fault, DiskFault::BufferLost | DiskFault::Finished);
                 if is_buffer {
                     settings.insert(0, "engine=log".into());
                 }
-                let advice = match breach.missed_by {
-                    Some(_) => "run `repair` after a disk fault",
-                    None => "let repair finish between disk faults",
+                let advice = match is_read {
+                    true => "run `repair` after a disk fault",
+                    false => "let repair finish between disk faults",
                 };
                 (settings, (!is_buffer).then(|| advice.into()))
             }
@@ -122,6 +126,15 @@ impl Candidates {
             (Remedy::Refuted, Some(advice)) => advice,
             (Remedy::Refuted, None) => "replays found no setting that prevents it".into(),
         }
+    }
+}
+
+/// A larger N, with the R that keeps the setup's quorums overlapping.
+fn one_more_replica(setup: &Setup, n: u8) -> String {
+    let quorum = setup.quorum;
+    match quorum.r() + quorum.w() == n + 1 {
+        true => format!("n={} r={}", n + 1, quorum.r() + 1),
+        false => format!("n={}", n + 1),
     }
 }
 
