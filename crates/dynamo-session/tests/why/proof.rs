@@ -17,8 +17,9 @@ use crate::integration::driver::{Case, Dice, after, command, script, view};
 
 const SEEDS: u64 = 40;
 /// Stories in which one fault hides another: a crash blocks the join of a node that is down too, a
-/// coordinator or a replica is also slow, and a suspicion begins just after a restart.
-const HIDDEN_FAULTS: [u64; 4] = [171_050_010, 171_050_017, 171_050_272, 171_050_330];
+/// coordinator or a replica is also slow, a suspicion begins just after a restart, and a node restarts
+/// behind a partition.
+const HIDDEN_FAULTS: [u64; 5] = [171_050_010, 171_050_017, 171_050_272, 171_050_330, 171_050_344];
 const CLICKS: usize = 12;
 
 fn story(seed: u64) -> Session {

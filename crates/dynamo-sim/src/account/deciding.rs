@@ -212,6 +212,10 @@ impl Account {
 
     /// The further faults of a node that would have had the same effect without its gravest one.
     fn masked_faults(&self, past: Past<'_>, gravest: &Statement) -> Vec<Statement> {
+        // A node that has restarted behind a partition would be suspected without its crash too.
+        if let Claim::Skipped { by, node, why: Skip::StillSuspected } = gravest.claim {
+            return past.fault(by, node, gravest.at).filter(stops_node).into_iter().collect();
+        }
         let (Claim::Faulty { node, why }, Some(attempt)) = (&gravest.claim, self.decisive()) else {
             return Vec::new();
         };
