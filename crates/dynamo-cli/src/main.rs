@@ -19,9 +19,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
-use dynamo_sim::script::{
-    MAX_TEXT_BYTES, decode, doubtful_lines, misreading, setting_name, unused_settings,
-};
+use dynamo_sim::script::{MAX_TEXT_BYTES, decode, misreading, setting_name, unused_settings};
 use dynamo_sim::{ParseError, Saved, Script};
 
 use output::{print, write};
@@ -233,9 +231,6 @@ fn choose(text: &str, branch: Option<&str>) -> Outcome<Saved> {
         return Err(error.to_string());
     }
     warn_about_unused_defaults(text, &saved.script());
-    for warning in doubtful_lines(text) {
-        note!("warning: {warning}");
-    }
     let Some(name) = branch else { return Ok(saved) };
     let place = saved.tree.named(name).ok_or_else(|| {
         let names = saved.tree.branches().iter().map(|branch| branch.name.as_str());

@@ -73,8 +73,6 @@ pub use limits::{MAX_CLIENTS, MAX_COMMANDS, MAX_LAB_NODES, MAX_NODES, MAX_TEXT_B
 pub use lists::{LatencyRule, MAX_WEIGHT};
 #[doc(hidden)]
 pub use misreading::{misreading, printed_misreading};
-#[doc(hidden)]
-pub use parse::doubtful_lines;
 pub(crate) use parse::{lines, read_branch_line, read_script};
 #[doc(hidden)]
 pub use print::Quoted;

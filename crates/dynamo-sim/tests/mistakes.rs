@@ -1,7 +1,7 @@
-//! Errors and warnings for lines that people often write.
+//! Errors for lines that people often write.
 
 use dynamo_sim::Script;
-use dynamo_sim::script::doubtful_lines;
+use dynamo_sim::script::misreading;
 
 #[test]
 fn an_error_names_the_mistake_in_the_words_of_its_author() {
@@ -28,12 +28,12 @@ fn an_error_names_the_mistake_in_the_words_of_its_author() {
 }
 
 #[test]
-fn a_doubtful_line_keeps_its_meaning_and_gets_a_warning() {
+fn a_doubtful_line_keeps_its_meaning_and_is_refused_with_the_remedy() {
     for (text, printed, expected) in [
         (
             "# Title\nput cart=milk w=3",
             "put cart=milk \"w=3\"",
-            "Line 2: the key is \"cart=milk\" and the value is \"w=3\". Did you mean `put cart milk w=3`?",
+            "line 2, column 1: expected `put cart milk w=3`, or a value in quotes (as written, the key is \"cart=milk\"",
         ),
         ("put cart=milk, eggs", "put cart=milk \"eggs\"", "`put cart \"milk, eggs\"`"),
         ("at 1s c2 put x=1 y=2", "put x=1 \"y=2\"", "`put x 1` and `put y 2`"),
@@ -43,15 +43,15 @@ fn a_doubtful_line_keeps_its_meaning_and_gets_a_warning() {
         ("when hint-stored crash n4\ncrash all", "n3\nat 0s crash n5", "leaves out n4"),
         ("at 9s crash n4\nat 1s crash all", "n3\nat 1s crash n5", "leaves out n4"),
     ] {
-        let warnings = doubtful_lines(text);
-        assert!(warnings.len() == 1 && warnings[0].contains(expected), "{text}: {warnings:?}");
+        let error = misreading(text).expect(text).to_string();
+        assert!(error.contains(expected), "{text}: {error}");
         let script = text.parse::<Script>().expect(text).to_string();
-        assert!(script.contains(printed) && doubtful_lines(&script).is_empty(), "{script}");
+        assert!(script.contains(printed) && misreading(&script).is_none(), "{script}");
     }
 }
 
 #[test]
-fn a_clear_line_gets_no_warning() {
+fn a_clear_line_is_not_refused() {
     for text in [
         "put cart=milk",
         "put cart = milk w=3",
@@ -64,6 +64,6 @@ fn a_clear_line_gets_no_warning() {
         "setup names=write\ndrop write c1.1 n1 n2",
         "dynamo 1\n----\nput k =v",
     ] {
-        assert!(text.parse::<Script>().is_ok() && doubtful_lines(text).is_empty(), "{text}");
+        assert!(text.parse::<Script>().is_ok() && misreading(text).is_none(), "{text}");
     }
 }

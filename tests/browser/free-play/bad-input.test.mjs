@@ -94,11 +94,10 @@ journey("a wrong run text shows line and column, selects the place and stays typ
   await page.getByRole("dialog").waitFor({ state: "detached" });
   assert.match(await text(page), /at 1s c1\.1 put cart "x" via n1\n/);
   await tool(page, "Script");
-  const warning = page.getByRole("dialog").getByText('Line 1: the key is "cart=milk"');
   await area.fill("put cart=milk w=3");
-  await warning.waitFor();
+  await page.getByRole("button", { name: "Apply" }).click();
+  await page.getByRole("dialog").getByText('the key is "cart=milk"').waitFor();
   await area.fill(await area.getAttribute("placeholder"));
-  await warning.waitFor({ state: "detached" });
   await page.getByRole("button", { name: "Apply" }).click();
   await page.getByRole("dialog").waitFor({ state: "detached" });
   assert.match(await text(page), /seed=2424 [^]*at 6s restart n3\nat 9s c1\.2 get basket\n/);

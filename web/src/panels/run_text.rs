@@ -14,7 +14,6 @@ use dynamo_session::session::{Action, Navigate, Select, Session};
 use dynamo_session::storage::library::Entry;
 use dynamo_session::storage::workspace::{UNSTORED, Workspace};
 use dynamo_sim::ParseError;
-use dynamo_sim::script::doubtful_lines;
 use dynamo_words as say;
 use web_sys::HtmlTextAreaElement;
 
@@ -23,9 +22,6 @@ const STALE: &str = "You typed this draft for another run, or for an earlier sta
 
 /// Shown in the empty editor.
 const EXAMPLE: &str = "setup textbook\ncrash n3\nput basket milk\nrestart n3\nget basket";
-
-/// More warnings would push the buttons out of view.
-const MOST_WARNINGS: usize = 2;
 
 /// The props of [`RunText`].
 #[derive(Clone, PartialEq, Properties)]
@@ -97,8 +93,6 @@ pub fn RunText(props: &RunTextProps) -> Html {
         tag::button("button", name, onclick)
     };
     let preview = dynamo_lessons::is_lesson(&text).then(|| props.preview.emit(text.clone()));
-    let warnings: Html =
-        doubtful_lines(&text).iter().take(MOST_WARNINGS).map(|text| warning(text)).collect();
     let (title, about, label) = match preview {
         Some(_) => (say::author::EDIT, say::author::ABOUT, say::author::SOURCE),
         None => (say::header::RUN_TEXT, say::run_text::ABOUT, say::run_text::TEXT_OF_THE_RUN),
@@ -113,7 +107,6 @@ pub fn RunText(props: &RunTextProps) -> Html {
                     placeholder={EXAMPLE} aria-describedby="run-text-error" aria-invalid={error.is_some().to_string()} value={text} {oninput} />
                 <div id="run-text-error">
                     if let Some(wrong) = &*error { <p class="error" role="alert">{ told(wrong) }</p> }
-                    <div aria-live="polite">{ warnings }</div>
                 </div>
                 if is_unstored && Surface::of(&dispatch.session()).stores {
                     <div class="work-warning is-list">
@@ -173,11 +166,6 @@ fn save(dispatch: &Dispatch) {
     dispatch.dispatch(
         draft.map_or_else(|| files::save(&dispatch.session()), |it| files::save_entry(&it)),
     );
-}
-
-/// A warning, with its parts in backquotes as code.
-fn warning(text: &str) -> Html {
-    html! { <p class="work-warning">{ tag::with_code(text) }</p> }
 }
 
 /// The error and its position.

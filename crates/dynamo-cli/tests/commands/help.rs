@@ -63,13 +63,14 @@ fn a_file_in_place_of_a_subcommand_gets_a_tip() {
 }
 
 #[test]
-fn run_warns_of_doubtful_and_rejected_lines_only_on_standard_error() {
+fn run_refuses_a_doubtful_line_and_warns_of_rejected_ones_only_on_standard_error() {
     for arguments in [&["run", "-"][..], &["run", "-", "--json"]] {
+        let (code, _, error) = dynamo(arguments, "put k =v");
+        assert!(code == 2 && error.contains("expected `put k v`"), "{error}");
         let (code, output, error) =
-            dynamo(arguments, "put k =v\nrestart n1\nc2 delete k\nget k r=4");
+            dynamo(arguments, "put k v\nrestart n1\nc2 delete k\nget k r=4");
         assert_eq!((code, error.matches("” was rejected").count()), (0, 3), "{error}");
-        assert!(error.starts_with("warning: Line 1: the key"), "{error}");
-        assert!(!output.contains("Line 1") && !output.contains("” was rejected"));
+        assert!(!output.contains("” was rejected"));
     }
 }
 

@@ -1,5 +1,5 @@
-//! Warns about a put whose equals sign became part of its key or value. Stored scripts depend on
-//! that reading, so it is no error.
+//! Finds a put whose equals sign became part of its key or value. Stored scripts depend on
+//! that reading, so the parser accepts it.
 
 use alloc::format;
 use alloc::string::String;
@@ -8,7 +8,7 @@ use super::command::{Command, OperationCommand, OperationKind};
 use super::print::{Quoted, Word};
 use super::words::Words;
 
-/// The warning for a command that was read from this line, if it needs one.
+/// What to write instead of this line, if its command is such a put.
 pub(super) fn doubt(command: &Command, source: &str) -> Option<String> {
     let Command::Operation(OperationCommand { key, kind, .. }) = command else { return None };
     let OperationKind::Put { value: Some(value), .. } = kind else { return None };
@@ -22,7 +22,7 @@ pub(super) fn doubt(command: &Command, source: &str) -> Option<String> {
         return None;
     }
     Some(format!(
-        "the key is {} and the value is {}. Did you mean {meant}? If not, put the value in quotes.",
+        "{meant}, or a value in quotes (as written, the key is {} and the value is {})",
         Quoted(key),
         Quoted(value)
     ))

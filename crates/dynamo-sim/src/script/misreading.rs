@@ -12,7 +12,7 @@ use super::levels::{self, Levels};
 use super::parse::{Reader, lines};
 use super::token::Token;
 use super::words::Words;
-use super::{Command, Line, ParseError, Script, Setting};
+use super::{Command, Line, ParseError, Script, Setting, assignment};
 
 /// The place at which a valid script does not do what it says, with the remedy.
 pub fn misreading(text: &str) -> Option<ParseError> {
@@ -30,6 +30,12 @@ pub fn misreading(text: &str) -> Option<ParseError> {
         let known = reader.script.lines.len();
         if reader.read(number, source).is_err() {
             break;
+        }
+        let doubt_of_put = |line: &Line| assignment::doubt(&line.command, source);
+        let doubt = reader.doubt.take();
+        if let Some(expected) = doubt.or_else(|| doubt_of_put(reader.script.lines.get(known)?)) {
+            let found = source.trim().into();
+            return Some(ParseError { line: number, column: 1, found, expected, meant: None });
         }
         if first.text == "setup" {
             setup_line = Some((number, source));

@@ -11,7 +11,6 @@ use dynamo_core::{ClientId, Duration, Fact, RequestId};
 use dynamo_words as say;
 
 use super::aliases::{self, event_name};
-use super::assignment;
 use super::command::{Command, OperationCommand};
 use super::error::ParseError;
 use super::examples;
@@ -130,25 +129,6 @@ pub(crate) fn read_script(lines: &[&str], varied: &Varied) -> Result<Script, Par
     Ok(reader.finish())
 }
 
-/// A warning for each line that is valid, but may not mean what its author thinks. It reads up to
-/// the first line that is no part of a script.
-pub fn doubtful_lines(text: &str) -> Vec<String> {
-    let (mut reader, mut warnings) = (Reader::new(&[]), Vec::new());
-    for (number, source) in (1..).zip(lines(text).unwrap_or_default()) {
-        let known = reader.script.lines.len();
-        if reader.read(number, source).is_err() {
-            break;
-        }
-        let Some(line) = reader.script.lines.get(known) else { continue };
-        if let Some(doubt) =
-            reader.doubt.take().or_else(|| assignment::doubt(&line.command, source))
-        {
-            warnings.push(format!("Line {number}: {doubt}"));
-        }
-    }
-    warnings
-}
-
 /// A script as far as it has been read.
 pub(super) struct Reader<'a> {
     pub(super) script: Script,
@@ -162,8 +142,8 @@ pub(super) struct Reader<'a> {
     pub(super) levels: Levels,
     roster: Roster,
     pace: Pace,
-    /// A warning about the nodes that the last command implies.
-    doubt: Option<String>,
+    /// What to write instead, if the last command may leave out a node that it implies.
+    pub(super) doubt: Option<String>,
 }
 
 impl<'a> Reader<'a> {

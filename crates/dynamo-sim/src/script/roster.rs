@@ -76,7 +76,8 @@ impl Roster {
         }
     }
 
-    /// Writes out the nodes that the rest of a line implies. Returns a warning if one may be missing.
+    /// Writes out the nodes that the rest of a line implies. If one may be missing, returns what to
+    /// write instead.
     pub(super) fn expand(
         &self,
         words: &mut Words,
@@ -105,8 +106,8 @@ impl Roster {
                 let missing: Vec<String> = missing.map(|entry| setup.name(entry.node)).collect();
                 if !missing.is_empty() {
                     warning = Some(format!(
-                        "`{verb} all` leaves out {}, because of a line above that may not have run \
-                         by then. Name the nodes instead.",
+                        "the nodes by name (`{verb} all` leaves out {}, because of a line above \
+                         that may not have run by then)",
                         missing.join(", ")
                     ));
                 }
