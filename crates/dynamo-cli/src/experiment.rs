@@ -124,7 +124,7 @@ fn warn_about_unused_settings(experiment: &Experiment) {
     warnings.iter().for_each(|warning| note!("warning: {warning}"));
 }
 
-/// Runs these seeds of every cell on all cores. A cell is skipped as soon as a run lacks a node or
+/// Runs these seeds of every cell on all cores. A cell is skipped if a run lacks a node or
 /// a zone.
 fn play(experiment: &Experiment, seeds: &Range<u64>) -> (Vec<Row>, Vec<Skipped>) {
     let blank = none_played(experiment);
@@ -140,8 +140,13 @@ fn play(experiment: &Experiment, seeds: &Range<u64>) -> (Vec<Row>, Vec<Skipped>)
             row.inspect(|row| bar.inc(row.result.runs()))
         };
         let batches = (0..count.div_ceil(size)).into_par_iter().map(batch);
-        let row = batches
-            .try_reduce(|| Row::new(blank.clone()), |mut sum, more| sum.add(more).map(|()| sum));
+        // `try_reduce` would return whichever error a thread meets first, and not the first seed's.
+        let add = |sum: Outcome<Row>, more: Outcome<Row>| {
+            let mut sum = sum?;
+            sum.add(more?)?;
+            Ok(sum)
+        };
+        let row = batches.reduce(|| Ok(Row::new(blank.clone())), add);
         row.map_err(|text| Skipped { cell: blank.cell.clone(), text })
     };
     blank.par_iter().map(cell).partition_map(|row| match row {

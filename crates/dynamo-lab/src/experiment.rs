@@ -189,7 +189,15 @@ pub(crate) fn is_request(command: &Command) -> bool {
 /// The setup with what the run changes before its first request.
 pub(crate) fn setup_of_requests(script: &Script) -> Setup {
     let mut settings = Settings::of(&script.setup);
-    for line in script.lines.iter().take_while(|line| !is_request(&line.command)) {
+    // Lines need not be in the order of their times, and one that waits for an event has no time.
+    let mut timed: Vec<(Moment, &Line)> = Vec::new();
+    for line in &script.lines {
+        if let Trigger::At(moment) = line.trigger {
+            timed.push((moment, line));
+        }
+    }
+    timed.sort_by_key(|(moment, _)| *moment);
+    for (_, line) in timed.into_iter().take_while(|(_, line)| !is_request(&line.command)) {
         match &line.command {
             // The line has not been played, and may yet be rejected.
             Command::Set(setting) => drop(settings.change(*setting)),
@@ -350,6 +358,15 @@ until 3s
     fn combinations_that_contradict_themselves_are_left_out() {
         let found = experiment(RUN, &["n=1..3", "r=1..3"]).expect("an experiment");
         assert_eq!((found.cells.len(), found.left_out.len()), (6, 3));
+    }
+
+    #[test]
+    fn a_later_setting_does_not_apply_from_the_start_for_standing_above_the_workload() {
+        for trigger in ["at 9s", "when hint-stored"] {
+            let run = format!("setup r=1\n{trigger} set r=3\nat 0s workload rate=50\nuntil 10s");
+            let script: Script = run.parse().expect("a script");
+            assert_eq!(super::setup_of_requests(&script).quorum.r(), 1, "{trigger}");
+        }
     }
 
     #[test]
