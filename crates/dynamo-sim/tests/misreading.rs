@@ -21,6 +21,8 @@ fn a_level_that_a_later_line_outdates_is_an_error_with_the_remedy() {
         ("setup r=quorum w=quorum; rf 5; set r=3", 2, "w=3` after"),
         ("setup r=quorum; rf 5; get k; set r=3", 2, "`set r=3` after"),
         (&format!("{ZONES} r=quorum; set mode=local-quorum"), 2, "`set r=2` before"),
+        ("setup r=quorum; at 1s rf 5; at 9s set r=3; at 2s get k", 2, "`set r=3` after"),
+        ("setup r=all; branch a at 1s; at 1s set r=1; branch b at 1s; at 1s rf 5", 5, "`set r=5`"),
         ("setup r=all; until 5s; branch b at 1s; at 1s rf 5", 4, "`set r=5` after"),
     ] {
         let error = error(script).expect(script);
@@ -33,6 +35,7 @@ fn levels_that_stay_right_and_the_remedies_are_accepted() {
     for script in [
         "setup r=2 w=2; rf 5; get k r=quorum",
         "setup r=one w=two; rf 5",
+        "setup r=quorum; at 5s rf 5; at 1s get k; at 5s set r=3",
         "setup r=quorum w=quorum; rf 5; set r=3 w=3; get k",
         "setup r=quorum w=quorum; rf 5; set r=quorum; set w=quorum; get k",
         "setup rf=5 r=quorum; set r=2; rf 3",

@@ -12,51 +12,114 @@ use super::levels::{self, Levels};
 use super::parse::{Reader, lines};
 use super::token::Token;
 use super::words::Words;
-use super::{Command, Line, ParseError, Script, Setting, assignment};
+use super::{Command, Line, ParseError, Script, Setting, Trigger, assignment};
+use crate::time::Moment;
 
 /// The place at which a valid script does not do what it says, with the remedy.
 pub fn misreading(text: &str) -> Option<ParseError> {
+    let reading = match read(text) {
+        Ok(reading) => reading,
+        Err(doubt) => return Some(doubt),
+    };
+    let label = || Some(label_error(label_read_as_id(&reading.script)?, reading.setup_line?));
+    (0..=reading.branches).find_map(|run| outdated_level(&reading, run)).or_else(label)
+}
+
+/// A command, and what its text says beyond that.
+struct Written<'a> {
+    command: Command,
+    /// The number of its branch, or 0 for the original.
+    run: usize,
+    /// When it is given. One that waits for an event counts as given with the line above.
+    moment: Moment,
+    line: (usize, &'a str),
+    /// The fields R and W of its line.
+    fields: Vec<Token>,
+    /// What a level meant when that line was read.
+    levels: Levels,
+}
+
+/// A script with the words that parsing has replaced by numbers.
+struct Reading<'a> {
+    script: Script,
+    setup_line: Option<(usize, &'a str)>,
+    setup_fields: Vec<Token>,
+    commands: Vec<Written<'a>>,
+    branches: usize,
+}
+
+/// Reads up to the first line that is no part of a script. Fails at a doubtful line.
+fn read(text: &str) -> Result<Reading<'_>, ParseError> {
     let mut reader = Reader::new(&[]);
-    let mut quorums = Quorums::default();
     let mut setup_line = None;
-    for (number, source) in (1..).zip(lines(text).ok()?) {
+    let mut setup_fields = Vec::new();
+    let mut commands = Vec::new();
+    let mut branches = 0;
+    let mut moment = Moment::default();
+    for (number, source) in (1..).zip(lines(text).unwrap_or_default()) {
         let Ok(mut words) = Words::read(number, source) else { break };
         let fields = levels::quorum_fields(words.clone());
         let Some(first) = words.next() else { continue };
         if first.text == "branch" {
             reader.begin_branch();
+            branches += 1;
             continue;
         }
-        let known = reader.script.lines.len();
+        let first_new_line = reader.script.lines.len();
         if reader.read(number, source).is_err() {
             break;
         }
-        let doubt_of_put = |line: &Line| assignment::doubt(&line.command, source);
-        let doubt = reader.doubt.take();
-        if let Some(expected) = doubt.or_else(|| doubt_of_put(reader.script.lines.get(known)?)) {
-            let found = source.trim().into();
-            return Some(ParseError { line: number, column: 1, found, expected, meant: None });
-        }
         if first.text == "setup" {
             setup_line = Some((number, source));
-            quorums.set("r", &fields, reader.levels);
-            quorums.set("w", &fields, reader.levels);
+            setup_fields.clone_from(&fields);
         }
-        for Line { command, .. } in &reader.script.lines[known..] {
-            match command {
-                Command::Set(Setting::R(_)) => quorums.set("r", &fields, reader.levels),
-                Command::Set(Setting::W(_)) => quorums.set("w", &fields, reader.levels),
-                // Until the next request, a `set` can still bring R and W up to date.
-                Command::Operation(_) | Command::Workload(_) if quorums.error.is_some() => {
-                    return quorums.error;
-                }
-                _ => {}
+        for Line { command, trigger, .. } in &reader.script.lines[first_new_line..] {
+            if let Some(expected) =
+                reader.doubt.take().or_else(|| assignment::doubt(command, source))
+            {
+                let found = source.trim().into();
+                return Err(ParseError { line: number, column: 1, found, expected, meant: None });
             }
+            if let Trigger::At(at) = trigger {
+                moment = *at;
+            }
+            commands.push(Written {
+                command: command.clone(),
+                run: branches,
+                moment,
+                line: (number, source),
+                fields: fields.clone(),
+                levels: reader.levels,
+            });
         }
-        quorums.compare(reader.levels, number, source);
     }
-    let label = || Some(label_error(label_read_as_id(&reader.script)?, setup_line?));
-    quorums.error.or_else(label)
+    Ok(Reading { script: reader.script, setup_line, setup_fields, commands, branches })
+}
+
+/// The line of one run after which a level has the wrong number at a request, or at the end.
+fn outdated_level(reading: &Reading<'_>, run: usize) -> Option<ParseError> {
+    // A branch has the original's commands up to its own first one.
+    let start = reading.commands.iter().find(|written| written.run == run)?.moment;
+    let is_in_run = |it: &&Written<'_>| it.run == run || it.run == 0 && it.moment <= start;
+    let mut commands: Vec<_> = reading.commands.iter().filter(is_in_run).collect();
+    commands.sort_by_key(|written| written.moment);
+
+    let mut levels = Levels::of(&reading.script.setup);
+    let mut quorums = Quorums::default();
+    quorums.set("r", &reading.setup_fields, levels);
+    quorums.set("w", &reading.setup_fields, levels);
+    for written in commands {
+        match &written.command {
+            Command::Set(Setting::R(_)) => quorums.set("r", &written.fields, written.levels),
+            Command::Set(Setting::W(_)) => quorums.set("w", &written.fields, written.levels),
+            // Until the next request, a `set` can still bring R and W up to date.
+            Command::Operation(_) | Command::Workload(_) if quorums.error.is_some() => break,
+            command => levels.follow(command),
+        }
+        let (line, source) = written.line;
+        quorums.update_error(levels, line, source);
+    }
+    quorums.error
 }
 
 /// The same for a script whose text is not at hand. The error refers to the printed script.
@@ -92,7 +155,7 @@ impl Quorums {
     }
 
     /// Compares each level's number with what its word means after this line.
-    fn compare(&mut self, context: Levels, line: usize, source: &str) {
+    fn update_error(&mut self, context: Levels, line: usize, source: &str) {
         let (mut written, mut kept, mut meant) = (Vec::new(), Vec::new(), Vec::new());
         // N cannot go below R or W, so those are lowered first.
         let mut place = "after";
