@@ -30,7 +30,7 @@ pub fn matchings(values: &[&str], earlier: &[&str]) -> Vec<Matching> {
 /// Whether Union may read these values as lists, even if each has a single item.
 pub fn can_be_united(values: &[&str], earlier: &[&str]) -> bool {
     // More fields would move those after them into other columns.
-    let are_csv_rows = values.iter().all(|text| Style::of(text).is_tight())
+    let are_csv_rows = values.iter().all(|text| Style::of(text).has_no_spaced_comma())
         && (matchings(values, earlier)[0] == FIELDS
             || have_confusable_fields(&[values, earlier].concat()));
     values.iter().all(|text| is_list(text)) && !are_csv_rows
@@ -49,7 +49,7 @@ fn are_lists(values: &[&str]) -> bool {
 
 /// Whether CSV lines have equal fields in different columns, which a set would take for one item.
 fn have_confusable_fields(versions: &[&str]) -> bool {
-    let csv = versions.iter().filter(|text| Style::of(text).is_tight());
+    let csv = versions.iter().filter(|text| Style::of(text).has_no_spaced_comma());
     let lines = csv.flat_map(|text| grid(text)).collect_vec();
     // A name in another column has probably moved, but numbers are often equal by chance.
     let numbers = lines.iter().flat_map(|line| line.iter().map(|field| field.text).zip(0..));
@@ -66,7 +66,7 @@ fn have_same_columns(versions: &[&str]) -> bool {
 
 /// Whether texts with the same number of fields have it by design, and not by chance.
 fn are_rows(versions: &[&str], has_ancestor: bool) -> bool {
-    let is_csv = |text: &&str| Style::of(text).is_tight() && !text.contains(['{', '[']);
+    let is_csv = |text: &&str| Style::of(text).has_no_spaced_comma() && !text.contains(['{', '[']);
     let are_csv = versions.iter().all(is_csv);
     if !are_csv && !versions.iter().all(|text| has_short_fields(text)) {
         return false;

@@ -81,7 +81,7 @@ impl Style {
     }
 
     /// Whether no separator has a space after it, as in a CSV file.
-    pub fn is_tight(self) -> bool {
+    pub fn has_no_spaced_comma(self) -> bool {
         !matches!(self, Style::Spaced | Style::Mixed)
     }
 
@@ -210,7 +210,7 @@ fn after<'a>(line: &'a str, part: &str) -> &'a str {
     &line[offset(line, part) + part.len()..]
 }
 
-/// Unlike `trim`, this leaves an empty field after its spaces, which then count as the separator's.
+/// An empty result points after the spaces, because a separator is found by the offsets of fields.
 fn trimmed(field: &str) -> &str {
     let rest = field.trim_start();
     &rest[..rest.trim_end().len()]

@@ -1,5 +1,7 @@
 //! Compares plain texts by their items, or by their lines and fields.
 
+use std::collections::BTreeSet;
+
 use dynamo_scene::json::{Entry, Notation};
 use itertools::Itertools;
 
@@ -8,7 +10,7 @@ use crate::merge::plain::{self, FIELDS, ITEMS};
 use crate::merge::row::{Doubt, Heading, Kind};
 use crate::merge::separators::{Field, Style, lines};
 
-/// If so many fields do not tell the lines of a table apart, whole lines are matched.
+/// If so many fields do not tell a line of a table from the others, it is matched as a whole.
 const MOST_KEY_FIELDS: usize = 3;
 
 impl Table {
@@ -35,21 +37,15 @@ impl Table {
     }
 
     fn items(&mut self, texts: &[Option<&str>], path: &Path) -> Entries {
-        let mut fields = self.split(texts);
-        for line in &mut fields {
-            // A list may end with a comma, and an empty text has no items.
-            line.pop_if(|last| last.text.is_empty());
-        }
+        let fields = texts.iter().zip(&self.styles).map(|(text, style)| items_of(*text, *style));
+        let fields = fields.collect_vec();
         let lists =
             fields.iter().map(|line| line.iter().map(|it| entry(it.text, it.text)).collect());
         let lists: Vec<Vec<Entry<'_>>> = lists.collect();
-        self.check_released_numbers(texts, &lists);
+        self.limit_stable_row_indices(texts, &lists);
         let mut entries = self.entries(Notation::Commas, Some(ITEMS), &lists, texts, path);
-        // Without a space after each separator, a decimal comma would become unclear.
-        let has_decimal_comma =
-            |it: &Field<'_>| it.text.contains(',') && !it.is_unclear && !it.text.starts_with('"');
-        let mut all = fields[..self.sources.len()].iter().flatten();
-        if entries.punctuation[1] == "," && all.any(has_decimal_comma) {
+        let items = fields[..self.sources.len()].iter().flatten().collect_vec();
+        if entries.punctuation[1] == "," && need_spaces(&items) {
             entries.punctuation[1].push(' ');
         }
         self.mark_unclear(&entries, &fields);
@@ -61,28 +57,31 @@ impl Table {
             lines(text.unwrap_or_default()).into_iter().map(|line| entry(line, line)).collect()
         };
         let lists: Vec<Vec<Entry<'_>>> = texts.iter().map(list).collect();
-        self.check_released_numbers(texts, &lists);
+        self.limit_stable_row_indices(texts, &lists);
         self.entries(Notation::Commas, Some(ITEMS), &lists, texts, path)
     }
 
-    /// Adds the lines of a table. They are matched by as few leading fields as tell them apart.
+    /// Adds the lines of a table. Each is matched by as few leading fields as tell it from the others.
     fn keyed_lines(&mut self, texts: &[Option<&str>], path: &Path) -> Entries {
-        let keyed_by = |count: usize| -> Vec<Vec<Entry<'_>>> {
-            let list = |(text, style): (&Option<_>, &Style)| {
-                let keyed = |line| {
-                    let key = style.fields(line).iter().take(count).map(|it| it.text).join(",");
-                    entry(&key, line)
-                };
-                lines(text.unwrap_or_default()).into_iter().map(keyed).collect()
-            };
-            texts.iter().zip(&self.styles).map(list).collect()
+        let tables = texts.iter().map(|text| lines(text.unwrap_or_default())).zip(&self.styles);
+        let tables = tables.collect_vec();
+        let mut ambiguous = BTreeSet::new();
+        for (lines, style) in &tables {
+            for count in 1..=MOST_KEY_FIELDS {
+                let mut seen = BTreeSet::new();
+                let keys = lines.iter().map(|line| leading_fields(line, **style, count));
+                ambiguous.extend(keys.filter(|key| !seen.insert(key.clone())));
+            }
+        }
+        let key = |line: &str, style: Style| {
+            let mut keys = (1..=MOST_KEY_FIELDS).map(|count| leading_fields(line, style, count));
+            let unique = keys.find(|key| !ambiguous.contains(key));
+            unique.unwrap_or_else(|| leading_fields(line, style, usize::MAX))
         };
-        let are_unique = |list: &Vec<Entry<'_>>| {
-            list.iter().map(|it| &it.name).sorted().dedup().count() == list.len()
-        };
-        let mut candidates = (1..=MOST_KEY_FIELDS).map(keyed_by);
-        let unique = candidates.find(|lists| lists.iter().all(are_unique));
-        let lists = unique.unwrap_or_else(|| keyed_by(usize::MAX));
+        let lists = tables.iter().map(|(lines, style)| {
+            lines.iter().map(|line| entry(&key(line, **style), line)).collect()
+        });
+        let lists: Vec<Vec<Entry<'_>>> = lists.collect();
         let path = Path { reading: Reading::Line, ..path.clone() };
         let mut entries = self.entries(Notation::Commas, Some(FIELDS), &lists, texts, &path);
         // No sibling shows the separator if each has a single line.
@@ -139,7 +138,7 @@ impl Table {
     }
 
     /// Earlier releases split at every comma. Their row numbers hold only if that gives these items.
-    fn check_released_numbers(&mut self, texts: &[Option<&str>], lists: &[Vec<Entry<'_>>]) {
+    fn limit_stable_row_indices(&mut self, texts: &[Option<&str>], lists: &[Vec<Entry<'_>>]) {
         let is_unchanged = texts.iter().zip(lists).all(|(text, list)| {
             let released = Notation::Commas.entries(text.unwrap_or_default()).unwrap_or_default();
             released.iter().map(|it| it.value).eq(list.iter().map(|it| it.value))
@@ -148,6 +147,35 @@ impl Table {
             self.lists.unchanged = self.lists.unchanged.min(self.rows.len());
         }
     }
+}
+
+/// The items of a list. An ancestor may have had a line for each.
+fn items_of(text: Option<&str>, style: Style) -> Vec<Field<'_>> {
+    let mut items = Vec::new();
+    for line in lines(text.unwrap_or_default()) {
+        items.extend(style.fields(line));
+        // A list may end with a comma.
+        items.pop_if(|last| last.text.is_empty());
+    }
+    items
+}
+
+/// Whether a list of these items could be misread without a space after each separator.
+fn need_spaces(items: &[&Field<'_>]) -> bool {
+    let has_decimal_comma =
+        |it: &&Field<'_>| it.text.contains(',') && !it.is_unclear && !it.text.starts_with('"');
+    // Side by side, `milk 2` and `3 eggs` would have the amount 2,3.
+    let any = |holds: &dyn Fn(&str) -> bool| items.iter().any(|item| holds(item.text));
+    let is_one_field = |line: String| Style::Tight.fields(&line).len() == 1;
+    let fuses_with_next = any(&|item| is_one_field(format!("{item},0")))
+        && any(&|item| item.starts_with(char::is_numeric));
+    let fuses_with_previous = any(&|item| is_one_field(format!("0,{item}")))
+        && any(&|item| item.ends_with(char::is_numeric));
+    items.iter().any(has_decimal_comma) || fuses_with_next || fuses_with_previous
+}
+
+fn leading_fields(line: &str, style: Style, count: usize) -> String {
+    style.fields(line).iter().take(count).map(|field| field.text).join(",")
 }
 
 fn entry<'a>(name: &str, value: &'a str) -> Entry<'a> {

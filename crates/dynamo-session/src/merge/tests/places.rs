@@ -57,6 +57,8 @@ fn a_replacement_stands_where_the_replaced_item_stood() {
         ("Ada,36,180 | Ada,37,180 | Ada,36,181", "Ada,37,181"),
         ("Ada,36,180 | Ada,37,180 | Ada,36,180,admin", "Ada,37,180,admin"),
         ("a, b | a, x | a, b, c", "a, x, c"),
+        ("milk 2,tea | milk 2 | milk 2,tea,3 eggs", "milk 2, 3 eggs"),
+        ("tea\njam | tea | tea, jam, oil", "tea, oil"),
         ("a, b | a, x | a, c, b", "a, c, x"),
         ("a, b, c | a, y, z, c | a, b, d", "a, y, z, d"),
         ("a, b, c, d | a, x, b, d | a, c, y, d", "a, x, y, d"),
@@ -206,4 +208,11 @@ fn a_stored_choice_for_half_of_an_amount_applies_to_its_item() {
     let stored = by(Union).matching("", ITEMS).with(half, Choice::Sibling(1));
     let draft = migrated(&stored, &ancestry(values), false);
     assert!(outcome(values, &draft).starts_with("tea, juice 0,5 l |"));
+}
+
+#[test]
+fn a_removed_and_edited_line_stays_open_although_other_lines_begin_alike() {
+    let values = "Ada,1\nBob,1\nBob,2 | Bob,1\nBob,2 | Ada,5\nBob,1\nBob,2";
+    let with_one_bob = "Ada,1\nBob,1 | Bob,1 | Ada,5\nBob,1";
+    assert_eq!(pressed(values, Rule::ThreeWay), pressed(with_one_bob, Rule::ThreeWay));
 }
