@@ -25,8 +25,9 @@
   /** @param {HTMLTextAreaElement} field */
   function startsLine({ value, selectionStart }) {
     const before = value.slice(0, selectionStart);
+    const isInString = before.replace(STRINGS, "").includes('"');
     // In a complete value, Enter after an edited number sends it, but after a comma an item follows.
-    return hasOpenBracket(value) || (hasOpenBracket(before) && /[{[,]\s*$/.test(before));
+    return hasOpenBracket(value) || (hasOpenBracket(before) && !isInString && /[{[,]\s*$/.test(before));
   }
 
   /**
