@@ -318,12 +318,13 @@ fn a_duplicated_tab_adds_to_the_same_attempt() {
 }
 
 #[test]
-fn another_student_who_follows_the_address_of_an_attempt_has_the_same_assignment_and_no_name() {
+fn another_student_who_follows_the_address_of_an_attempt_has_its_assignment_but_not_its_problems() {
     let (storage, link) = (Fake::default(), "#practice=clocks:2&salt=5");
     let mut ada = page(&storage, link);
     ada.act(answer(1, "wrong"));
     let mut bob = page(&storage.new_tab(), &format!("#{}", study(&ada).id));
     bob.workspace.homework.keep_name("Ada");
     assert_eq!(start_afresh(&mut bob).act(answer(1, "wrong")).workspace.homework.name(), "");
+    assert_ne!(study(&bob).id, study(&ada).id);
     assert_eq!(offered(&page(&storage.new_tab(), link)).len(), 2);
 }

@@ -51,7 +51,7 @@ pub fn YourWork() -> Html {
                 </div>
             </div>
             if is_empty {
-                <p class="work-empty">{ "Nothing here yet. Your runs and lessons appear here as you make them, and so does an example that you change." }</p>
+                <p class="work-empty">{ "Nothing here yet. Your runs and lessons appear here as you make them, and so does an example that you change. To continue homework, open its link again." }</p>
             }
             <Rows rows={documents} />
             if !runs.is_empty() { { untitled_runs(runs, &dispatch) } }

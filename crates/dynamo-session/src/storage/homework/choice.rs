@@ -11,6 +11,8 @@
 use std::cmp::Reverse;
 use std::rc::Rc;
 
+use dynamo_core::wire;
+
 use super::attempt::{Attempt, assignment, key_prefix};
 use super::embed::{Address, Host};
 use super::{Homework, LAST_NAME, State, Work, import};
@@ -202,7 +204,12 @@ impl Homework {
         let Some(study) = session.document.study().filter(|study| study.step == 0) else {
             return session;
         };
-        let left_at = attempt.results(study).map_or(0, |results| results.step - 1);
+        let left_at = match attempt.results(study) {
+            // All that is left to do is on the last page: handing it in.
+            Some(results) if results.is_complete(study) => study.lesson.steps.len(),
+            Some(results) => results.step - 1,
+            None => 0,
+        };
         session.with_lesson_at(study.clone(), left_at)
     }
 
@@ -210,8 +217,15 @@ impl Homework {
     pub fn start_as_another_student(&mut self, session: &Session) -> Session {
         let Some(question) = self.question(session) else { return session.clone() };
         let mut attempt = self.new_attempt(&question.study);
-        // An address with the seed of an earlier attempt no longer names the assignment.
-        if let Some(earlier) = question.attempts.first() {
+        // The page's address, as in the browser's history, has an attempt's seed in place of the
+        // assignment. That does not fix the problems for the next student.
+        if let Some(earlier) = question.attempts.first().filter(|it| it.is_at_drawn_assignment())
+            && earlier.assignment != attempt.assignment
+            && self.embed.is_none()
+        {
+            // An ID has the time and a random number.
+            let redrawn = question.study.with_seed(wire::hash(&attempt.id).0 as u32);
+            attempt = self.new_attempt(&redrawn);
             attempt.assignment.clone_from(&earlier.assignment);
         }
         self.store.remove(Scope::Tab, LAST_NAME);
