@@ -63,9 +63,9 @@ impl PartialEq for ShareProps {
 }
 
 /// What the author may not want to give to students.
-fn warnings(session: &Session) -> Vec<String> {
+fn warnings(session: &Session, dispatch: &Dispatch) -> Vec<String> {
     let mut all = session.unused_lines();
-    all.extend(omissions::warnings(session));
+    all.extend(omissions::warnings(session, &dispatch.workspace()));
     let branch = session.document.tree.branch(session.document.place);
     if let Some(branch) = branch.filter(|_| session.outline().has_questions()) {
         all.push(format!(
@@ -84,7 +84,7 @@ fn warnings(session: &Session) -> Vec<String> {
 #[hook]
 fn use_warnings(session: &Session, subject: &Subject) -> Vec<String> {
     let dispatch = use_dispatch();
-    let mut warnings = Vec::clone(&use_memo((), |()| warnings(session)));
+    let mut warnings = Vec::clone(&use_memo((), |()| warnings(session, &dispatch)));
     // The title can be edited in this dialog, too.
     let is_new = use_memo(subject.fragment.clone(), |fragment| {
         fragment.is_ok() && dispatch.workspace().has_new_link(session)

@@ -292,18 +292,10 @@ impl Workspace {
         let Some(entry) = self.library.get(id) else {
             return session.reduce(Action::Fail(DELETED.into()));
         };
-        let presented = session.presenting(
-            id,
-            match entry.content() {
-                Ok(Content::Run(saved)) => Action::Navigate(Navigate::Open(saved)),
-                Ok(Content::Lesson(lesson)) => Action::Navigate(Navigate::Study(
-                    Box::new(Study::custom(&entry.text, *lesson)),
-                    0,
-                )),
-                Err(why) => return session.reduce(unreadable(&why)),
-            },
-        );
-        self.with_stored_labels(presented, id)
+        match showing(&entry) {
+            Ok(show) => self.with_stored_labels(session.presenting(id, show), id),
+            Err(why) => session.reduce(unreadable(&why)),
+        }
     }
 
     /// Deletes a document, and returns the state in which it is no longer open.
@@ -345,6 +337,16 @@ impl Workspace {
     pub fn restore_untitled(&mut self) {
         self.library.restore_cleared();
     }
+}
+
+/// The action that shows an entry's file, without opening it for editing.
+fn showing(entry: &Entry) -> Result<Action, String> {
+    Ok(Action::Navigate(match entry.content()? {
+        Content::Run(saved) => Navigate::Open(saved),
+        Content::Lesson(lesson) => {
+            Navigate::Study(Box::new(Study::custom(&entry.text, *lesson)), 0)
+        }
+    }))
 }
 
 fn unreadable(why: &str) -> Action {

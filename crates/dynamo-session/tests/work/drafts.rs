@@ -36,8 +36,10 @@ fn a_draft_in_markdown_applies_to_its_lesson() {
     let mut later = reopened(&tab);
 
     assert!(later.workspace.is_draft_of_steps(&later.session));
+    assert!(later.workspace.has_draft_for(&later.session));
     later.change(|session| session.with_markdown(Study::custom(&text, text.parse().unwrap())));
     later.workspace.discard_draft();
+    assert!(!later.workspace.has_draft_for(&later.session));
     assert_eq!(titles(&later), ["Renamed"]);
     assert!(later.storage.shared().keys().all(|key| !key.starts_with("origin.")));
 }

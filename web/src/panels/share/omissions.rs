@@ -2,14 +2,18 @@
 
 use dynamo_session::course::outline::{Question, Role};
 use dynamo_session::session::{Navigate, Session};
+use dynamo_session::storage::workspace::Workspace;
 
-/// One for each unapplied edit, and for each question that has lost its step.
-pub fn warnings(session: &Session) -> Vec<String> {
+const DRAFT: &str = "Your draft in the text editor is not applied, so it is not shared. \
+    Open it under Tools, Your work.";
+
+/// One for a draft, for each unapplied edit, and for each question that has lost its step.
+pub fn warnings(session: &Session, workspace: &Workspace) -> Vec<String> {
+    let mut all = Vec::from_iter(workspace.has_draft_for(session).then(|| DRAFT.into()));
     // A lesson that its author is trying was made from their steps.
     let source = session.is_trial().then(|| session.reduce(Navigate::EndTrial));
     let session = source.as_ref().unwrap_or(session);
     let document = &session.document;
-    let mut all = Vec::new();
     for (index, step) in document.run.index().steps.all().iter().enumerate() {
         if document.step_edit(index).is_some() {
             all.push(unapplied(index + 1, &step.label));

@@ -1,8 +1,7 @@
 //! A script or a lesson that was typed and not applied. It is a document of its own, because a text
 //! with an error cannot be applied and would otherwise go with the tab.
 
-use super::Workspace;
-use crate::files;
+use super::{Workspace, showing};
 use crate::selection::tool::Tool;
 use crate::session::{Select, Session};
 use crate::storage::library::{Entry, Revision, Scope, Version, revision};
@@ -113,7 +112,7 @@ impl Workspace {
         let opened = if self.library.get(&origin.id).is_some() {
             self.open(session, &origin.id)
         } else if !origin.file.is_empty()
-            && let Ok(show) = files::opening(&origin.file)
+            && let Ok(show) = showing(&Entry::of_file(&origin.file))
         {
             session.reduce(Select::Tool(None)).reduce(show)
         } else {
@@ -125,6 +124,16 @@ impl Workspace {
         } else {
             opened
         }
+    }
+
+    /// Whether the library has a draft that was typed for the open document.
+    pub fn has_draft_for(&self, session: &Session) -> bool {
+        let source = session.document.identity.trial_of.unwrap_or(session.handle());
+        let Some(id) = self.id(source) else { return false };
+        let names = self.library.storage.names(Scope::Browser);
+        let texts = names.iter().filter(|name| name.starts_with(ORIGIN));
+        let mut origins = texts.filter_map(|name| Origin::parse(&self.read(Scope::Browser, name)?));
+        origins.any(|origin| origin.id == id)
     }
 
     /// Whether the draft began from the Markdown that the steps of the open run make.
