@@ -14,6 +14,7 @@ pub mod pages;
 pub mod paging;
 pub mod predicted;
 pub mod progress;
+mod prose;
 pub mod results;
 pub mod search;
 pub mod slide;

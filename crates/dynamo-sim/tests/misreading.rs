@@ -41,7 +41,7 @@ fn levels_that_stay_right_and_the_remedies_are_accepted() {
         "setup rf=5 r=quorum; set r=2; rf 3",
         "setup rf=4 r=quorum; rf 5",
         "setup r=quorum; set mode=strict",
-        "put k w=all w=all; rf 5 # r=quorum",
+        "put k \"w=all\" w=all; rf 5 # r=quorum",
     ] {
         assert_eq!(error(script), None, "{script}");
     }

@@ -5,7 +5,8 @@ use dynamo_lessons::{Act, Answer, Block, Inline, Step};
 use dynamo_sim::script::{ContextChoice, OperationKind};
 use dynamo_sim::{Command, Moment, Setup};
 
-use super::study::{Study, capitalized, prose};
+use super::prose::prose;
+use super::study::{Study, capitalized};
 use crate::trace::order;
 
 /// A step or a review question. Until it is revealed, it contains nothing of its answer.

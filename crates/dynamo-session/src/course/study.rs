@@ -11,6 +11,7 @@ use dynamo_sim::script::Line;
 use dynamo_sim::{Command, EventId, Moment, Place, Script, Setup, Time};
 
 use crate::course::pages::Pages;
+use crate::course::prose::prose;
 use crate::course::task::{Practice, Task, TaskKind};
 use crate::trace::order::last_key;
 use crate::trace::shared::SharedRun;
@@ -304,12 +305,6 @@ fn is_generated(step: &Step, run: &SharedRun) -> bool {
     let label = step.title.strip_prefix("Watch: ");
     let has_label = run.index().steps.all().iter().any(|known| Some(&*known.label) == label);
     has_label && !has_prose(&step.text) && !has_prose(&step.after)
-}
-
-/// The blocks without those that only the engine reads.
-pub(super) fn prose(blocks: &[Block]) -> Vec<Block> {
-    let is_prose = |it: &&Block| !matches!(it, Block::Code(name, _) if name.starts_with("dynamo-"));
-    blocks.iter().filter(is_prose).cloned().collect()
 }
 
 /// Whether a reader sees anything of some blocks.

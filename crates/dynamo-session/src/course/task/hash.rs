@@ -8,7 +8,7 @@ use dynamo_lessons::practice::Kind;
 use dynamo_lessons::{Block, Event, Goal, Lesson, Question, Step, Target, plain};
 
 use super::Task;
-use crate::course::study::prose;
+use crate::course::prose::prose;
 
 /// Eight digits, so that the hashes of the largest set fit into a SCORM record.
 fn digest(parts: &[String]) -> u32 {
