@@ -21,7 +21,7 @@ use dynamo_sim::{Command, Saved, Script, Seed};
 use rayon::prelude::*;
 
 use crate::panics::with_seed;
-use crate::{Outcome, Source, Verdict, output, progress};
+use crate::{Outcome, Source, Verdict, as_played, output, progress};
 use outputs::Outputs;
 use row::{Rejected, Row, Skipped};
 use shards::Sharding;
@@ -107,7 +107,7 @@ fn combinations(source: &Source, axes: &[Axis]) -> Outcome<Experiment> {
     let template = |values: &[(String, String)]| {
         let varied = Saved::read_varied(&text, values);
         let varied = varied.map_err(|error| labelled(values, &error.to_string()))?;
-        Ok(varied.tree.script(saved.shown))
+        Ok(as_played(&Saved { shown: saved.shown, ..varied }))
     };
     Experiment::with_templates(template, axes)
 }

@@ -164,4 +164,6 @@ fn a_saved_run_is_played_up_to_its_playhead() {
     for command in ["run", "check", "explain"] {
         assert_eq!(dynamo(&[command, "-"], saved), dynamo(&[command, "-"], &written), "{command}");
     }
+    let swept = |text| dynamo(&["sweep", "-", "--seeds", "0..1", "--csv", "-"], text).1;
+    assert_eq!(swept(saved), swept(&written));
 }
