@@ -35,10 +35,12 @@ impl Comparison {
         }
         let (mut names, mut is_left_by_rule) = (Vec::new(), true);
         let mut unclear = 0;
+        let mut unplaced = 0;
         for (row, result) in self.rows().iter().zip(self.results(draft)) {
             if result.is_none() {
                 names.push(row.subject());
                 unclear += usize::from(row.doubt == Some(Doubt::Comma));
+                unplaced += usize::from(row.doubt == Some(Doubt::Place));
                 is_left_by_rule &= draft.choice(row).is_none() && row.kind != Kind::Presence;
             }
         }
@@ -46,8 +48,12 @@ impl Comparison {
             _ if is_left_by_rule && unclear == names.len() => {
                 " (a comma may separate items or be part of a number)"
             }
+            Some(Rule::ThreeWay) if unplaced == names.len() => {
+                " (the changes compete for one place)"
+            }
             // The rows are open for different reasons.
             _ if unclear > 0 => "",
+            Some(Rule::ThreeWay) if unplaced > 0 => "",
             Some(Rule::ThreeWay) if self.ancestry.siblings.len() == 2 => " (changed by both sides)",
             Some(Rule::ThreeWay) => " (changed by several sides)",
             Some(Rule::Union) => " (the values differ)",

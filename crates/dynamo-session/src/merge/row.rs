@@ -138,11 +138,21 @@ impl Row {
         }
     }
 
+    /// Whether a typed field has a comma, unlike the row of a whole line or of a decimal comma.
+    fn would_split(&self, typed: &str) -> bool {
+        let has_bare_comma = |text: &str| text.contains(',') && !text.starts_with('"');
+        has_bare_comma(typed) && !self.cells.iter().flatten().any(|cell| has_bare_comma(cell))
+    }
+
     /// The cell for a typed text. `None` if it must be JSON and is not.
     pub(super) fn parse(&self, typed: &str) -> Option<String> {
         let respelled = Some(canonical(typed));
         match self.kind {
             Kind::String => Some(quoted(typed)),
+            // Unquoted, it would move the later fields into other columns.
+            Kind::Field if self.would_split(typed) => {
+                Some(format!("\"{}\"", typed.replace('"', "\"\"")))
+            }
             Kind::Field => Some(typed.into()),
             Kind::Json if self.cells.contains(&respelled) => respelled,
             Kind::Words if typed.is_empty() || typed.starts_with(['␣', '↵']) => {

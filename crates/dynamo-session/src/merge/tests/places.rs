@@ -216,3 +216,13 @@ fn a_removed_and_edited_line_stays_open_although_other_lines_begin_alike() {
     let with_one_bob = "Ada,1\nBob,1 | Bob,1 | Ada,5\nBob,1";
     assert_eq!(pressed(values, Rule::ThreeWay), pressed(with_one_bob, Rule::ThreeWay));
 }
+
+#[test]
+fn a_typed_field_with_a_comma_stays_one_field() {
+    let values = "17,bolt,5,5 | 17,bolt,6,5 | 17,bolt,5,9";
+    let merge = fork(values, &Draft::default());
+    let draft = merge.applying(&Draft::default(), Rule::ThreeWay);
+    let row = merge.rows().iter().find(|row| row.label() == "field 3").expect("a row");
+    let draft = draft.with(row.id, Choice::Typed("1,200".into()));
+    assert_eq!(outcome(values, &draft), "17,bolt,\"1,200\",9");
+}
