@@ -49,7 +49,8 @@ pub fn ending(
         (None, false) => say::lesson::QUESTIONS,
     };
     let generation = dispatch.workspace().homework.generation();
-    let keeping = dispatch.workspace().homework.keeping();
+    let is_embed = Surface::of(&dispatch.session()).is_embed;
+    let keeping = score::keeping_sentence(dispatch.workspace().homework.keeping(), is_embed);
     let question = |(index, question): (usize, &Question)| {
         let (task, options) = (Task::of_question(index), question.options());
         let submitted = results.responses.get(&task).map(|it| selected(it, options.len()));

@@ -22,8 +22,13 @@ pub enum Credit {
 }
 
 /// Where a score stays that no platform records.
-fn keeping_sentence(keeping: Keeping) -> &'static str {
+pub fn keeping_sentence(keeping: Keeping, is_embed: bool) -> &'static str {
     match keeping {
+        // A student may take an embed in a course for a graded activity.
+        Keeping::Device if is_embed => {
+            " No learning platform has confirmed that it records this score. It stays on this \
+             device, unless you hand it in."
+        }
         Keeping::Device => " This score stays on this device, unless you hand it in.",
         Keeping::Tab => " This score stays only in this tab. Hand it in before you close the tab.",
         Keeping::Nowhere => " This score is not stored.",
@@ -96,7 +101,7 @@ pub fn summary(
     study: &Study,
     results: &Results,
     credit: Credit,
-    keeping: Keeping,
+    keeping: &str,
     hand_in: Html,
 ) -> Html {
     if study.tasks.is_empty() {
@@ -125,7 +130,7 @@ pub fn summary(
                 }
                 if credit == Credit::Reported && standing.open > 0 { { format!(" Your course counts a task as 0 until you answer it, so it has {reported}% for now.") } }
                 if is_kept { { " Your higher score from an earlier visit is kept." } }
-                if credit == Credit::Private { { keeping_sentence(keeping) } }
+                if credit == Credit::Private { { keeping } }
             </p>
             { hand_in }
         </section>
