@@ -18,10 +18,10 @@ async function countEntries(page) {
   return entries.length;
 }
 
-// The preview, once it shows the URL of the code.
+// The preview, once it shows the URL of the code. It keeps this page's module, also for a permanent URL.
 async function preview(page) {
   const iframe = page.getByTitle("Preview of the embed");
-  await until(async () => await iframe.getAttribute("src") === await url(page));
+  await until(async () => await iframe.getAttribute("src") === (await url(page)).replace(/\d+\.\d+\.\d+\/\?/, "?"));
   const frame = await (await iframe.elementHandle()).contentFrame();
   await frame.waitForFunction(() => globalThis.dynamo, null, POLL);
   return frame;

@@ -45,7 +45,8 @@ async function course({ browser, origin }, html, body) {
 
 journey("five embeds download the module once, and not at all on the next visit", { hash: "#lesson=gossip" }, async (visit) => {
   await button(visit.page, "Share").click();
-  const shared = (await visit.page.locator("#share-embed").inputValue()).replace(visit.origin + BASE, "https://HOST/");
+  // A graded lesson has the version's directory, and each address has a module of its own.
+  const shared = (await visit.page.locator("#share-embed").inputValue()).replace(/src="[^?]*/, 'src="https://HOST/');
   await visit.page.close();
   const element = DOCS.match(/<script src=.*/)[0] + DOCS.match(/<dynamo-playground id=[^]*?<\/dynamo-playground>/)[0];
   const block = '<pre class="dynamo">dynamo 1\nat 1s c1 put cart tea\n</pre>';

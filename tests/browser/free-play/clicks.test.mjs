@@ -37,7 +37,8 @@ async function click({ seed, length }) {
   async function press(control) {
     if (!control) return null;
     const [label, wasOwn, oldNotice] = [name(control), isOwn(), document.querySelector(".notice")?.textContent];
-    const mayRemove = /^(\d+ nodes|Undo|Redo)$/.test(label) || control.closest(".step-change") || label === "Delete" && control.closest(".steps");
+    const mayRemove = /^(Undo|Redo)$/.test(label) || control.closest(".step-change") || label === "Delete" && control.closest(".steps");
+    const isNewCluster = /^\d+ nodes$/.test(label);
     if (wasOwn) own = work();
     if (control.matches("select")) control.selectedIndex = Math.floor(random() * control.length);
     // A minute of traffic in each frame would fill the run.
@@ -50,7 +51,7 @@ async function click({ seed, length }) {
     await frames(any([0, 0, 1, 3]));
     const now = isOwn() ? work() : own;
     const lost = own.filter((line) => !now.includes(line));
-    return lost.length > 0 && !(wasOwn && mayRemove) ? `“${label}” lost ${lost.join("; ")}` : null;
+    return lost.length > 0 && !isNewCluster && !(wasOwn && mayRemove) ? `“${label}” lost ${lost.join("; ")}` : null;
   }
 
   // The steps of a detour, each a function that finds its control once the page shows it.

@@ -52,7 +52,7 @@ journey("the contents remember chapters and scores, and lead to drills", { hash:
   await expect(page.locator(".problem-ring")).toBeInViewport(WHOLE);
 });
 
-journey("no answer comes before its run or its prediction, and an embed stores only its lessons, in the tab", { hash: "?embed#chapter=handoff" }, async ({ page }) => {
+journey("no answer comes before its run or its prediction, and an embed stores only its lessons", { hash: "?embed#chapter=handoff" }, async ({ page }) => {
   await finishFirstChapter(page);
   await go(page, "lesson=n-r-and-w&step=5");
   await button(page, "Get").click();
@@ -72,7 +72,7 @@ journey("no answer comes before its run or its prediction, and an embed stores o
   await expect(page.locator(".lesson-answer b")).toHaveCount(0);
   await seek(page, END);
   await expect(page.locator(".lesson-answer b")).toHaveText(["Incorrect", "Correct"]);
-  assert.equal(await page.evaluate(() => localStorage.length), 0);
+  assert.deepEqual(await page.evaluate(() => Object.keys(localStorage).filter((key) => !key.startsWith("dynamo.homework."))), []);
   assert.deepEqual(await page.evaluate(() => Object.keys(sessionStorage).filter((key) => !key.startsWith("dynamo.embedded."))), []);
 });
 

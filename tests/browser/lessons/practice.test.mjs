@@ -111,10 +111,11 @@ journey("a teacher gets a link, an iframe and a sheet with a separate key", { ha
   const same = await page.locator("#share-link").inputValue();
 
   const seed = async (address) => {
-    await page.goto("about:blank");
-    await opened(page, address);
-    await page.waitForURL(/practice=clocks:2&seed=\d+&step=1/);
-    return page.url();
+    // A tab keeps the problems that it has drawn.
+    const tab = await page.context().newPage();
+    await opened(tab, address);
+    await tab.waitForURL(/practice=clocks:2&seed=\d+&step=1/);
+    return tab.url();
   };
   assert.notEqual(await seed(link), await seed(link));
   assert.equal(await seed(same), `${same}&step=1`);

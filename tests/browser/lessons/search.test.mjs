@@ -72,7 +72,7 @@ journey("a hit opens its step of a lesson, also in a new tab, which becomes prog
   await page.getByText(/^Quorums: N, R and W · 1 of/).waitFor();
   await tool(page, "Lessons");
   const before = await progress(page);
-  assert.match(String(before), /gossip 4.*results.*gossip/s);
+  assert.match(String(before), /homework\.gossip.*gossip 4/s);
   await field(page).fill("roughly doubles");
   const hit = hits(page).filter({ hasText: "Lesson 15, step 3" });
   const tab = await inNewTab(hit);
