@@ -205,8 +205,14 @@ function describeBrowser([name, [[program, ...args], capabilities]]) {
         await openCourse(host);
       };
       await openCourse(host);
-      await (await find(By.css(".problem input.input"))).sendKeys("n1:9");
-      await driver.executeScript(() => document.querySelector(".problem input[type=radio]").click());
+      await find(By.css(".problem input.input"));
+      // WebKit's driver refuses to type here, as if the field were not focusable.
+      await driver.executeScript(() => {
+        document.querySelector(".problem input[type=radio]").click();
+        const field = document.querySelector(".problem input.input");
+        field.value = "n1:9";
+        field.dispatchEvent(new Event("input", { bubbles: true }));
+      });
       await click("Submit");
       await has("You earned 0 of 1 point.");
 

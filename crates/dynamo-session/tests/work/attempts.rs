@@ -46,8 +46,11 @@ fn each_move_of_each_exercise_survives_a_reload() {
                 if tab.act(Action::in_turn(line.command.clone())).session.is_step_over() {
                     break;
                 }
-                let state =
-                    |tab: &Tab| (script(&tab.session), tab.session.playhead(), results(tab));
+                // Storing adds the score so far, which is 0.
+                let state = |tab: &Tab| {
+                    let results = Results { best: None, ..results(tab) };
+                    (script(&tab.session), tab.session.playhead(), results)
+                };
                 assert_eq!(state(&tab), state(tab.reload(Arrival::Reload)), "{hash}");
             }
         }

@@ -224,5 +224,5 @@ fn a_typed_field_with_a_comma_stays_one_field() {
     let draft = merge.applying(&Draft::default(), Rule::ThreeWay);
     let row = merge.rows().iter().find(|row| row.label() == "field 3").expect("a row");
     let draft = draft.with(row.id, Choice::Typed("1,200".into()));
-    assert_eq!(outcome(values, &draft), "17,bolt,\"1,200\",9");
+    assert_eq!(outcome(values, &draft), "17,bolt,'1,200',9 | own: “'1,200'”");
 }
