@@ -180,13 +180,18 @@ impl Homework {
         let study = work.study.clone();
         self.adopt_attempt_of_tab();
         let stored = self.attempt().unwrap_or_default();
+        let mut stored_step = 1;
         if let Some(earlier) = stored.results(&study) {
+            stored_step = earlier.step;
             session = session.with_earlier_results(&study, earlier);
         }
         let results = session.results(&study);
         // Merely paging through a lesson stores nothing.
         if results.has_work() || stored.number.is_some() {
-            self.change(&mut |attempt| attempt.results = results.written(&study));
+            // A hit of the search is no progress, and has no step. Stored results need one.
+            let step = if results.step == 0 { stored_step } else { results.step };
+            let json = Results { step, ..Results::clone(&results) }.written(&study);
+            self.change(&mut |attempt| attempt.results.clone_from(&json));
         }
         if let Some(work) = self.work_mut() {
             work.results = Some(results);

@@ -328,3 +328,12 @@ fn another_student_who_follows_the_address_of_an_attempt_has_its_assignment_but_
     assert_ne!(study(&bob).id, study(&ada).id);
     assert_eq!(offered(&page(&storage.new_tab(), link)).len(), 2);
 }
+
+#[test]
+fn a_hit_of_the_search_leaves_the_stored_results_as_they_are() {
+    let storage = Fake::default();
+    page(&storage, BUILT_IN).act(turn(EXERCISE)).act(Action::Read(Reader::AsksForHint));
+    let device = storage.shared();
+    page(&storage.new_tab(), &format!("{BUILT_IN}&step=2&from=search"));
+    assert_eq!(storage.shared(), device);
+}
