@@ -1,11 +1,13 @@
 // Lessons on the page: left and resumed, explained, printed, and opened from a file.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { listen } from "../helpers/access.mjs";
 import { expect } from "../helpers/expect.mjs";
 import { journey } from "../helpers/journey.mjs";
 import { markdown, NAMES } from "../helpers/lessons.mjs";
 import { answer, ask, button, card, END, onRing, tool } from "../helpers/page.mjs";
 
+const { version } = JSON.parse(readFileSync(new URL("../../../package.json", import.meta.url), "utf8"));
 const lesson = (page) => page.getByRole("article");
 
 journey("a reader of the first lesson can go on to free play", { hash: "#lesson=a-write-while-a-node-is-dead" }, async ({ page, url }) => {
@@ -90,8 +92,9 @@ journey("on a phone the next thing to read is in sight", { hash: "#lesson=a-writ
 
 journey("a link to a lesson leads to its step", { hash: "#lesson=gossip&step=2" }, async ({ page, url }) => {
   await button(page, "Share").click();
-  assert.equal(await page.getByLabel("Link to this run").inputValue(), url);
-  assert.match(await page.getByLabel("Embed code").inputValue(), /embed#lesson=gossip&amp;step=2" title="Gossip"/);
+  // The link of a graded lesson is final only once the server has confirmed the version's directory.
+  await expect(page.getByLabel("Link to this run")).toHaveValue(url.replace("#", `${version}/#`));
+  await expect(page.getByLabel("Embed code")).toHaveValue(/embed#lesson=gossip&amp;step=2" title="Gossip"/);
 });
 
 journey("a handout shows the values of its versions, and keeps the answers for its last page", { hash: "?print#lesson=a-write-while-a-node-is-dead" }, async ({ page }) => {
