@@ -9,7 +9,6 @@
 mod dynamo_core_0_1_0;
 
 mod commands;
-mod deprecated;
 mod links;
 mod saved;
 mod scripts;

@@ -41,10 +41,8 @@ fn used(code: &str) -> BTreeSet<&str> {
 fn rooms(name: &str) -> Rooms {
     let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("../crates").join(name).join("src");
     let door = read(&source.join("lib.rs"));
-    let mut modules: BTreeSet<&str> =
+    let modules: BTreeSet<&str> =
         door.lines().filter_map(|line| line.strip_suffix(';')?.split("mod ").nth(1)).collect();
-    // Its items belong to the modules that export them at their released paths.
-    modules.remove("deprecated");
     // What the door names again belongs to the room that it comes from.
     let mut homes: BTreeMap<&str, &str> = modules.iter().map(|it| (*it, *it)).collect();
     for shared in door.split("pub use ").skip(1).map(|it| it.split(';').next().unwrap_or_default())

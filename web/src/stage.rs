@@ -149,7 +149,7 @@ fn differences(sight: &Sight, size: Size, aspects: &[Aspect]) -> Html {
     if aspects.is_empty() || sight.mode != Mode::Key {
         return Html::default();
     }
-    compare::marks_at(&sight.view, size, aspects).iter().map(element).collect()
+    compare::marks(&sight.view, size, aspects).iter().map(element).collect()
 }
 
 /// The whole stage in a sentence, for screen readers.

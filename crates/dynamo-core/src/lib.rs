@@ -133,7 +133,6 @@ pub mod byte_store;
 pub mod clock;
 pub mod collections;
 pub mod config;
-mod deprecated;
 pub mod effect;
 pub mod fact;
 pub mod host;

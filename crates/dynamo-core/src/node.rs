@@ -46,9 +46,6 @@ use buffer::Durability;
 use disk::Continuation;
 use retry::Attempt;
 
-#[allow(deprecated, reason = "released paths")]
-pub use crate::deprecated::{choice, opinion};
-
 /// A storage node: all that it knows, but none of the data on its disk.
 #[derive(Clone, Debug)]
 pub struct Node {

@@ -34,7 +34,6 @@ extern crate alloc;
 pub mod cluster;
 pub mod coverage;
 pub mod csv;
-mod deprecated;
 pub mod experiment;
 pub mod failure;
 pub mod goal;

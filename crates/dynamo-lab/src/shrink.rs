@@ -12,9 +12,6 @@ use dynamo_core::Quorum;
 use dynamo_sim::script::{FIELDS, OperationCommand, Trigger};
 use dynamo_sim::{Command, Moment, Script, Setup, Time};
 
-#[allow(deprecated, reason = "released paths")]
-pub use crate::deprecated::label;
-
 struct Shrinker<F> {
     best: Script,
     fails: F,

@@ -23,9 +23,6 @@ use crate::phrases::{listed, machines, shortened, tone};
 use crate::pick::Pick;
 use crate::shape::{Anchor, Item, Point, Shape};
 
-#[allow(deprecated, reason = "released paths")]
-pub use crate::deprecated::stage::difference_marks as marks;
-
 /// Something that each of two runs has, and in which they can differ.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Aspect {
@@ -287,7 +284,7 @@ fn became(view: &RequestView, letters: &Letters, names: Names<'_>) -> String {
 
 /// Marks whatever differs on a ring: the nodes and the clients that have to do with it.
 #[doc(hidden)]
-pub fn marks_at(view: &View, size: Size, differences: &[Aspect]) -> Vec<Item> {
+pub fn marks(view: &View, size: Size, differences: &[Aspect]) -> Vec<Item> {
     let plan = Plan::of(view, size);
     let mut items = Vec::new();
     let mut marked = Vec::new();
@@ -393,7 +390,7 @@ mod tests {
         let (one, other) = (at(&one, 600), at(&other, 600));
         let differences = differences(&one, &other);
         for view in [&one, &other] {
-            let ids: Vec<String> = marks_at(view, Size::default(), &differences)
+            let ids: Vec<String> = marks(view, Size::default(), &differences)
                 .into_iter()
                 .map(|item| item.id)
                 .collect();

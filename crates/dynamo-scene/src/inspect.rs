@@ -4,6 +4,3 @@
 pub mod cost;
 pub mod exchange;
 pub mod history;
-
-#[allow(deprecated, reason = "released paths")]
-pub use crate::deprecated::{descent, rail};

@@ -21,11 +21,6 @@ pub use {page::Page, paint::Context, read::Events, read::Scope};
 use crate::pick::Pick;
 use crate::shape::Point;
 
-#[allow(deprecated, reason = "released paths")]
-pub use crate::deprecated::ladder::{
-    HEAD, LEVELS, Ladder, TIMES, USUAL, Window, ladder, ladder_named,
-};
-
 /// Something in the picture that leads to a moment.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Thing {

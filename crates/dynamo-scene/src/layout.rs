@@ -38,9 +38,6 @@ pub(crate) use detail::Detail;
 pub use seats::Seats;
 pub use way::Way;
 
-#[allow(deprecated, reason = "released paths")]
-pub use crate::deprecated::stage::{CLIENTS, polar};
-
 /// The width of a scene of the default size.
 pub const WIDTH: f64 = 700.0;
 /// The height of a scene of the default size.

@@ -9,9 +9,6 @@ use dynamo_core::node::get::GetOutcome;
 use dynamo_core::{Key, Message, RequestId, Versions};
 use dynamo_sim::View;
 
-#[allow(deprecated, reason = "released paths")]
-pub use crate::deprecated::words::spelled;
-
 /// How many hues there are before they repeat; the letter tells apart what the hue does not.
 pub const HUES: usize = 8;
 

@@ -17,7 +17,6 @@
 //!
 //! | Module | Contents |
 //! |---|---|
-//! | `deprecated` | released items that are no longer used; other modules only export them |
 //! | `ladder`, `search`, `canvas` | the message diagram; anti-entropy as a search; the shapes of both |
 //! | `words` | captions, explanations and other descriptions |
 //! | `steps` | a run as steps with captions; an explanation as steps |
@@ -41,7 +40,6 @@ pub mod chart;
 pub mod compare;
 #[doc(hidden)]
 pub mod condition;
-mod deprecated;
 #[doc(hidden)]
 pub mod excerpt;
 #[doc(hidden)]
@@ -85,14 +83,6 @@ pub use stage::{
 pub use words::captions::{Caption, caption};
 pub use words::{badges, captions, machines, members};
 
-#[allow(deprecated, reason = "released paths")]
-pub use deprecated::{
-    ladder::Ladder,
-    rail,
-    stage::{in_crowd, knife, lasso, marks},
-    words::latest,
-};
-
 /// The style sheet for [`svg::document`], in light and dark. Without one, every shape is black.
 // The page links these files, and should not be compiled again when one changes.
 #[cfg(not(target_family = "wasm"))]
@@ -104,7 +94,5 @@ pub const STYLE: &str = concat!(
 
 /// Why something happened: in words, and on the ring.
 pub mod why {
-    #[allow(deprecated, reason = "released paths")]
-    pub use crate::deprecated::{stage::on_the_ring, words::told};
-    pub use crate::words::causes::{Told, numbered, told_named};
+    pub use crate::words::causes::{Told, numbered, told};
 }

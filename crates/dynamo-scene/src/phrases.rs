@@ -18,8 +18,8 @@ pub(crate) mod told;
 pub mod until;
 
 pub use checks::{CheckWords, check, status};
-pub use commands::{command_help, refused_named, workload};
-pub use ends::{Tone, ended_after_named, refusal, tone};
+pub use commands::{command_help, refused, workload};
+pub use ends::{Tone, ended_after, refusal, tone};
 pub use faults::{fault_section, recovery_found};
 pub use messages::{KindWords, kind, loss};
 pub use names::Names;
@@ -34,6 +34,6 @@ pub use text::{listed, shortened};
 
 pub(crate) use commands::command_words;
 pub(crate) use ends::is_unconfirmed;
-pub(crate) use faults::{disk_fault_named, machine_fault_named};
+pub(crate) use faults::disk_fault;
 pub(crate) use messages::message_title;
 pub(crate) use text::{isolated, key_words};

@@ -70,14 +70,11 @@ pub use parts::text::{fitted, text_width};
 pub use scale::{MORE_NODES, ONE_TOKEN, SCALE};
 #[doc(hidden)]
 pub use {
-    gestures::knife::knife_at, messages::crowd::in_crowd_at, parts::trail::Trail, power::POWER,
+    gestures::knife::knife, messages::crowd::in_crowd, parts::trail::Trail, power::POWER,
     power::REACH_SUFFIX, stops::CONFLICT,
 };
 #[doc(hidden)]
-pub use {gestures::lasso::lasso_at, gestures::lasso::marks_at};
-
-#[allow(deprecated, reason = "released paths")]
-pub use crate::deprecated::stage::{in_crowd, knife, lasso, marks, on_the_ring};
+pub use {gestures::lasso::lasso, gestures::lasso::marks};
 
 /// A view as shapes, from the back to the front. The versions of the key in focus give the hues;
 /// what is picked is marked.

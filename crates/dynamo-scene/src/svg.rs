@@ -7,9 +7,6 @@ use alloc::vec::Vec;
 use crate::layout::{HEIGHT, WIDTH};
 use crate::shape::{Item, number};
 
-#[allow(deprecated, reason = "released paths")]
-pub use crate::deprecated::stage::view_box;
-
 /// The items as an SVG document with this title and this style sheet.
 pub fn document(items: &[Item], title: &str, style: &str) -> String {
     document_above(items, None, title, style)

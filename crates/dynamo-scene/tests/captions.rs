@@ -16,10 +16,10 @@ fn texts(script: Script) -> Vec<String> {
     let mut texts = Vec::new();
     for (id, record) in trace.iter().take(3_000) {
         texts.extend(caption(trace, &view, id).map(|it| it.text));
-        texts.push(source.words_named(id, names));
+        texts.push(source.words(id, names));
         if matches!(record.event, TraceEvent::OperationEnded { .. }) {
             let chain = explain(trace, &Question::Event(id));
-            texts.extend(why::told_named(&source, &chain, names).into_iter().map(|it| it.text));
+            texts.extend(why::told(&source, &chain, names).into_iter().map(|it| it.text));
         }
     }
     let (key, events) = (view.minted.keys().next(), trace.len().min(3_000));

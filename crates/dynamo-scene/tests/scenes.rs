@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use dynamo_core::{Key, NodeId};
 use dynamo_scene::layout::{Size, WIDTH};
 use dynamo_scene::shape::{Point, Shape, number};
-use dynamo_scene::stage::in_crowd_at;
+use dynamo_scene::stage::in_crowd;
 use dynamo_scene::{Item, Pick, Touch, caption, stage, svg};
 use dynamo_sim::{Moment, Run, Script, Time, View};
 use expect_test::expect;
@@ -194,8 +194,8 @@ fn a_crowd_of_messages_is_one_shape_for_each_look_and_each_can_still_be_picked()
     let drawn = picked.iter().find(|item| item.id == format!("message.{}", id.0));
     let drawn = drawn.expect("it is drawn by itself while it is picked");
     assert!(drawn.title.is_some());
-    assert_eq!(in_crowd_at(view, Size::default(), circle(drawn), 0.5), Some(Pick::Message(*id)));
-    assert_eq!(in_crowd_at(view, Size::default(), Point::new(-500.0, -500.0), 14.0), None);
+    assert_eq!(in_crowd(view, Size::default(), circle(drawn), 0.5), Some(Pick::Message(*id)));
+    assert_eq!(in_crowd(view, Size::default(), Point::new(-500.0, -500.0), 14.0), None);
 }
 
 #[test]

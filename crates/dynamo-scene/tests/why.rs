@@ -44,7 +44,7 @@ fn says(run: &Run, key: &str, question: &Question, expected: Expect) {
     let (trace, engine) = (run.trace(), EngineKind::Memory);
     let source = Source { trace, lives: &[], engine, letters: &letters, pick: None, because: &[] };
     let chain = explain(trace, question);
-    let text: String = why::told_named(&source, &chain, Names::default())
+    let text: String = why::told(&source, &chain, Names::default())
         .iter()
         .map(|told| {
             let time = trace.get(told.id).expect("it exists").moment.time;

@@ -70,7 +70,6 @@ pub mod time;
 #[doc(hidden)]
 pub mod account;
 mod client;
-mod deprecated;
 pub mod explain;
 pub mod history;
 #[doc(hidden)]

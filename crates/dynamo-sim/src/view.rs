@@ -28,9 +28,6 @@ pub use by_request::ByRequest;
 pub use by_request::Labels;
 pub use tree_diff::{DiffBelow, RangeDiff, TreeDiff};
 
-#[allow(deprecated, reason = "released paths")]
-pub use crate::deprecated::TreeView;
-
 /// How long an operation counts as just ended.
 pub const LATELY: Duration = Duration::millis(120);
 

@@ -2,7 +2,6 @@
 
 mod authoring;
 mod basics;
-mod deprecated;
 mod examples_texts;
 mod findings;
 mod first_minute;
@@ -26,8 +25,6 @@ mod window;
 
 pub use authoring::*;
 pub use basics::*;
-#[allow(deprecated, reason = "released paths")]
-pub use deprecated::{document, famous, help, next, nodes};
 pub use examples_texts::*;
 pub use findings::*;
 pub use first_minute::*;

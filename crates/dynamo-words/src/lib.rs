@@ -22,7 +22,6 @@ macro_rules! texts {
         $(#[$about])*
         pub mod $chapter {
             $(
-                #[allow(deprecated, reason = "the released paths must keep working")]
                 pub use crate::english::$more::$chapter::*;
             )?
             texts! { @each $($text)* }

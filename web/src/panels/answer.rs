@@ -6,7 +6,7 @@ use dynamo_check::audit::{Anomaly, Concurrent, Flag, Unseen};
 use dynamo_core::collections::sorted;
 use dynamo_core::{ClientId, NodeId, Refusal, RequestId};
 use dynamo_scene::steps::explanation::delay;
-use dynamo_scene::words::{Tone, ended_after_named, instant, tone};
+use dynamo_scene::words::{Tone, ended_after, instant, tone};
 use dynamo_session::shown::Shown;
 use dynamo_session::sort::InOrder;
 use dynamo_session::trace::flags;
@@ -212,7 +212,7 @@ fn answer(
             [_] => timed("Get succeeded", "."),
             more => timed(&format!("Get returned {} siblings", more.len()), "."),
         },
-        _ => ended_after_named(ended, None, shown.names()).into(),
+        _ => ended_after(ended, None, shown.names()).into(),
     };
     let class = match tone(ended) {
         Tone::Good => "is-ok",

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use dynamo_core::Endpoint;
 use dynamo_scene::layout::Size;
 use dynamo_scene::shape::Point;
-use dynamo_scene::stage::{knife_at, lasso_at, marks_at};
+use dynamo_scene::stage::{knife, lasso, marks};
 use dynamo_scene::{Item, Shape};
 use dynamo_scene::{Knife, Lasso, NoCut, Pick, Stops, Touch, cut_off};
 use dynamo_session::shown::sight::Sight;
@@ -73,11 +73,11 @@ enum Stroke {
 }
 
 fn meaning(view: &View, size: Size, line: &[Point]) -> Stroke {
-    if let Some(lasso) = lasso_at(view, size, line) {
+    if let Some(lasso) = lasso(view, size, line) {
         return Stroke::Around(lasso);
     }
     let (Some(from), Some(to)) = (line.first(), line.last()) else { return Stroke::Nothing };
-    knife_at(view, size, *from, *to).map_or(Stroke::Nothing, Stroke::Across)
+    knife(view, size, *from, *to).map_or(Stroke::Nothing, Stroke::Across)
 }
 
 impl Hand {
@@ -160,7 +160,7 @@ impl Hand {
 
     /// The line that is being drawn, and marks on what it would cut off.
     pub fn preview(&self, view: &View) -> Html {
-        let mut items = marks_at(view, self.size, &self.marked);
+        let mut items = marks(view, self.size, &self.marked);
         match (meaning(view, self.size, &self.stroke), self.stroke.first(), self.stroke.last()) {
             (Stroke::Across(knife), ..) => items = knife.preview(view),
             (Stroke::Around(lasso), ..) => items = lasso.preview(view),

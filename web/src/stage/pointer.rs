@@ -4,7 +4,7 @@ use dynamo_scene::Touch;
 use dynamo_scene::layout::Size;
 use dynamo_scene::shape::Point;
 use dynamo_scene::stage::{
-    self, CONFLICT, GET_THROUGH, MORE_NODES, ONE_TOKEN, POWER, RELEASE, SCALE, in_crowd_at,
+    self, CONFLICT, GET_THROUGH, MORE_NODES, ONE_TOKEN, POWER, RELEASE, SCALE, in_crowd,
 };
 use dynamo_session::selection::Mode;
 use dynamo_session::shown::sight::{Frame, Sight};
@@ -88,7 +88,7 @@ impl Press {
         let touch = match &item {
             Some(item) => sight.touch(frame, item),
             None if sight.mode != Mode::Key => None,
-            None => in_crowd_at(&sight.drawn(), frame.size, place, REACH).map(Touch::Pick),
+            None => in_crowd(&sight.drawn(), frame.size, place, REACH).map(Touch::Pick),
         };
         Some(Press {
             pointer: event.pointer_id(),

@@ -31,7 +31,7 @@ fn differences(view: &View, focus: Option<&Key>, node: NodeId) -> Vec<String> {
         letters.join(" ")
     };
     let all = eyes::differences(view, node, focus);
-    all.iter().map(|it| eyes::said_named(it, node, &letters, Names::of(view))).collect()
+    all.iter().map(|it| eyes::said(it, node, &letters, Names::of(view))).collect()
 }
 
 /// The same in one sentence.

@@ -3,7 +3,7 @@
 
 use dynamo_core::{Endpoint, Fact, RequestId, Versions};
 use dynamo_scene::steps::noted;
-use dynamo_scene::words::ended_after_named;
+use dynamo_scene::words::ended_after;
 use dynamo_session::shown::Shown;
 use dynamo_sim::TraceEvent;
 use dynamo_sim::account::{Account, Words};
@@ -58,7 +58,7 @@ pub fn judge_reasons(shown: &Shown, facts: &Facts<'_>, verdicts: &mut Verdicts) 
                     .iter()
                     .flatten()
                     .any(|it| ['.', ';'].iter().any(|end| text.contains(&format!(": {it}{end}")))),
-                None => text.ends_with(&ended_after_named(ended, None, shown.names())),
+                None => text.ends_with(&ended_after(ended, None, shown.names())),
             };
             verdicts.judge("caption: failure", text, is_true);
         }

@@ -23,7 +23,7 @@ impl AuditedTallies {
         let known = self.audit.flags().len();
         self.audit.follow(run.trace());
         let stale = self.audit.flags()[known..].iter().filter(|it| it.is_stale);
-        self.tallies.read_on_with(run.trace(), stale.map(|it| it.event));
+        self.tallies.read_on(run.trace(), stale.map(|it| it.event));
     }
 
     /// The counters.

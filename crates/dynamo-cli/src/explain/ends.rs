@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use dynamo_core::membership::Stamp;
 use dynamo_core::{Change, Stage};
 use dynamo_scene::condition::Stall;
-use dynamo_scene::members::{change_named, completed};
+use dynamo_scene::members::{self, completed};
 use dynamo_scene::steps::obstacles::{repair_wait, waits};
 use dynamo_scene::steps::{End, Kind, Step, Steps};
 use dynamo_scene::words::Names;
@@ -117,7 +117,7 @@ impl Changes {
     pub fn finish(mut self, view: &View) -> Vec<Row> {
         let (mut rows, stall) = (self.complete(view), Stall::of(view));
         for change in &self.open {
-            let name = dynamo_words::capitalized(change_named(change, Names::of(view)));
+            let name = dynamo_words::capitalized(members::change(change, Names::of(view)));
             let mut entries = view.nodes.keys().flat_map(|it| view.membership(*it).history.iter());
             let is_stored = entries
                 .any(|(stamp, entry)| entry.change == *change && !self.completed.contains(stamp));

@@ -11,7 +11,7 @@ use dynamo_scene::steps::obstacles::one_sided;
 use dynamo_scene::steps::outcome::Report;
 use dynamo_scene::steps::writes::Fate;
 use dynamo_scene::steps::{Kind, Step, Subject, noted, sentence};
-use dynamo_scene::words::{Names, refused_named};
+use dynamo_scene::words::{Names, refused};
 use dynamo_sim::trace::loads::has_workload;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::{EventId, Moment, Run, TraceEvent, View};
@@ -343,7 +343,7 @@ impl Teller<'_> {
                     row.add([format!(
                         "`{}` is rejected. {}",
                         names.command(command),
-                        refused_named(why, names)
+                        refused(why, names)
                     )]);
                 }
                 _ if record.moment <= step.end => row.add(self.caption(step, id)),

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use dynamo_core::{Fact, Outcome, Subject, TaskKind};
-use dynamo_scene::members::{change_named, completed};
+use dynamo_scene::members::{self, completed};
 use dynamo_scene::steps::noted;
 use dynamo_scene::words::Names;
 use dynamo_sim::trace::loads::has_workload;
@@ -26,7 +26,7 @@ pub fn compare(run: &Run, story: &str) {
             |fact: &&Fact| matches!(fact, Fact::ChangeRefused { change: it, .. } if it == change);
         let is_done = story.contains(&completed(change, names));
         assert!(!is_done || facts.iter().any(has_effect), "{change:?} is invented in {context}");
-        let name = dynamo_words::capitalized(change_named(change, names));
+        let name = dynamo_words::capitalized(members::change(change, names));
         let is_open = ["waits", "is unfinished", "has not happened"]
             .iter()
             .any(|end| story.contains(&format!("{name} {end}")));

@@ -39,9 +39,6 @@ use crate::storage::EngineKind;
 use crate::time::Duration;
 use crate::wire::{self, Hash};
 
-#[allow(deprecated, reason = "released paths")]
-pub use crate::deprecated::{MENDED_AT_ONCE, PATIENCE};
-
 /// The number of tree nodes in one question.
 const NODES_AT_ONCE: usize = 16;
 /// The number of keys that are repaired at one time, so that disks and links have time for clients

@@ -11,9 +11,6 @@ use dynamo_sim::view::RequestView;
 use dynamo_sim::view::requests::Completed;
 use dynamo_sim::{EventId, Time, Trace};
 
-#[allow(deprecated, reason = "released paths")]
-pub use crate::deprecated::percentiles::{Percentiles, Sort, percentiles};
-
 /// The paper's target for the slowest of a thousand operations.
 pub const TARGET: Duration = Duration::millis(300);
 

@@ -10,12 +10,12 @@ use dynamo_sim::trace::Refused;
 use dynamo_words as say;
 
 use super::Names;
-use super::faults::machine_fault_named;
+use super::faults::machine_fault;
 use super::text::listed;
 use super::{members, settings};
 
 /// Why a command could not be carried out.
-pub fn refused_named(why: &Refused, names: Names<'_>) -> String {
+pub fn refused(why: &Refused, names: Names<'_>) -> String {
     match why {
         Refused::NoSuchNode(node) => say::refused::no_such_node(names.node(*node)),
         Refused::AlreadyDown(node) => say::refused::already_down(names.node(*node)),
@@ -30,7 +30,7 @@ pub fn refused_named(why: &Refused, names: Names<'_>) -> String {
         Refused::OnlyEngine(engine) => say::refused::only_engine(engine),
         Refused::NothingStored(node) => say::refused::nothing_stored(names.node(*node)),
         Refused::NothingUnderWay(node) => say::refused::nothing_under_way(names.node(*node)),
-        Refused::Membership(why) => members::bad_change_named(*why, names),
+        Refused::Membership(why) => members::bad_change(*why, names),
         Refused::NoSuchZone(zone) => say::refused::no_such_zone(zone),
         Refused::AlreadySo(node) => say::refused::already_so(names.node(*node)),
         Refused::NotDead(node) => say::refused::not_dead(names.node(*node)),
@@ -62,7 +62,7 @@ pub(crate) fn command_words(command: &Command, names: Names<'_>) -> Option<Strin
         Command::Tear(node, _) => {
             Some(alloc::format!("{} will crash during its next disk write.", names.node(*node)))
         }
-        Command::Machine(node, fault) => machine_fault_named(*node, *fault, names),
+        Command::Machine(node, fault) => machine_fault(*node, *fault, names),
         Command::CrashZone(zone) => Some(say::caption::zone_lost(zone)),
         Command::RestartZone(zone) => Some(say::caption::zone_back(zone)),
         Command::Cut(cut) => Some(groups(cut)),
@@ -71,7 +71,7 @@ pub(crate) fn command_words(command: &Command, names: Names<'_>) -> Option<Strin
         Command::Workload(it) => Some(workload(it)),
         Command::Link(link) => Some(say::caption::link_changed(settings::link(link, names))),
         Command::Membership { change, via } => {
-            let change = members::change_named(change, names);
+            let change = members::change(change, names);
             Some(match via {
                 Some(via) => say::caption::change_requested_at(change, names.node(*via)),
                 None => say::caption::change_requested(change),

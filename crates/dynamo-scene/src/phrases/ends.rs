@@ -72,7 +72,7 @@ pub fn setback_predicate(ended: &Ended) -> Option<&'static str> {
 }
 
 /// How an operation ended. If nobody answered, the node that was asked is named.
-pub fn ended_after_named(ended: &Ended, asked: Option<NodeId>, names: Names<'_>) -> String {
+pub fn ended_after(ended: &Ended, asked: Option<NodeId>, names: Names<'_>) -> String {
     let silence = || match asked {
         Some(node) => say::ended::never_answered(names.node(node)),
         None => say::ended::NO_ANSWER.into(),

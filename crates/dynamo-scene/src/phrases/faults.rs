@@ -11,12 +11,7 @@ use dynamo_words as say;
 use super::Names;
 
 /// What a fault did to a node's disk.
-pub(crate) fn disk_fault_named(
-    node: NodeId,
-    fault: DiskFault,
-    slots: usize,
-    names: Names<'_>,
-) -> String {
+pub(crate) fn disk_fault(node: NodeId, fault: DiskFault, slots: usize, names: Names<'_>) -> String {
     let node = names.node(node);
     match fault {
         DiskFault::BufferLost => say::disk::buffer_lost(node, say::number::entries(slots)),
@@ -38,11 +33,7 @@ pub fn fault_section(fault: DiskFault) -> &'static str {
 }
 
 /// What befalls a machine; nothing if what follows tells it.
-pub(crate) fn machine_fault_named(
-    node: NodeId,
-    fault: MachineFault,
-    names: Names<'_>,
-) -> Option<String> {
+pub(crate) fn machine_fault(node: NodeId, fault: MachineFault, names: Names<'_>) -> Option<String> {
     let node = names.node(node);
     Some(match fault {
         MachineFault::Pause => say::machine::pause(node),

@@ -10,11 +10,8 @@ use dynamo_words as say;
 use super::Names;
 use crate::condition::Standing;
 
-#[allow(deprecated, reason = "released paths")]
-pub use crate::deprecated::words::{bad_change, change};
-
 /// A membership change as a noun phrase: `the addition of n6`.
-pub fn change_named(change: &Change, names: Names<'_>) -> String {
+pub fn change(change: &Change, names: Names<'_>) -> String {
     match change {
         Change::Join(member) => say::change::join(names.node(member.node)),
         Change::Leave(node) => say::change::leave(names.node(*node)),
@@ -40,12 +37,12 @@ pub fn completed(change: &Change, names: Names<'_>) -> String {
     match change {
         Change::Join(member) => format!("{} has joined.", names.node(member.node)),
         Change::Leave(node) => format!("{} has left.", names.node(*node)),
-        _ => format!("{} is complete.", say::capitalized(change_named(change, names))),
+        _ => format!("{} is complete.", say::capitalized(self::change(change, names))),
     }
 }
 
 /// Why a change cannot be.
-pub fn bad_change_named(why: BadChange, names: Names<'_>) -> String {
+pub fn bad_change(why: BadChange, names: Names<'_>) -> String {
     match why {
         BadChange::Member(node) => say::refused::member(names.node(node)),
         BadChange::NoMember(node) => say::refused::no_member(names.node(node)),

@@ -208,7 +208,7 @@ fn sentence(scene: &Scene<'_>, view: &RequestView) -> String {
     match &view.ended {
         None => format!("{what}. {}", say::play::WAITING),
         Some((_, ended, _)) => {
-            format!("{what}. {}", phrases::ended_after_named(ended, None, Names::of(scene.view)))
+            format!("{what}. {}", phrases::ended_after(ended, None, Names::of(scene.view)))
         }
     }
 }

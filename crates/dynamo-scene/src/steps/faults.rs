@@ -22,7 +22,7 @@ use crate::condition::NodeFault;
 use crate::overview::shares::{has_hashed_tokens, spread};
 use crate::overview::{Belief, Damage, Inventory, Placement, Reason};
 use crate::phrases::overview::counted;
-use crate::phrases::{Names, disk_fault_named, key_words, listed, loss, refused_named};
+use crate::phrases::{Names, disk_fault, key_words, listed, loss, refused};
 
 /// The subject of a command's step, and the node that it applies to.
 fn classify(command: &Command) -> (Subject, Option<NodeId>) {
@@ -227,10 +227,10 @@ pub(super) fn up_or_down(it: &Narrator<'_>, own: NodeId, is_up: bool) -> String 
 /// A caption does not quote the script, which the user may never have seen.
 pub(super) fn rejected(it: &Narrator<'_>, command: &Command, why: &Refused) -> String {
     match (it.view, why) {
-        (None, _) => say::caption::refused(it.names.command(command), refused_named(why, it.names)),
+        (None, _) => say::caption::refused(it.names.command(command), refused(why, it.names)),
         (_, Refused::OnlyEngine(_)) => "Rejected: this needs another storage engine.".into(),
         (_, Refused::NeedsHints) => "Rejected: this needs hinted handoff.".into(),
-        _ => format!("An action was rejected. {}", refused_named(why, it.names)),
+        _ => format!("An action was rejected. {}", refused(why, it.names)),
     }
 }
 
@@ -291,7 +291,7 @@ pub(super) fn disk_change(
     let count = owners.len();
     owners.dedup();
     let hints = match count {
-        0 => return disk_fault_named(node, fault, slots.len(), names),
+        0 => return disk_fault(node, fault, slots.len(), names),
         1 => format!("its hint for {}", nodes(names, &owners)),
         _ => format!("{count} hints for {}", nodes(names, &owners)),
     };
@@ -306,7 +306,7 @@ pub(super) fn disk_change(
                 number::keys(keys)
             )
         }
-        _ => format!("{} It loses {hints}.", disk_fault_named(node, fault, slots.len(), names)),
+        _ => format!("{} It loses {hints}.", disk_fault(node, fault, slots.len(), names)),
     }
 }
 

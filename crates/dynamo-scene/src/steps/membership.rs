@@ -17,7 +17,7 @@ use crate::condition::Stall;
 use crate::gossip::{self, Spread};
 use crate::overview::shares::Shares;
 use crate::overview::{Hop, Rebalance, Telling};
-use crate::phrases::members::{change_named, completed};
+use crate::phrases::members::{self, completed};
 use crate::phrases::overview::{counted, news, unit};
 use crate::phrases::{key_words, length};
 
@@ -121,7 +121,7 @@ pub(super) fn heard(it: &Narrator<'_>, by: &str, change: &Change) -> String {
     if let Some(text) = it.view.and_then(|view| blocked(view, change)) {
         return text;
     }
-    match (it.view.map(is_known), change_named(change, it.names)) {
+    match (it.view.map(is_known), members::change(change, it.names)) {
         (Some(true), change) => format!("Gossip has told every node of {change}."),
         (Some(false), change) => format!("Gossip spreads {change}."),
         (None, change) => dynamo_words::fact::change_heard(by, change),

@@ -12,7 +12,7 @@ use dynamo_sim::{Setup, View};
 use super::narrator::named;
 use crate::condition::{Obstacle, Stall};
 use crate::phrases::Names;
-use crate::phrases::members::change_named;
+use crate::phrases::members;
 
 /// Why a stall blocks all changes, for the views that have room to say so.
 pub const EVERY_MEMBER: &str =
@@ -20,7 +20,7 @@ pub const EVERY_MEMBER: &str =
 
 /// What a change waits for, which is the stalled one or queued behind it.
 pub fn waits(view: &View, change: &Change, stall: &Stall) -> String {
-    let change = dynamo_words::capitalized(change_named(change, Names::of(view)));
+    let change = dynamo_words::capitalized(members::change(change, Names::of(view)));
     let missing = named(view, stall.missing.iter().copied());
     if let Some(reason) = failed_transfer(view, stall) {
         return format!("{change} waits, because {reason}.");

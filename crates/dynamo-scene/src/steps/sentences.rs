@@ -15,7 +15,7 @@ use super::requests::captions as requests;
 use super::{faults, forwarding, handoff, membership, messages, quorum, repair};
 use crate::mark::hint_owner;
 use crate::overview::{Overview, Rumour};
-use crate::phrases::members::{bad_change_named, change_named};
+use crate::phrases::members::{self, bad_change};
 use crate::phrases::{command_words, key_words, length, recovery_found, refusal};
 
 /// The caption of All keys or Gossip, which describes the state. Without one, that of the latest
@@ -209,10 +209,10 @@ pub(crate) fn decision(it: &Narrator<'_>, actor: Endpoint, fact: &Fact) -> Optio
             say::background_recovers(by, number::slices(*slices))
         }
         Fact::ChangeHeard { change } => membership::heard(it, by, change),
-        Fact::ChangeAgreed { change } => say::change_agreed(by, change_named(change, names)),
+        Fact::ChangeAgreed { change } => say::change_agreed(by, members::change(change, names)),
         Fact::ChangeInEffect { change, .. } => membership::in_effect(it, actor, change),
         Fact::ChangeRefused { change, why } => {
-            say::change_refused(by, change_named(change, names), bad_change_named(*why, names))
+            say::change_refused(by, members::change(change, names), bad_change(*why, names))
         }
         Fact::RangesOffered { to, ranges } => {
             say::ranges_offered(by, number::ranges(*ranges), name(to))

@@ -9,9 +9,6 @@ use super::{Names, fault_section};
 use crate::letters::Letters;
 use crate::steps::{Narrator, is_handoff, noted};
 
-#[allow(deprecated, reason = "released paths")]
-pub use crate::deprecated::words::latest;
-
 /// A sentence on what happened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Caption {

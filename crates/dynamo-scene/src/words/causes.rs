@@ -20,11 +20,8 @@ pub use crate::phrases::told::Told;
 use crate::pick::Pick;
 use crate::steps::naming::{self, Style, Version};
 
-#[allow(deprecated, reason = "released paths")]
-pub use crate::deprecated::words::told;
-
 /// The links of a chain in words.
-pub fn told_named(source: &Source<'_>, chain: &[Step], names: Names<'_>) -> Vec<Told> {
+pub fn told(source: &Source<'_>, chain: &[Step], names: Names<'_>) -> Vec<Told> {
     let tell = |link: &Step| {
         let text = sentence(source, link, names)?;
         let (who, pick) = about(source, link.id)?;
@@ -166,7 +163,7 @@ fn sentence(source: &Source<'_>, link: &Step, names: Names<'_>) -> Option<String
             what(source, names, name.kind, message),
             names.endpoint(name.to),
         ),
-        _ => source.words_named(link.id, names),
+        _ => source.words(link.id, names),
     };
     (!text.is_empty()).then_some(text)
 }

@@ -40,7 +40,7 @@ pub struct Life {
 
 impl Source<'_> {
     /// What a record tells a reader; empty if it tells nothing.
-    pub fn words_named(&self, id: EventId, names: Names<'_>) -> String {
+    pub fn words(&self, id: EventId, names: Names<'_>) -> String {
         let letters = &|key: &Key| match self.letters.is_about(key) {
             true => self.letters.clone(),
             false => Letters::default(),

@@ -2,7 +2,7 @@
 
 use dynamo_core::message::{GetOutcome, PutOutcome};
 use dynamo_core::{Message, Operation, Outcome, RequestId, Sibling, Slot, Store, Subject};
-use dynamo_scene::words::{ended_after_named, label, refusal};
+use dynamo_scene::words::{ended_after, label, refusal};
 use dynamo_sim::script::MessageFault;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::transcript::Row;
@@ -114,7 +114,7 @@ fn result(shown: &Shown, request: RequestId, ended: &Ended) -> Option<Phrase> {
             let start = Phrase::new("get").of_key(shown, key).words(" returned ");
             start.puts(shown, key, &writers(siblings), Detail::Value)
         }
-        _ => name.words(": ").words(&ended_after_named(ended, None, shown.names())),
+        _ => name.words(": ").words(&ended_after(ended, None, shown.names())),
     })
 }
 

@@ -2,7 +2,7 @@
 
 use dynamo_core::{Change, NodeId};
 use dynamo_scene::condition::{Stall, unfinished};
-use dynamo_scene::members::change_named;
+use dynamo_scene::members;
 use dynamo_scene::steps::obstacles::{EVERY_MEMBER, failed_transfer};
 use dynamo_scene::words::Names;
 use dynamo_sim::{Command, View};
@@ -16,7 +16,7 @@ use crate::words::capital;
 /// The change that is blocked when the next click applies, or else the one in the picture.
 pub(super) fn change(run: &SharedRun, in_turn: &View, on_screen: &View) -> Option<Problem> {
     blocked(run, in_turn).or_else(|| {
-        let change = change_named(unfinished(on_screen)?, Names::of(on_screen));
+        let change = members::change(unfinished(on_screen)?, Names::of(on_screen));
         Some(Problem::new(Concern::Changing, say::controls::in_progress(change), ""))
     })
 }
@@ -30,7 +30,7 @@ fn blocked(run: &SharedRun, view: &View) -> Option<Problem> {
             (format!("N = {n}"), format!("Until then, requests use N = {in_effect}."))
         }
         _ => (
-            capital(&change_named(change, Names::of(view))),
+            capital(&members::change(change, Names::of(view))),
             failed_transfer(view, &stall).map_or(EVERY_MEMBER.into(), |reason| reason + "."),
         ),
     };

@@ -4,7 +4,6 @@ use alloc::vec::Vec;
 
 use dynamo_core::wire;
 
-use crate::deprecated::Contexts;
 use crate::time::Moment;
 use crate::trace::until;
 use crate::trace::{Ended, EventId, Record, Trace, TraceEvent};
@@ -87,15 +86,13 @@ pub struct Tallies {
     /// The bytes of all messages up to and including each message.
     bytes: Vec<u64>,
     /// How many records were read.
-    pub(crate) read: usize,
-    /// State of the deprecated `read_on`.
-    pub(crate) contexts: Contexts,
+    read: usize,
 }
 
 impl Tallies {
     /// Reads the new records of a trace. The caller says which of them are stale reads.
     #[doc(hidden)]
-    pub fn read_on_with(&mut self, trace: &Trace, stale: impl Iterator<Item = EventId>) {
+    pub fn read_on(&mut self, trace: &Trace, stale: impl Iterator<Item = EventId>) {
         trace.show(self.read, trace.len(), |id, record| self.read_record(trace, id, record));
         self.counted[Counter::Stale as usize].extend(stale);
         self.read = trace.len();
@@ -186,7 +183,7 @@ mod tests {
     fn counts(script: &str) -> (Run, Tallies) {
         let run = Run::new(script.parse().expect("a script"));
         let mut tallies = Tallies::default();
-        tallies.read_on_with(run.trace(), [].into_iter());
+        tallies.read_on(run.trace(), [].into_iter());
         (run, tallies)
     }
 
@@ -230,9 +227,9 @@ mod tests {
     fn reading_on_counts_as_reading_at_once() {
         let (mut run, mut twice) = counts(HANDOFF);
         run.extend_to(crate::Time(20_000_000));
-        twice.read_on_with(run.trace(), [].into_iter());
+        twice.read_on(run.trace(), [].into_iter());
         let mut once = Tallies::default();
-        once.read_on_with(run.trace(), [].into_iter());
+        once.read_on(run.trace(), [].into_iter());
         for counter in Counter::ALL {
             let all = run.trace().len();
             assert_eq!(twice.at(counter, all), once.at(counter, all), "{counter:?}");

@@ -2,7 +2,7 @@
 
 texts! {
     /// The lesson editor and its downloads.
-    mod author + deprecated;
+    mod author;
 
     EDIT = "Edit lesson";
     ABOUT = "A lesson is Markdown with a script. Apply plays it, and Share then publishes it.";

@@ -2,7 +2,7 @@
 
 texts! {
     /// Small words that stand everywhere.
-    mod common + deprecated;
+    mod common;
 
     UP = "up";
     DOWN = "down";
@@ -22,7 +22,7 @@ texts! {
 
 texts! {
     /// So many of something.
-    mod number + deprecated;
+    mod number;
 
     clients(count) = { 1 => "1 client", _ => "{count} clients" };
     keys(count) = { 1 => "1 key", _ => "{count} keys" };

@@ -2,7 +2,7 @@
 
 texts! {
     /// What the checks find.
-    mod finding + deprecated;
+    mod finding;
 
     READING = "Checking the run …";
     broken_at(events) = "Seen at {events}";

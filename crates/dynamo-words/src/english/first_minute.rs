@@ -3,7 +3,7 @@
 
 texts! {
     /// Over everything.
-    mod top + deprecated;
+    mod top;
 
     SHARE = "Share";
     TOOLS = "Tools";
@@ -12,7 +12,7 @@ texts! {
 
 texts! {
     /// Writing and reading.
-    mod play + deprecated;
+    mod play;
 
     WRITE_AND_READ = "Write and read";
     CLIENT = "Client";
@@ -35,7 +35,7 @@ texts! {
 
 texts! {
     /// All tools, in three places.
-    mod tool + deprecated;
+    mod tool;
 
     CHANGE = "Change the cluster";
     LOOK = "Inspect";
@@ -53,7 +53,7 @@ texts! {
 
 texts! {
     /// Lessons.
-    mod lesson + deprecated;
+    mod lesson;
 
     LESSONS = "Lessons";
     similar(name, near) = "There is no lesson “{name}”. Did you mean {near}?";

@@ -2,7 +2,7 @@
 
 texts! {
     /// The cluster controls.
-    mod controls + deprecated;
+    mod controls;
 
     NAME = "Main controls";
     QUORUM = "Quorum";
@@ -34,7 +34,7 @@ texts! {
 
 texts! {
     /// The live views beside the ring.
-    mod views + deprecated;
+    mod views;
 
     NAME = "Live views";
     VERSIONS = "Versions";
@@ -81,7 +81,7 @@ texts! {
 
 texts! {
     /// Merging siblings, and reading long values.
-    mod merge + deprecated;
+    mod merge;
 
     NAME = "Merge siblings";
     CANCEL = "Cancel";

@@ -14,7 +14,7 @@ texts! {
 
 texts! {
     /// A node in the inspector.
-    mod node_card + deprecated;
+    mod node_card;
 
     MACHINE = "Machine";
     NEXT_PEER = "Next peer";
@@ -62,7 +62,7 @@ texts! {
 
 texts! {
     /// A message in the inspector.
-    mod message_card + deprecated;
+    mod message_card;
 
     UNKNOWN = "This run has no such message.";
     A_COPY = " (duplicate)";
@@ -82,7 +82,7 @@ texts! {
 
 texts! {
     /// An operation in the inspector.
-    mod operation_card + deprecated;
+    mod operation_card;
 
     NOT_FOUND_COUNTS = "counts toward R";
     NOT_FOUND_WAITS = "does not count toward R";
@@ -93,7 +93,7 @@ texts! {
 
 texts! {
     /// A key in the inspector.
-    mod key_card + deprecated;
+    mod key_card;
 
     FOCUS = "Show its versions";
     POSITION = "Position";
@@ -105,7 +105,7 @@ texts! {
 
 texts! {
     /// A client in the inspector.
-    mod client_card + deprecated;
+    mod client_card;
 
     title(id) = "Client {id}";
     zone(zone) = "This client is in zone {zone}, and uses its nodes while they are up.";
@@ -115,7 +115,7 @@ texts! {
 
 texts! {
     /// The graph of a key's versions.
-    mod graph + deprecated;
+    mod graph;
 
     GO = "Go to its first write";
     NOBODY_HOLDS = "No longer stored on any node.";
@@ -129,13 +129,13 @@ texts! {
 
 texts! {
     /// Merkle trees.
-    mod trees + deprecated;
+    mod trees;
 
 }
 
 texts! {
     /// What operations cost.
-    mod meter + deprecated;
+    mod meter;
 
     TITLE = "Request latency in this run";
     COST = "Cost";

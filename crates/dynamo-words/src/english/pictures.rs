@@ -2,7 +2,7 @@
 
 texts! {
     /// The stage and the bar over it.
-    mod stage + deprecated;
+    mod stage;
 
     IS_CUT = ", the network is partitioned";
     ring(name, up, all, cut) = "The ring{name}: {up} of {all} nodes are up{cut}";
@@ -11,7 +11,7 @@ texts! {
 
 texts! {
     /// What stands on the ring, as it is read out and when it is pointed at.
-    mod ring + deprecated;
+    mod ring;
 
     for_owner(owner) = "for {owner}";
     place(count) = {
@@ -66,7 +66,7 @@ texts! {
 
 texts! {
     /// Cuts of the network.
-    mod cut + deprecated;
+    mod cut;
 
     client(client, nodes) = "{client} is partitioned from {nodes}";
     press_to_heal(groups, others) = "{groups}{others} Press to heal the network.";
@@ -116,7 +116,7 @@ texts! {
 
 texts! {
     /// What a node believes, and how it is.
-    mod eyes + deprecated;
+    mod eyes;
 
     IS_UP = "actually up";
     IS_DOWN = "actually down";
@@ -142,7 +142,7 @@ texts! {
 
 texts! {
     /// The message diagram.
-    mod ladder + deprecated;
+    mod ladder;
 
     lost(words, why) = "Lost: {words}. {why}";
 }

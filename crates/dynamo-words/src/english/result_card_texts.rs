@@ -37,7 +37,7 @@ texts! {
 texts! {
     /// The beginning of an explanation.
     #[doc(hidden)]
-    mod root_cause + deprecated;
+    mod root_cause;
 
     fallback_for(node, primary) = "{node} (fallback for {primary})";
     quorums(version, writers, readers) =

@@ -2,7 +2,7 @@
 
 texts! {
     /// Replicas, the walk, the quorum and membership changes on the ring.
-    mod ring_label + deprecated;
+    mod ring_label;
 
     primary(rank) = "{rank} replica";
     fallback(owner) = "fallback for {owner}";

@@ -2,7 +2,7 @@
 
 texts! {
     /// What `names`, `scale`, `positions` and `key-positions` expect.
-    mod layout + deprecated;
+    mod layout;
     name(name, most) = "names such as \"A B C\": a letter, then letters, digits or _, at most {most} characters (`{name}` is not one)";
     reserved(name) = "names other than keywords, node IDs and client IDs (`{name}` is one)";
     repeated(item) = "a list without duplicates (`{item}` appears twice)";

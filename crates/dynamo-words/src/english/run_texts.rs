@@ -30,7 +30,7 @@ texts! {
 
 texts! {
     /// Why a line was rejected; follows “rejected:”.
-    mod refused_row + deprecated;
+    mod refused_row;
 
     no_such_node(node) = "there is no {node}";
     is_down(node) = "{node} is down";
@@ -67,7 +67,7 @@ texts! {
 
 texts! {
     /// What a run's text should have where it has something else; behind “expected”.
-    mod script + deprecated;
+    mod script;
 
     END_OF_LINE = "the end of the line";
     NOTHING = "empty input";

@@ -2,7 +2,7 @@
 
 texts! {
     /// What just happened, in the caption and the log.
-    mod caption + deprecated;
+    mod caption;
 
     told_to_repair(node) = "An operator runs a repair on {node}.";
     refused(command, why) = "“{command}” was rejected. {why}";
@@ -84,7 +84,7 @@ texts! {
 
 texts! {
     /// What nodes and clients decide, and why.
-    mod fact + deprecated;
+    mod fact;
 
     coordinates(by, client, key, needed, replicas, fallbacks) =
         "{by} coordinates {client}'s request for {key}: {needed} of {replicas} must \
@@ -354,7 +354,7 @@ texts! {
 
 texts! {
     /// Chains of causes.
-    mod why + deprecated;
+    mod why;
 
     answers_nothing(from, key) = "{from} responds that it has no version of {key}.";
     answers_holding(from, held, key) = "{from} responds with {held} of {key}.";

@@ -3,7 +3,7 @@
 texts! {
     /// The list of tools and the labels of their controls.
     #[doc(hidden)]
-    mod toolbox + deprecated;
+    mod toolbox;
 
     STEPPING = "Step and run until";
     BRANCHES = "Branches and comparison";

@@ -15,14 +15,14 @@ texts! {
 
 texts! {
     /// What a client did.
-    mod operations + deprecated;
+    mod operations;
 
     older(older) = "and {older} more in the log.";
 }
 
 texts! {
     /// Merging siblings.
-    mod siblings + deprecated;
+    mod siblings;
 
     THE_MERGED_VALUE = "Merged value";
     PUT_BACK = "Put merged value";
@@ -31,7 +31,7 @@ texts! {
 
 texts! {
     /// Processes, members, cuts.
-    mod faults + deprecated;
+    mod faults;
 
     CRASH = "Crash";
     crash_zone(zone) = "Crash zone {zone}";
@@ -109,7 +109,7 @@ texts! {
 
 texts! {
     /// Settings: the label, what it does, and the paper's value.
-    mod settings + deprecated;
+    mod settings;
 
     CLUSTER = "Cluster";
     REQUESTS = "Requests";
@@ -338,7 +338,7 @@ texts! {
 
 texts! {
     /// A new run.
-    mod new_run + deprecated;
+    mod new_run;
 
     NODES = "Nodes";
     NODES_ABOUT = "From 1 to 64.";
@@ -377,7 +377,7 @@ texts! {
 
 texts! {
     /// Wrong fields.
-    mod form + deprecated;
+    mod form;
 
     KEY_MISSING = "Enter a key, such as cart.";
     not_whole(letter, n) = "{letter} must be a whole number from 1 to N = {n}";

@@ -13,7 +13,7 @@ texts! {
 
 texts! {
     /// The reason for the status of a check. A remedy follows after a semicolon.
-    mod reason + deprecated;
+    mod reason;
     down(node) = "the check waits because {node} is down; restart or remove it";
     impaired(node) = "the check waits because {node} is paused, slow or full; end that fault";
     LINKS = "the check waits until all links are healed; add `heal`";
@@ -224,7 +224,7 @@ texts! {
 
 texts! {
     /// Settings that do not fit each other.
-    mod mismatch + deprecated;
+    mod mismatch;
     quorum(given, n) = "R, W and required primaries must be at most N = {n}, but one is {given}";
     PRIMARIES = "the number of required primaries";
     above_n(quorum, given, n) = "{quorum} must be at most N = {n}, but is {given}";

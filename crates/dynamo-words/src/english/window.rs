@@ -30,7 +30,7 @@ texts! {
 
 texts! {
     /// The rooms around the stage.
-    mod room + deprecated;
+    mod room;
 
     SELECTED = "Selected";
     STAGE = "Cluster";
@@ -53,7 +53,7 @@ texts! {
 
 texts! {
     /// The keys of the keyboard and what they do.
-    mod keyboard + deprecated;
+    mod keyboard;
 
     SPACE = "Space";
     PLAY_OR_PAUSE = "play or pause";
@@ -97,7 +97,7 @@ texts! {
 
 texts! {
     /// What can be taken along.
-    mod share + deprecated;
+    mod share;
 
     LINK_ABOUT =
         "The link contains the whole run and opens it at the current simulation time. Nothing is \
@@ -137,7 +137,7 @@ texts! {
 
 texts! {
     /// What a script of an embedding page hears.
-    mod api + deprecated;
+    mod api;
 
     not_whole(name, most, found) =
         "{name}: expected a whole number from 0 to {most}, found {found}";
@@ -148,7 +148,7 @@ texts! {
 
 texts! {
     /// The time bar.
-    mod time + deprecated;
+    mod time;
 
     TIME = "Time";
     TRANSPORT = "Playback controls";
@@ -165,14 +165,14 @@ texts! {
 
 texts! {
     /// The marks of the time bar.
-    mod mark + deprecated;
+    mod mark;
 
     ACT = "action";
 }
 
 texts! {
     /// The view of two runs.
-    mod compare + deprecated;
+    mod compare;
 
     ACTS_GO_TO = "Apply actions to";
     PART = "Stop comparing";

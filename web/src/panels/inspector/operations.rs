@@ -2,7 +2,7 @@
 
 use dynamo_core::{Key, RequestId};
 use dynamo_scene::Pick;
-use dynamo_scene::words::{Tone, ended_after_named, tone};
+use dynamo_scene::words::{Tone, ended_after, tone};
 use dynamo_session::shown::log::writers;
 use dynamo_session::shown::phrase::{Phrase, verb};
 use dynamo_session::shown::{Shown, is_put};
@@ -84,7 +84,7 @@ pub fn outcome(shown: &Shown, dispatch: &Dispatch, view: &RequestView) -> Html {
     html! {
         <p class={classes!("ending", look)}>
             <b>{ format!("{verdict} {}. ", length(at.since(view.at))) }</b>
-            if tone(ended) != Tone::Good { { ended_after_named(ended, None, shown.names()) + " " } }
+            if tone(ended) != Tone::Good { { ended_after(ended, None, shown.names()) + " " } }
             if let Some(anomaly) = flag {
                 <span class={classes!("flag-title", flags::severity(anomaly))}>{ flags::title(anomaly) }{ ". " }</span>
             }

@@ -6,7 +6,7 @@ use dynamo_core::{ClientId, Endpoint, NodeId};
 use dynamo_sim::View;
 use dynamo_sim::script::{Command, Cut};
 
-use super::lasso::marks_at;
+use super::lasso::marks;
 use crate::layout::Size;
 use crate::layout::plan::Plan;
 use crate::shape::{Item, Point, Shape};
@@ -29,7 +29,7 @@ pub struct Knife {
 
 /// The cut that a stroke between two places means, if it means one: the line through both crosses
 /// the ring and leaves nodes on both sides.
-pub fn knife_at(view: &View, size: Size, from: Point, to: Point) -> Option<Knife> {
+pub fn knife(view: &View, size: Size, from: Point, to: Point) -> Option<Knife> {
     let length = from.distance(to);
     if length < SHORTEST {
         return None;
@@ -83,7 +83,7 @@ impl Knife {
     /// The line, and marks at the nodes of the smaller side.
     pub fn preview(&self, view: &View) -> Vec<Item> {
         let smaller: Vec<Endpoint> = self.smaller().iter().copied().map(Endpoint::Node).collect();
-        let mut items = marks_at(view, self.size, &smaller);
+        let mut items = marks(view, self.size, &smaller);
         let line = Shape::Line { from: self.from, to: self.to };
         items.push(Item::new("knife", "knife", line));
         items
@@ -109,11 +109,9 @@ mod tests {
     #[test]
     fn a_stroke_across_the_ring_parts_the_nodes_on_both_sides() {
         let (from, to) = (CENTRE.shifted(-400.0, -150.0), CENTRE.shifted(400.0, -150.0));
-        let cut =
-            knife_at(&view(), Size::default(), from, to).expect("the stroke crosses the ring");
+        let cut = knife(&view(), Size::default(), from, to).expect("the stroke crosses the ring");
         assert_eq!(cut.sides, [[1, 2, 3, 4].map(NodeId).to_vec(), vec![NodeId(5)]]);
-        let back =
-            knife_at(&view(), Size::default(), to, from).expect("the stroke crosses the ring");
+        let back = knife(&view(), Size::default(), to, from).expect("the stroke crosses the ring");
         assert_eq!(format!("{}", back.command()), "cut n1 n2 n3 n4 from n5 c1");
     }
 
@@ -121,7 +119,7 @@ mod tests {
     fn a_stroke_parts_nodes_inside_the_ring_and_takes_the_client_along() {
         let view = Run::new("dynamo 1\nsetup nodes=5\n".parse().expect("a valid script"))
             .view_at(Moment::default());
-        let cut = knife_at(&view, Size::default(), CENTRE, CENTRE.shifted(200.0, 0.0))
+        let cut = knife(&view, Size::default(), CENTRE, CENTRE.shifted(200.0, 0.0))
             .expect("the stroke crosses the ring");
         assert_eq!(format!("{}", cut.command()), "cut n1 n4 n5 c1 from n2 n3");
     }
@@ -129,7 +127,7 @@ mod tests {
     #[test]
     fn a_stroke_beside_the_ring_or_a_short_one_cuts_nothing() {
         let above = CENTRE.shifted(0.0, -380.0);
-        assert_eq!(knife_at(&view(), Size::default(), above, above.shifted(200.0, 0.0)), None);
-        assert_eq!(knife_at(&view(), Size::default(), CENTRE, CENTRE.shifted(20.0, 0.0)), None);
+        assert_eq!(knife(&view(), Size::default(), above, above.shifted(200.0, 0.0)), None);
+        assert_eq!(knife(&view(), Size::default(), CENTRE, CENTRE.shifted(20.0, 0.0)), None);
     }
 }

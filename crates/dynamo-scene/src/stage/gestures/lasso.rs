@@ -72,7 +72,7 @@ pub struct Lasso {
 }
 
 /// What a stroke goes around, if it comes back to where it began.
-pub fn lasso_at(view: &View, size: Size, line: &[Point]) -> Option<Lasso> {
+pub fn lasso(view: &View, size: Size, line: &[Point]) -> Option<Lasso> {
     let (first, last) = (line.first()?, line.last()?);
     let length: f64 = line.windows(2).map(|two| two[0].distance(two[1])).sum();
     if length < SHORTEST || first.distance(*last) > length * CLOSED {
@@ -94,14 +94,14 @@ impl Lasso {
         let class = if is_cut { "lasso" } else { "lasso idle" };
         let places: Vec<String> = self.line.iter().map(|point| place(*point)).collect();
         let line = Shape::Path { d: format!("M{}Z", places.join("L")) };
-        let mut items = marks_at(view, self.size, &self.inside);
+        let mut items = marks(view, self.size, &self.inside);
         items.push(Item::new("lasso", class, line));
         items
     }
 }
 
 /// A mark at each of some.
-pub fn marks_at(view: &View, size: Size, these: &[Endpoint]) -> Vec<Item> {
+pub fn marks(view: &View, size: Size, these: &[Endpoint]) -> Vec<Item> {
     if these.is_empty() {
         return Vec::new();
     }
@@ -140,7 +140,7 @@ mod tests {
     }
 
     fn command(line: &[Point], stops: Stops) -> Result<String, NoCut> {
-        let around = lasso_at(&view(), Size::default(), line).expect("it goes around");
+        let around = lasso(&view(), Size::default(), line).expect("it goes around");
         cut_off(&view(), &around.inside, stops).map(|command| command.to_string())
     }
 
@@ -170,16 +170,16 @@ mod tests {
         assert_eq!(command(&round(CENTRE, 60.0, 1.0), Stops::Both), Err(NoCut::Nobody));
         assert_eq!(command(&round(CENTRE, 330.0, 1.0), Stops::Both), Err(NoCut::Everybody));
         let around =
-            lasso_at(&view(), Size::default(), &round(CENTRE, 60.0, 1.0)).expect("it goes around");
+            lasso(&view(), Size::default(), &round(CENTRE, 60.0, 1.0)).expect("it goes around");
         assert_eq!(around.preview(&view()).len(), 1);
     }
 
     #[test]
     fn a_line_that_does_not_come_back_or_is_short_goes_around_nobody() {
-        assert_eq!(lasso_at(&view(), Size::default(), &round(CENTRE, 200.0, 0.5)), None);
-        assert_eq!(lasso_at(&view(), Size::default(), &round(CENTRE, 20.0, 1.0)), None);
+        assert_eq!(lasso(&view(), Size::default(), &round(CENTRE, 200.0, 0.5)), None);
+        assert_eq!(lasso(&view(), Size::default(), &round(CENTRE, 20.0, 1.0)), None);
         assert_eq!(
-            lasso_at(
+            lasso(
                 &view(),
                 Size::default(),
                 &[
@@ -189,14 +189,14 @@ mod tests {
             ),
             None
         );
-        assert_eq!(lasso_at(&view(), Size::default(), &[]), None);
+        assert_eq!(lasso(&view(), Size::default(), &[]), None);
     }
 
     #[test]
     fn whoever_is_inside_is_marked() {
         let line = round(place_of(1), 60.0, 1.0);
         let items =
-            lasso_at(&view(), Size::default(), &line).expect("it goes around").preview(&view());
+            lasso(&view(), Size::default(), &line).expect("it goes around").preview(&view());
         let ids: Vec<String> = items.iter().map(|item| item.id.to_string()).collect();
         assert_eq!(ids, ["mark.n1", "lasso"]);
         assert_eq!(items[1].class, "lasso");

@@ -134,7 +134,7 @@ impl Look {
 }
 
 /// The message of a crowd that is nearest to a place, within reach.
-pub fn in_crowd_at(view: &View, size: Size, place: Point, reach: f64) -> Option<Pick> {
+pub fn in_crowd(view: &View, size: Size, place: Point, reach: f64) -> Option<Pick> {
     if !is_crowd(view) || is_countless(view) {
         return None;
     }

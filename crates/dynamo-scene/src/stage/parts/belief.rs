@@ -16,9 +16,6 @@ use dynamo_words as say;
 use crate::condition::Copies;
 use crate::phrases::{Names, members};
 
-#[allow(deprecated, reason = "released paths")]
-pub use crate::deprecated::words::said;
-
 /// In what the belief of a node differs from how things stand.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Difference {
@@ -124,7 +121,7 @@ pub fn believed(view: &View, eyes: NodeId) -> View {
 }
 
 /// A difference in a sentence; `letters` spells versions.
-pub fn said_named(
+pub fn said(
     difference: &Difference,
     eyes: NodeId,
     letters: &dyn Fn(&[RequestId]) -> String,
@@ -134,10 +131,8 @@ pub fn said_named(
     match difference {
         Difference::TakenForDead(node) => say::eyes::takes_for_dead(eyes, names.node(*node)),
         Difference::TakenForAlive(node) => say::eyes::takes_for_alive(eyes, names.node(*node)),
-        Difference::NotHeard(it) => {
-            say::eyes::has_not_heard_of(eyes, members::change_named(it, names))
-        }
-        Difference::Behind(it) => say::eyes::behind(eyes, members::change_named(it, names)),
+        Difference::NotHeard(it) => say::eyes::has_not_heard_of(eyes, members::change(it, names)),
+        Difference::Behind(it) => say::eyes::behind(eyes, members::change(it, names)),
         Difference::Lacks(puts) => say::eyes::has_not_heard_of_puts(eyes, letters(puts)),
         Difference::Cut => say::eyes::LINKS_CUT.into(),
     }

@@ -18,7 +18,7 @@ use crate::phrases::machines::SignKind;
 use crate::phrases::{Names, machines, members, shortened};
 use crate::pick::Pick;
 use crate::replicas;
-use crate::stage::parts::belief::said_named;
+use crate::stage::parts::belief::said;
 use crate::stage::parts::preference::Choice;
 use crate::stage::parts::scene::Scene;
 use crate::stage::parts::trail::{Hop, Trail};
@@ -246,7 +246,7 @@ fn conditions(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Vec<Note> {
     for difference in scene.differences.iter().filter(|it| it.node() == Some(node)) {
         if let (Some(truth), Some(eyes)) = (difference.truth(), scene.eyes) {
             let letters = |puts: &[_]| scene.spelled(&scene.letters.numbers(puts.iter().copied()));
-            let title = said_named(difference, eyes, &letters, Names::of(scene.view));
+            let title = said(difference, eyes, &letters, Names::of(scene.view));
             notes.push(
                 Note::new(format!("differs{}", notes.len()), Style::Misbelief, truth).titled(title),
             );

@@ -11,7 +11,7 @@ use dynamo_sim::trace::{Access, Ended, Started};
 use dynamo_words::capitalized;
 
 use super::{Clause, Report, setbacks};
-use crate::phrases::{Names, ended_after_named, listed};
+use crate::phrases::{Names, ended_after, listed};
 use crate::steps::explanation::delay::Delay;
 use crate::steps::naming::{Naming, Style};
 use crate::steps::narrator::{nodes, quoted};
@@ -38,9 +38,8 @@ impl Report<'_> {
     pub fn in_full(&self) -> String {
         let Started { request, needed, .. } = self.account.started;
         let result = || {
-            self.caption().unwrap_or_else(|| {
-                ended_after_named(&self.ended, None, Names::of(self.naming.view))
-            })
+            self.caption()
+                .unwrap_or_else(|| ended_after(&self.ended, None, Names::of(self.naming.view)))
         };
         let (client, responders) = (request.client, self.responders());
         match self.ended {

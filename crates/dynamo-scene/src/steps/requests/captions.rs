@@ -11,7 +11,7 @@ use dynamo_sim::view::RequestView;
 use dynamo_sim::{EventId, TraceEvent};
 use dynamo_words as say;
 
-use crate::phrases::{Names, ended_after_named, key_words, listed};
+use crate::phrases::{Names, ended_after, key_words, listed};
 use crate::steps::naming::{self, Style, Version};
 use crate::steps::narrator::{MOST_READ, Narrator, few, quoted, written};
 use crate::steps::outcome::Report;
@@ -129,7 +129,7 @@ fn received(it: &Narrator<'_>, id: RequestId, ended: &Ended) -> String {
             say::ended::delete_succeeded(acks, needed)
         }
         Some((put, acks)) => say::ended::put_succeeded(acks, put.needed),
-        None => ended_after_named(ended, None, it.names),
+        None => ended_after(ended, None, it.names),
     }
 }
 

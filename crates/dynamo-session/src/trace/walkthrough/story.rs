@@ -14,7 +14,7 @@ use dynamo_core::{Key, NodeId, RequestId, Store, Versions};
 use dynamo_scene::ladder::Source;
 use dynamo_scene::steps::explanation::{self, opening};
 use dynamo_scene::steps::naming::{Naming, Style};
-use dynamo_scene::why::{Told, told_named};
+use dynamo_scene::why::{self, Told};
 use dynamo_scene::words::Names;
 use dynamo_sim::account::Origin;
 use dynamo_sim::explain::Question;
@@ -112,7 +112,7 @@ fn tell(shared: &SharedRun, diagnosis: &Diagnosis, focus: Option<&Key>) -> Vec<T
         pick: None,
         because: &[],
     };
-    let mut told = told_named(&source, &diagnosis.steps, Names::of_run(&run));
+    let mut told = why::told(&source, &diagnosis.steps, Names::of_run(&run));
     for event in told.iter_mut().filter(|event| diagnosis.possible.contains(&event.id)) {
         event.text.insert_str(0, "Possible cause: ");
     }

@@ -1,8 +1,8 @@
 //! What a node believes about the others, why, and where it is wrong.
 
 use dynamo_core::{NodeId, Stage, Timer};
-use dynamo_scene::eyes::{Difference, differences, said_named};
-use dynamo_scene::members::change_named;
+use dynamo_scene::eyes::{Difference, differences, said};
+use dynamo_scene::members;
 use dynamo_scene::words::Tone;
 use dynamo_session::commands::forms;
 use dynamo_session::session::{Action, Select};
@@ -86,7 +86,7 @@ fn errors(shown: &Shown, id: NodeId, node: &NodeView) -> Vec<String> {
         match difference {
             Difference::TakenForAlive(_) | Difference::Cut if !node.is_up() => {}
             Difference::TakenForAlive(other) => undetected.push(other.into()),
-            _ => all.push(said_named(&difference, id, &|_| String::new(), shown.names())),
+            _ => all.push(said(&difference, id, &|_| String::new(), shown.names())),
         }
     }
     if !undetected.is_empty() {
@@ -109,7 +109,7 @@ pub fn membership(shown: &Shown, dispatch: &Dispatch, id: NodeId, node: &NodeVie
             }
             Stage::InEffect => say::node_card::IN_EFFECT.to_string(),
         };
-        let change = capital(&change_named(&entry.change, shown.names()));
+        let change = capital(&members::change(&entry.change, shown.names()));
         rows.push((change + &say::node_card::change(name(stamp.by), stage)).into());
     }
     if let Some(pending) = known.agreed() {
