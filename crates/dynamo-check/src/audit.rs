@@ -9,8 +9,6 @@ mod discards;
 pub mod health;
 mod tallies;
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::Map;
 use dynamo_core::{ClientId, Key, RequestId, Sibling, Versioning};
 use dynamo_sim::links::Links;

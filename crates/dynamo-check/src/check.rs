@@ -4,9 +4,6 @@ mod breaches;
 pub(crate) mod names;
 pub(crate) mod property;
 
-use alloc::boxed::Box;
-use alloc::vec;
-
 use dynamo_core::Key;
 use dynamo_sim::{EventId, Finding, Record, Status, Time};
 

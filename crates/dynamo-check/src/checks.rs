@@ -22,10 +22,6 @@ pub mod ring;
 pub mod sessions;
 pub mod storage;
 
-use alloc::boxed::Box;
-use alloc::vec;
-use alloc::vec::Vec;
-
 use dynamo_core::Node;
 use dynamo_sim::{Actor, EventId, Finding, Record, Script, Setup, Time};
 

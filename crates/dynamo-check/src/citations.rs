@@ -1,9 +1,6 @@
 //! Confirms the cause and the remedy of a check's result: replays run the same check and look for the
 //! same breach.
 
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::Node;
 use dynamo_sim::{EventId, Finding, Moment, Record, Run, Script, Status, Time, TraceEvent};
 

@@ -17,8 +17,6 @@ mod faults;
 #[cfg(test)]
 mod tests;
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::long_map::LongMap;
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Key, RequestId, Shared, Sibling, Versioning};

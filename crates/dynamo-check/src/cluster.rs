@@ -1,9 +1,6 @@
 //! The state of the cluster: who is up, what is broken, which membership every node goes by, and
 //! since when nothing has disturbed it.
 
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Detector, Duration, Endpoint, NodeId, Subject, Zone};
 use dynamo_sim::machine::MachineState;

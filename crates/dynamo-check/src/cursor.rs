@@ -1,10 +1,6 @@
 //! All checks at one moment of a run, moving along with it. They keep checkpoints, so that going
 //! back does not begin at the first event.
 
-use alloc::string::String;
-use alloc::vec;
-use alloc::vec::Vec;
-
 use dynamo_core::Node;
 use dynamo_sim::script::MAX_TIME;
 use dynamo_sim::trace::EVENT_WORK;

@@ -10,9 +10,6 @@ mod grounds;
 mod results;
 mod symptom;
 
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::collections::sorted;
 use dynamo_core::{Endpoint, NodeId, Replica, RequestId, Subject};
 use dynamo_sim::account::Account;

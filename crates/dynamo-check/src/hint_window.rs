@@ -1,8 +1,5 @@
 //! A warning about puts that failed because of `max-hint-window`, which no transcript row shows.
 
-use alloc::format;
-use alloc::string::String;
-
 use dynamo_sim::account::{Account, Claim};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Moment, Run};

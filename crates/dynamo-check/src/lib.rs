@@ -65,9 +65,6 @@
 //! assert_eq!(findings[0].status, Status::Violated);
 //! # Ok::<(), dynamo_sim::ParseError>(())
 //! ```
-#![no_std]
-
-extern crate alloc;
 
 mod activity;
 #[doc(hidden)]
@@ -94,9 +91,7 @@ mod running;
 pub mod severity;
 mod summary;
 
-use alloc::string::String;
-use alloc::vec::Vec;
-use core::fmt::Write;
+use std::fmt::Write;
 
 use dynamo_core::Node;
 use dynamo_sim::script::{Expectation, MAX_TIME, nearest, stopped_clocks};
@@ -219,7 +214,7 @@ pub fn write_report(
     findings: &[Finding],
     timeouts: Option<&str>,
     text: &mut dyn Write,
-) -> core::fmt::Result {
+) -> std::fmt::Result {
     write_transcript(run.script(), run.trace(), run.script().horizon(), timeouts, text)?;
     if let Some(truncation) = run.truncation() {
         writeln!(text, "{truncation}")?;
@@ -247,8 +242,8 @@ pub enum Unmet {
     Found(Expectation, Finding),
 }
 
-impl core::fmt::Display for Unmet {
-    fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+impl std::fmt::Display for Unmet {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
             Unmet::NoSuchCheck(name) => {
                 write!(f, "there is no check {name}; ")?;

@@ -1,7 +1,5 @@
 //! The membership that every node goes by: what its disk has kept.
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{History, Key, Membership, NodeId, Operation, Outcome, Shared, Stage};
 use dynamo_sim::disk::DiskFault;

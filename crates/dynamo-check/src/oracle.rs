@@ -5,8 +5,6 @@ mod puts;
 mod reads;
 mod witnessed;
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{
     CausalContext, Dot, Key, Mark, NodeId, Operation, Outcome, Removal, RequestId, Shared, Slot,

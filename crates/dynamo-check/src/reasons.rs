@@ -5,9 +5,6 @@ mod exempt;
 mod holds;
 mod remedies;
 
-use alloc::format;
-use alloc::string::{String, ToString};
-
 use dynamo_core::{Duration, NodeId};
 use dynamo_sim::script::MAX_TIME;
 use dynamo_sim::trace::DiskFault;

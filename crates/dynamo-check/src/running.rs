@@ -1,7 +1,5 @@
 //! A check that follows a run, and its result in words.
 
-use alloc::boxed::Box;
-
 use dynamo_sim::{EventId, Finding, Record, Status, Time};
 
 use crate::causes::{Causes, Evidence};

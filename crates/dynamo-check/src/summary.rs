@@ -1,9 +1,6 @@
 //! What clients experienced in a run, by the definitions of the audit.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-use core::fmt;
+use std::fmt;
 
 use dynamo_core::RequestId;
 use dynamo_core::collections::Set;

@@ -1,8 +1,5 @@
 //! The cluster that curves are about, in a line, so that a reader knows whether they apply to hers.
 
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_sim::latency::Model;
 use dynamo_sim::script::{Line, Rate};
 use dynamo_sim::{Latency, Script};

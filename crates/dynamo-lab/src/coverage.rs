@@ -2,9 +2,6 @@
 //! fault and decision of a node must come up in some run, and so must the states that are easily
 //! missed.
 
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Change, Fact, NodeId, Outcome, Refusal, Store};
 use dynamo_sim::disk::DiskFault;

@@ -1,9 +1,5 @@
 //! Results as CSV that is safe to open in a spreadsheet.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use crate::picture::{PERCENTILES, Picture};
 use crate::questions::Shows;
 use crate::result::CellResult;

@@ -9,11 +9,8 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-use core::fmt;
-use core::str::FromStr;
+use std::fmt;
+use std::str::FromStr;
 
 use dynamo_core::Change;
 use dynamo_sim::script::{
@@ -264,7 +261,7 @@ fn with_values(mut script: Script, values: &[(String, String)]) -> Result<Script
         let mut loads =
             script.lines.iter_mut().filter(|it| matches!(it.command, Command::Workload(_)));
         let Some(first) = loads.next() else { return Err(say::experiment::no_workload(name)) };
-        for line in core::iter::once(first).chain(loads) {
+        for line in std::iter::once(first).chain(loads) {
             let text = line.command.to_string();
             let others = text.split(' ').filter(|word| word.split('=').next() != Some(name));
             let others = others.collect::<Vec<_>>().join(" ");

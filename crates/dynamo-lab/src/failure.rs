@@ -1,8 +1,5 @@
 //! A run that violates a check, made small, and what a person needs to play it again.
 
-use alloc::string::String;
-use alloc::{format, vec};
-
 use dynamo_core::Node;
 use dynamo_sim::{Actor, Script};
 

@@ -1,7 +1,5 @@
 //! What a search for a counterexample may look for.
 
-use alloc::vec::Vec;
-
 use dynamo_check::oracle::{Cause, Change, Oracle};
 use dynamo_core::collections::Set;
 use dynamo_core::{Key, MessageKind, RequestId, Sibling, Store};

@@ -3,9 +3,6 @@
 pub mod chart;
 pub mod variant;
 
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_check::audit::health::{Band, Health, Outcome, Response};
 use dynamo_core::Duration;
 use dynamo_scene::cost::TARGET;

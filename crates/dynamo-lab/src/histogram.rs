@@ -1,8 +1,6 @@
 //! Counts of lengths of time, and of shares. Adding two of them is exact and needs no order, so runs
 //! can be played anywhere and in any order.
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::Map;
 use serde::{Deserialize, Serialize};
 

@@ -1,7 +1,5 @@
 //! One run under all checks, which see its events as they happen. No trace is stored.
 
-use alloc::vec::Vec;
-
 use dynamo_check::Checks;
 use dynamo_core::Node;
 use dynamo_sim::world::Truncation;

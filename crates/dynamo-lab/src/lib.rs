@@ -27,9 +27,6 @@
 //! assert_eq!(small.lines.len(), 2, "{small}");
 //! # Ok::<(), dynamo_sim::ParseError>(())
 //! ```
-#![no_std]
-
-extern crate alloc;
 
 pub mod cluster;
 pub mod coverage;

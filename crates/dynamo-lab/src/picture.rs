@@ -2,10 +2,6 @@
 
 mod labels;
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_scene::chart::{Chart, Line, Mark, Scale};
 use dynamo_scene::shape::number;
 use dynamo_words as say;

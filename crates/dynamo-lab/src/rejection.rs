@@ -1,10 +1,6 @@
 //! Lines that a run rejects. One that names a missing node or zone is a fault that never happened,
 //! so the run's figures are not those of its script.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{Change, Endpoint, NodeId, Zone};
 use dynamo_sim::script::{Cut, Trigger};
 use dynamo_sim::trace::Refused;
@@ -95,7 +91,7 @@ fn named_nodes(command: &Command) -> Vec<NodeId> {
 
 fn named_zones(command: &Command) -> &[Zone] {
     match command {
-        Command::CrashZone(zone) | Command::RestartZone(zone) => core::slice::from_ref(zone),
+        Command::CrashZone(zone) | Command::RestartZone(zone) => std::slice::from_ref(zone),
         Command::Cut(Cut::Zones(zones))
         | Command::Clog(Cut::Zones(zones))
         | Command::HealLinks(Cut::Zones(zones)) => zones,

@@ -1,9 +1,7 @@
 //! What many runs of one cell have shown, in a form that can be added: seeds can be shared out among
 //! threads and machines, and the sum is the same to the byte.
 
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-use core::ops::Range;
+use std::ops::Range;
 
 use dynamo_core::collections::Map;
 use dynamo_core::collections::sorted;

@@ -1,9 +1,6 @@
 //! A search for a counterexample: random runs, seed after seed, until one reaches a goal. That one
 //! is then made small. It all goes on in slices, so that the caller can show its progress and stop.
 
-use alloc::boxed::Box;
-use alloc::vec::Vec;
-
 use dynamo_core::Duration;
 use dynamo_sim::swarm::{FaultKind, script_with};
 use dynamo_sim::{

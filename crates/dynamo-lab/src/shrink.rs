@@ -4,10 +4,6 @@
 //! This works because chance is hashed from names: a line that is removed changes the fate of no
 //! other message.
 
-use alloc::format;
-use alloc::string::ToString;
-use alloc::vec::Vec;
-
 use dynamo_core::Quorum;
 use dynamo_sim::script::{FIELDS, OperationCommand, Trigger};
 use dynamo_sim::{Command, Moment, Script, Setup, Time};
@@ -104,7 +100,7 @@ impl<F: FnMut(&Script) -> bool> Shrinker<F> {
             let most = u16::from(self.best.setup.quorum.n()).min(fewer);
             let fewest = most.min(fewer - 1).max(1);
             for n in (fewest..=most).rev() {
-                for first in core::iter::once(None).chain((0..fewer).map(Some)) {
+                for first in std::iter::once(None).chain((0..fewer).map(Some)) {
                     if self.try_nodes(fewer, n as u8, first) {
                         return;
                     }

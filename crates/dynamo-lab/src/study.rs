@@ -2,9 +2,6 @@
 
 mod batch;
 
-use alloc::boxed::Box;
-use alloc::vec::Vec;
-
 use dynamo_sim::{Progress, Seed, World};
 
 use crate::experiment::Experiment;
@@ -99,7 +96,7 @@ fn scope(scopes: &[Scope], cell: usize) -> Scope {
 
 fn blank_sides(scopes: &[Scope]) -> Vec<CellResult> {
     let (cell, run, seeds, measures) = Default::default();
-    alloc::vec![CellResult { cell, run, seeds, measures }; 2 * scopes.len()]
+    vec![CellResult { cell, run, seeds, measures }; 2 * scopes.len()]
 }
 
 fn add_sides(results: &mut [CellResult], cell: usize, seed: u64, sides: &Sides) {

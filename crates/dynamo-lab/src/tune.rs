@@ -21,9 +21,6 @@ mod plot;
 mod systems;
 mod traffic;
 
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_sim::Script;
 
 use crate::experiment::{Cell, Experiment};
@@ -217,7 +214,7 @@ impl Tuning {
 
     /// Adds the finished study that [`Tuning::next`] returned last.
     pub fn add(&mut self, study: &Study) {
-        let (stage, is_full) = core::mem::take(&mut self.stage);
+        let (stage, is_full) = std::mem::take(&mut self.stage);
         for (cell, ((row, scenario), result)) in stage.into_iter().zip(study.results()).enumerate()
         {
             let inputs = &self.inputs;

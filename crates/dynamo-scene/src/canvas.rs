@@ -1,9 +1,5 @@
 //! The shapes that the message diagram and the Merkle search are drawn with.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use crate::layout::area::Area;
 use crate::shape::{Anchor, Item, Point, Shape, place};
 use crate::stage::{fitted, text_width};

@@ -7,10 +7,6 @@ pub mod axes;
 #[doc(hidden)]
 pub mod export;
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use crate::shape::{Item, Point, Shape, place};
 use axes::Axes;
 

@@ -4,10 +4,6 @@
 //! A put is the same in both if it has the same name and wrote the same; dots do not count, as a
 //! process that starts once more often names them otherwise.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_core::collections::Set;
 use dynamo_core::{Endpoint, Key, NodeId, RequestId, Sibling, Store, Versions};
 use dynamo_sim::View;

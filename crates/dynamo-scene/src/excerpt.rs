@@ -3,9 +3,7 @@
 mod changes;
 mod fields;
 
-use alloc::string::String;
-use alloc::vec::Vec;
-use core::ops::Range;
+use std::ops::Range;
 
 use dynamo_core::{Key, RequestId, Value};
 use dynamo_sim::View;
@@ -105,7 +103,7 @@ fn shortest(value: &str, others: &[&str], fits: &dyn Fn(&str) -> bool) -> String
         untold.retain(|it| it.contains(&core(parts[ranked[needed].2])));
         needed += 1;
     }
-    let (mut kept, mut best) = (alloc::vec![false; parts.len()], None);
+    let (mut kept, mut best) = (vec![false; parts.len()], None);
     for (count, (.., index)) in ranked.iter().enumerate() {
         kept[*index] = true;
         let text = joined(&parts, &kept);
@@ -132,7 +130,7 @@ fn shortest(value: &str, others: &[&str], fits: &dyn Fn(&str) -> bool) -> String
 /// Those of the needed parts that fit whole, if any does. Earlier ones come first: the ellipsis
 /// after them tells a union from the sibling that ends there.
 fn some_of(parts: &[&str], needed: Vec<usize>, fits: &dyn Fn(&str) -> bool) -> Option<String> {
-    let (mut kept, mut best) = (alloc::vec![false; parts.len()], None);
+    let (mut kept, mut best) = (vec![false; parts.len()], None);
     for index in dynamo_core::collections::sorted(needed) {
         kept[index] = true;
         let text = joined(parts, &kept).replace("… ", "…");
@@ -269,7 +267,7 @@ mod tests {
     #[test]
     fn a_merge_of_long_texts_keeps_both_edits() {
         let text = |first: &str, second: &str| {
-            let words = |from: u32| (from..from + 200).map(|it| alloc::format!("w{it} ")).collect();
+            let words = |from: u32| (from..from + 200).map(|it| format!("w{it} ")).collect();
             [words(0), first.into(), words(200), second.into(), words(400)]
                 .map(|it: String| it)
                 .concat()
@@ -282,8 +280,7 @@ mod tests {
 
     #[test]
     fn json_keeps_the_field_that_differs() {
-        let [one, other] =
-            [2, 3].map(|it| alloc::format!(r#"{{"name":"Ada","qty":{it},"note":"gift"}}"#));
+        let [one, other] = [2, 3].map(|it| format!(r#"{{"name":"Ada","qty":{it},"note":"gift"}}"#));
         assert_eq!(each(&[&one, &other], 12), [r#"…"qty":2…"#, r#"…"qty":3…"#]);
     }
 

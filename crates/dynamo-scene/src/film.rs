@@ -1,11 +1,6 @@
 //! A sequence of scenes as one animated SVG. A shape is written once, with the times at which it is
 //! visible, and a message is written once with the points that it passes.
 
-use alloc::boxed::Box;
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use crate::layout::Size;
 use crate::shape::{Anchor, Item, Point, Shape, number, place};
 use crate::stage::text_width;

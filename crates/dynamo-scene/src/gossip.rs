@@ -1,7 +1,5 @@
 //! How far the latest membership change has spread (4.8.1, 4.9).
 
-use alloc::vec::Vec;
-
 use dynamo_core::membership::Stamp;
 use dynamo_core::{Change, NodeId, Stage};
 use dynamo_sim::View;

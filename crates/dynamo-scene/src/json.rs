@@ -4,10 +4,7 @@
 mod matching;
 mod notation;
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-use core::fmt;
+use std::fmt;
 
 use dynamo_core::collections::sorted;
 use serde::Deserializer;

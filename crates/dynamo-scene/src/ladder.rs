@@ -10,8 +10,6 @@ pub(crate) mod paint;
 pub(crate) mod read;
 mod rungs;
 
-use alloc::vec::Vec;
-
 use dynamo_sim::EventId;
 
 pub use crate::words::{Life, Source};

@@ -21,11 +21,8 @@ mod route;
 mod seats;
 pub(crate) mod way;
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-use core::f64::consts::TAU;
 use dynamo_core::collections::{Map, map};
+use std::f64::consts::TAU;
 
 use dynamo_core::{ClientId, NodeId, Position};
 use dynamo_sim::View;

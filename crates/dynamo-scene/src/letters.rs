@@ -1,8 +1,6 @@
 //! What a version of a key is called and which hue it has: A for the first put that a disk
 //! stored, then B, C, ...
 
-use alloc::string::String;
-use alloc::vec::Vec;
 use dynamo_core::collections::{Map, Set, map, sorted};
 
 use dynamo_core::node::get::GetOutcome;

@@ -31,9 +31,6 @@
 //! | `phrases` | names and short descriptions |
 //! | `condition` | the members, what replicas lack, what blocks a change, and the active faults |
 //! | `layout`, `network`, `mark`, `letters`, `excerpt`, `pick`, `shape`, `svg` | positions, reachability, message styles, version labels, shortened values, selection, shapes and SVG output |
-#![no_std]
-
-extern crate alloc;
 
 mod canvas;
 pub mod chart;

@@ -2,9 +2,6 @@
 //! stored copy is; anything else is a small disc with a sign: a question, yes, no. The talk that
 //! goes on for ever is a dot.
 
-use alloc::format;
-use alloc::string::String;
-
 use dynamo_core::node::get::GetOutcome;
 use dynamo_core::node::put::PutOutcome;
 use dynamo_core::{Message, MessageKind, NodeId, Store, Subject, TaskKind};

@@ -1,7 +1,5 @@
 //! The zones and clients of a cluster. [`dynamo_sim::reach`] says who can reach whom.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{Change, ClientId, Endpoint, NodeId, Zone};
 pub(crate) use dynamo_sim::reach::Sides;
 use dynamo_sim::{View, reach};

@@ -1,7 +1,5 @@
 //! What can be picked in one face of a run and is marked in all.
 
-use alloc::format;
-
 use dynamo_core::{ClientId, Key, NodeId, RequestId};
 use dynamo_sim::{EventId, PickName};
 

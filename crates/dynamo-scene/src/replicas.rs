@@ -4,9 +4,6 @@
 mod clocks;
 mod notation;
 
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{Key, NodeId, PreferenceList, RequestId, Value, Versions};
 use dynamo_sim::View;
 use dynamo_sim::view::{NodeView, RequestView};

@@ -4,10 +4,6 @@
 mod paint;
 mod spacing;
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::merkle::{Below, FAN_OUT, Path, Tree};
 use dynamo_core::node::sync::{Compare, ExchangeEnd, Found, Hashes, Places};
 use dynamo_core::{Fact, Hash, Key, Message, NodeId, Versions};

@@ -1,9 +1,5 @@
 //! The shapes that a scene is made of, each with a stable id, and how numbers are written.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use crate::pick::Pick;
 
 /// A place in the scene: x to the right, y down.
@@ -188,26 +184,26 @@ impl Shape {
     pub fn attributes(&self) -> Vec<(&'static str, String)> {
         match self {
             Shape::Circle { at, radius } => {
-                alloc::vec![("cx", number(at.x)), ("cy", number(at.y)), ("r", number(*radius)),]
+                vec![("cx", number(at.x)), ("cy", number(at.y)), ("r", number(*radius))]
             }
-            Shape::Line { from, to } => alloc::vec![
+            Shape::Line { from, to } => vec![
                 ("x1", number(from.x)),
                 ("y1", number(from.y)),
                 ("x2", number(to.x)),
                 ("y2", number(to.y)),
             ],
-            Shape::Rectangle { at, width, height, corner } => alloc::vec![
+            Shape::Rectangle { at, width, height, corner } => vec![
                 ("x", number(at.x - width / 2.0)),
                 ("y", number(at.y - height / 2.0)),
                 ("width", number(*width)),
                 ("height", number(*height)),
                 ("rx", number(*corner)),
             ],
-            Shape::Path { d } => alloc::vec![("d", d.clone())],
+            Shape::Path { d } => vec![("d", d.clone())],
             Shape::Dots { d, size } => {
-                alloc::vec![("d", d.clone()), ("stroke-width", number(*size))]
+                vec![("d", d.clone()), ("stroke-width", number(*size))]
             }
-            Shape::Text { at, size, anchor, .. } => alloc::vec![
+            Shape::Text { at, size, anchor, .. } => vec![
                 ("x", number(at.x)),
                 // Most digits and capitals are about 0.7 of the type size high.
                 ("y", number(at.y + size * 0.35)),
@@ -279,7 +275,7 @@ fn push_number(text: &mut String, value: f64) {
         at -= 1;
         digits[at] = b'-';
     }
-    text.push_str(core::str::from_utf8(&digits[at..]).unwrap_or_default());
+    text.push_str(std::str::from_utf8(&digits[at..]).unwrap_or_default());
 }
 
 /// A place as it stands in path commands.

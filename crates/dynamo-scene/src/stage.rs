@@ -34,9 +34,7 @@ mod stops;
 mod tiles;
 mod waiting;
 
-use alloc::string::String;
-use alloc::vec::Vec;
-use core::cell::OnceCell;
+use std::cell::OnceCell;
 
 use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_sim::View;
@@ -317,7 +315,7 @@ impl<'a> Drawing<'a> {
         };
         let is_fitted = taken.is_none() && wanted != [Layer::Ring];
         let mut board = if is_fitted { Board::of(&scene, trail) } else { Board::default() };
-        let taken = taken.unwrap_or_else(|| core::mem::take(&mut board.taken));
+        let taken = taken.unwrap_or_else(|| std::mem::take(&mut board.taken));
         let room = Room::with(&plan, taken);
         let layers = wanted.iter().map(|which| paint(*which, &scene, &mut board, &room)).collect();
         let taken = room.into_taken();

@@ -31,9 +31,6 @@ mod timeline;
 #[doc(hidden)]
 pub mod writes;
 
-use alloc::format;
-use alloc::string::String;
-
 use dynamo_check::audit::Audit;
 use dynamo_core::{Duration, Key, NodeId};
 use dynamo_sim::trace::Record;

@@ -1,9 +1,5 @@
 //! A scene as a standalone SVG file.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use crate::layout::{HEIGHT, WIDTH};
 use crate::shape::{Item, number};
 

@@ -1,7 +1,5 @@
 //! A wait, which the steps find and the stage draws.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{Key, NodeId, Timer};
 use dynamo_sim::Time;
 

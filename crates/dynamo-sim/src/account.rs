@@ -23,8 +23,6 @@ mod route;
 mod tally;
 mod words;
 
-use alloc::vec::Vec;
-
 use dynamo_core::{Endpoint, MessageName, NodeId, Operation, Refusal, Replica, RequestId, Subject};
 
 use crate::links::Links;

@@ -1,8 +1,5 @@
 //! Put, get and delete as Rust calls, so that keys and values need no quoting.
 
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::id::TooLong;
 use dynamo_core::{ClientId, Key, Refusal, RequestId, Sibling, Value};
 
@@ -103,8 +100,6 @@ impl Run {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use alloc::format;
-    use alloc::string::ToString;
 
     const CLIENT: ClientId = ClientId(1);
 

@@ -14,8 +14,6 @@ mod puts;
 mod reads;
 mod silence;
 
-use alloc::vec::Vec;
-
 use dynamo_core::{Key, NodeId};
 
 use crate::time::Moment;

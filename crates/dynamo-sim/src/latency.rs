@@ -1,9 +1,8 @@
 //! How long messages travel. The distributions use `libm`, because the standard float functions give
 //! other bits in the browser.
 
-use alloc::string::{String, ToString};
-use core::fmt;
-use core::str::FromStr;
+use std::fmt;
+use std::str::FromStr;
 
 use dynamo_core::Duration;
 use dynamo_words as say;
@@ -100,7 +99,7 @@ impl Model {
                 let (median, p99) = (median.as_micros() as f64, p99.as_micros() as f64);
                 let sigma = libm::log(p99 / median) / Z99;
                 let radius = libm::sqrt(-2.0 * libm::log(chance.fraction()));
-                let turn = 2.0 * core::f64::consts::PI * chance.next().fraction();
+                let turn = 2.0 * std::f64::consts::PI * chance.next().fraction();
                 median * libm::exp(sigma * radius * libm::cos(turn))
             }
             Model::Exponential(mean) => mean.as_micros() as f64 * -libm::log(chance.fraction()),
@@ -172,7 +171,7 @@ impl FromStr for Model {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        let parts: alloc::vec::Vec<&str> = text.split('-').collect();
+        let parts: Vec<&str> = text.split('-').collect();
         let length = |text: &str| {
             duration(text)
                 .ok()
@@ -231,7 +230,7 @@ mod tests {
     #[test]
     fn the_lognormal_meets_its_median_and_99th_percentile() {
         let latency: Latency = "lognormal-4ms-15ms".parse().unwrap();
-        let mut delays: alloc::vec::Vec<u64> =
+        let mut delays: Vec<u64> =
             (0..20_000u32).map(|i| latency.sample(Seed(1).draw("t", &i)).as_micros()).collect();
         delays.sort();
         let near = |at: usize, want: u64| delays[at].abs_diff(want) * 20 < want;
@@ -249,17 +248,17 @@ mod tests {
     #[test]
     fn uniform_delays_stay_within_both_ends() {
         let latency: Latency = "uniform-2us-4us".parse().unwrap();
-        let mut seen: alloc::vec::Vec<u64> =
+        let mut seen: Vec<u64> =
             (0..200u32).map(|i| latency.sample(Seed(1).draw("t", &i)).as_micros()).collect();
         seen.sort();
         seen.dedup();
         assert_eq!(seen, [2, 3, 4]);
     }
 
-    fn delays(latency: &str) -> alloc::vec::Vec<u64> {
+    fn delays(latency: &str) -> Vec<u64> {
         let latency: Latency = latency.parse().unwrap();
         let draw = |i| latency.sample(Seed(1).draw("t", &i)).as_micros();
-        let mut delays: alloc::vec::Vec<u64> = (0..20_000u32).map(draw).collect();
+        let mut delays: Vec<u64> = (0..20_000u32).map(draw).collect();
         delays.sort();
         delays
     }

@@ -56,9 +56,6 @@
 //! ```
 //!
 //! Items marked `#[doc(hidden)]` are not public API, and can change in any release.
-#![no_std]
-
-extern crate alloc;
 
 pub mod chance;
 pub mod latency;

@@ -1,9 +1,6 @@
 //! What commands have made of the links: which are cut or clogged, and which have a latency or a
 //! loss of their own.
 
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::collections::{Map, Set, map};
 use dynamo_core::{ClientId, Duration, Endpoint};
 use serde::{Deserialize, Serialize};

@@ -1,7 +1,7 @@
 //! The state of a machine, and the faults that change it: its process is paused, it is slow, its
 //! clock is wrong, its disk is full, it is set back to a backup, or it was cloned.
 
-use core::fmt;
+use std::fmt;
 
 use dynamo_core::{Duration, LocalTime, MessageKind};
 use serde::{Deserialize, Serialize};

@@ -1,8 +1,6 @@
 //! Probabilities and other decimals without floats, so that every machine reads the same run.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use core::fmt;
+use std::fmt;
 
 use dynamo_words as say;
 use serde::{Deserialize, Serialize};

@@ -7,8 +7,6 @@
 mod balancer;
 mod walk;
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::Map;
 use dynamo_core::{ClientId, Endpoint, NodeId, Timer};
 
@@ -152,7 +150,7 @@ impl Sides {
     pub fn reached_by(&self, view: &View, client: ClientId) -> Vec<usize> {
         let is_near =
             |node: &&NodeId| !are_partitioned(&view.links, client.into(), (**node).into());
-        let mut is_reached = alloc::vec![false; self.count()];
+        let mut is_reached = vec![false; self.count()];
         view.nodes.keys().filter(is_near).for_each(|node| is_reached[self.side(*node)] = true);
         (0..self.count()).filter(|side| is_reached[*side]).collect()
     }

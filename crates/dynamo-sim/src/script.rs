@@ -94,9 +94,7 @@ pub(crate) use values::{moment, named_node};
 pub(crate) use words::Words;
 pub use workload::{MAX_WORKLOAD, Workload};
 
-use alloc::string::String;
-use alloc::vec::Vec;
-use core::fmt;
+use std::fmt;
 
 use dynamo_core::{ClientId, Duration, Endpoint, Fact};
 use serde::{Deserialize, Serialize};
@@ -250,7 +248,7 @@ impl Pattern {
 /// The fields of a fact, and `by`, who notes it.
 pub(crate) fn fields(by: Endpoint, fact: &Fact) -> Vec<(&'static str, String)> {
     let mut fields = fact.fields();
-    fields.push(("by", alloc::format!("{by}")));
+    fields.push(("by", format!("{by}")));
     fields
 }
 

@@ -16,9 +16,6 @@ mod search;
 mod setup;
 mod timing;
 
-use alloc::format;
-use alloc::vec::Vec;
-
 use dynamo_core::{Detector, Duration, EngineKind, Key, Knob, NodeId};
 
 use crate::chance::Seed;
@@ -220,7 +217,6 @@ fn end_quietly(script: &mut Script, time: Time, nodes: Vec<NodeId>) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use alloc::string::ToString;
 
     #[test]
     fn a_drawn_run_is_a_script_that_can_be_written_and_read_back() {

@@ -1,9 +1,7 @@
 //! Simulated time, moments in it, and how people write lengths of time.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use core::fmt;
-use core::ops::Add;
+use std::fmt;
+use std::ops::Add;
 
 use dynamo_core::Duration;
 use dynamo_words as say;

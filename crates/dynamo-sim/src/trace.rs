@@ -16,8 +16,6 @@ pub mod until;
 mod weight;
 mod work;
 
-use alloc::vec::Vec;
-
 use dynamo_core::{Message, MessageName, Operation, Shared, wire};
 use serde::ser::SerializeSeq;
 use serde::{Serialize, Serializer};
@@ -265,8 +263,8 @@ impl Recorder for Trace {
         self.open_weight += record.weight();
         self.open.push(record);
         if self.open.len() == SEGMENT {
-            let records = core::mem::take(&mut self.open);
-            let weight = core::mem::take(&mut self.open_weight);
+            let records = std::mem::take(&mut self.open);
+            let weight = std::mem::take(&mut self.open_weight);
             self.kept_weight += weight;
             self.full.push(Segment::new(records, weight));
             self.close_oldest();

@@ -7,9 +7,6 @@ pub mod requests;
 mod tree_diff;
 mod trees;
 
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::collections::{self, Map, Set};
 use dynamo_core::{
     Boot, Change, ClientId, Dot, Duration, EngineKind, History, Key, Membership, Message,

@@ -21,8 +21,7 @@ mod triggers;
 mod truncation;
 mod workloads;
 
-use alloc::collections::VecDeque;
-use alloc::vec::Vec;
+use std::collections::VecDeque;
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{

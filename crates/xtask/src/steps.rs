@@ -120,11 +120,10 @@ fn with_clippy(subcommand: &str) -> Command {
     cargo
 }
 
-/// This target has no standard library: a crate that reaches for it does not compile.
+/// This target has no standard library: the core does not compile if it uses that.
 fn no_std() -> Outcome {
     tools::ensure(&[Tool::NoStdTarget])?;
-    let packages = layers::no_std_packages()?.join(" --package ");
-    cargo(&format!("check --locked --target wasm32v1-none --package {packages}"))
+    cargo("check --locked --target wasm32v1-none --package dynamo-core")
 }
 
 /// A program elsewhere uses the crates by path: it reads none of the settings in `.cargo`.

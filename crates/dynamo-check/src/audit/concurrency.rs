@@ -1,8 +1,5 @@
 //! Which existing versions a put is concurrent with, and why its client had not seen them.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
 use dynamo_sim::{EventId, View};
 
 use dynamo_core::collections::{Map, Set, sorted};

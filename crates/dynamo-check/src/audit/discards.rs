@@ -1,9 +1,5 @@
 //! The acknowledged writes that last write wins dropped, although no other write was based on them.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{Key, RequestId};
 use dynamo_sim::trace::Access;
 use dynamo_sim::{EventId, View};

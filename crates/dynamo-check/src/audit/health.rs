@@ -2,8 +2,6 @@
 
 mod bands;
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{ClientId, Duration, NodeId, RequestId, Sibling, Store};
 use dynamo_sim::view::requests::{Completed, Requests};

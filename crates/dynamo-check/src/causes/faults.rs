@@ -1,8 +1,7 @@
 //! From a message, a node or a link to its command.
 //! Nothing here comes from what nodes report about each other.
 
-use alloc::vec::Vec;
-use core::mem::discriminant;
+use std::mem::discriminant;
 
 use dynamo_core::{
     Change, Duration, Endpoint, Fact, Knob, MessageName, NodeId, RequestId, Subject,

@@ -1,7 +1,6 @@
 //! The model of a run together with the trails that lead to its causes.
 
-use alloc::vec::Vec;
-use core::mem::take;
+use std::mem::take;
 
 use dynamo_core::{Change as MembershipChange, Key, Membership, NodeId};
 use dynamo_sim::disk::DiskFault;

@@ -8,8 +8,6 @@
 //! replay has it only for a reason that the original lacks, such as a fallback that only the replay
 //! uses.
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::sorted;
 use dynamo_core::{Detector, Duration, Endpoint, NodeId};
 use dynamo_sim::machine::MachineFault::{Clock, Free, Resume, Slow, Snapshot};

@@ -5,8 +5,6 @@
 //! removal of all other faults. One cause at the front takes two experiments, however many harmless
 //! faults follow.
 
-use alloc::vec::Vec;
-
 /// Whether the result is gone without these faults. `None` ends the search.
 type Experiment<'a> = &'a mut dyn FnMut(&[usize]) -> Option<bool>;
 

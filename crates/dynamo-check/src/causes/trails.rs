@@ -1,8 +1,6 @@
 //! From a timeout, a suspicion, a fallback or a second coordinator back to the message or disk
 //! operation that went wrong, and so to its fault.
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{
     Duration, Endpoint, Fact, Message, NodeId, Refusal, RequestId, Subject, TaskKind, Timer,

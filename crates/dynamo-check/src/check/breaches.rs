@@ -1,7 +1,5 @@
 //! What a check has reported so far.
 
-use alloc::vec::Vec;
-
 use dynamo_core::RequestId;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{EventId, Finding, Moment, Record, Status, TraceEvent};

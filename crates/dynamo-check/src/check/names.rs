@@ -1,7 +1,5 @@
 //! How a check names what a breach is about.
 
-use alloc::string::String;
-
 use dynamo_core::RequestId;
 use dynamo_sim::Finding;
 use dynamo_sim::trace::Access;

@@ -1,9 +1,6 @@
 //! The interface of the built-in checks. Unlike `Check`, it offers no way to a `counted` or
 //! `excused` result without [`Evidence`].
 
-use alloc::string::String;
-use alloc::vec;
-
 use dynamo_core::{Operation, RequestId};
 use dynamo_sim::{EventId, Finding, Moment, Record, Status, Time};
 

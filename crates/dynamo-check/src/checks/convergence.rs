@@ -9,9 +9,6 @@
 //! within a longer time. Where nodes do not compare trees, a key is counted if every write that a
 //! primary lacks has such a cause (`causes/replicas.rs`).
 
-use alloc::format;
-use alloc::vec::Vec;
-
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Key, NodeId, RequestId, Store, Versions};
 use dynamo_sim::{EventId, Finding, Settled, Setup, Status, Time, TraceEvent};

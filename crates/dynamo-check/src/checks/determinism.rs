@@ -7,8 +7,7 @@
 //! This costs about as much as all other checks together, and a copy of it as much as a copy of a
 //! world.
 
-use alloc::collections::VecDeque;
-use alloc::vec::Vec;
+use std::collections::VecDeque;
 
 use dynamo_core::Node;
 use dynamo_sim::script::MAX_TIME;

@@ -83,7 +83,7 @@ impl Property for Durability {
                         None => breach.into(),
                     });
                 }
-                let detail = Some(alloc::format!("{}", say::cause::STRANDED));
+                let detail = Some(format!("{}", say::cause::STRANDED));
                 found = Some(
                     Finding { status: Status::NotYetDue(Wait::Mending), detail, ..breach }.into(),
                 );

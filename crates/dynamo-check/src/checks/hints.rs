@@ -14,8 +14,6 @@ mod flushed;
 mod handoff;
 mod policy;
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::Map;
 use dynamo_core::{Duration, Key, NodeId, Operation, Store, Versions};
 use dynamo_sim::{Finding, Status, Time, TraceEvent};

@@ -5,8 +5,6 @@ mod availability;
 mod route;
 mod setbacks;
 
-use alloc::vec;
-
 use dynamo_core::RequestId;
 use dynamo_core::collections::Map;
 use dynamo_sim::trace::Ended;

@@ -21,10 +21,7 @@ mod stages;
 mod transfers;
 mod waiting;
 
-use alloc::string::String;
-use alloc::vec;
-use alloc::vec::Vec;
-use core::mem::{Discriminant, discriminant};
+use std::mem::{Discriminant, discriminant};
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{BadChange, Change, Fact, Membership, NodeId, Stage, Stamp};

@@ -12,8 +12,6 @@
 //! Judged at every message of an exchange over the first ring. Ranges with a bad sector are left out
 //! until the node has noticed it.
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::merkle::Tree;
 use dynamo_core::node::sync::{Compare, ExchangeEnd, Found, Hashes, Places, Scope};
@@ -122,7 +120,7 @@ impl Merkle {
 
     /// What the disk had completed stays, though the process never heard of it.
     fn crash(&mut self, node: NodeId) {
-        for (id, change) in core::mem::take(&mut self.completed) {
+        for (id, change) in std::mem::take(&mut self.completed) {
             if change.0 == node {
                 self.change(change);
             } else {

@@ -20,8 +20,6 @@
 //! A get that demands answers of owners hears so many of them, however many seem down. An owner that
 //! was silent for too long counts as down though the phi detector has not given it up yet.
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::Set;
 use dynamo_core::{NodeId, Replica, RequestId, Store};
 use dynamo_sim::trace::{Ended, Started};
@@ -119,7 +117,7 @@ impl Overlap {
                 let why = match evidence {
                     Some(_) => "",
                     // This check also discounts removals that the put has outlived.
-                    None if had_removal(put) => &alloc::format!("because {}", say::REMOVAL),
+                    None if had_removal(put) => &format!("because {}", say::REMOVAL),
                     None => "for no known reason",
                 };
                 self.skipped = Some((0, step.note(evidence, breach(put, why, step))));

@@ -16,8 +16,6 @@
 
 mod reads;
 
-use alloc::format;
-
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Key, RequestId};
 use dynamo_sim::trace::{Access, Ended, Started};

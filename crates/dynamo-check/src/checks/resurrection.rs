@@ -15,8 +15,6 @@
 
 mod collection;
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::Set;
 use dynamo_core::{RequestId, Sibling};
 use dynamo_sim::trace::Ended;

@@ -1,5 +1,3 @@
-use alloc::format;
-
 use dynamo_sim::Run;
 
 use super::*;

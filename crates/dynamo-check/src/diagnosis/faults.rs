@@ -1,8 +1,5 @@
 //! Keeps the faults of a diagnosis that replays confirm, and drops the others from its events.
 
-use alloc::format;
-use alloc::vec::Vec;
-
 use dynamo_core::Fact;
 use dynamo_core::collections::sorted;
 use dynamo_sim::explain::{Role, Step};

@@ -1,7 +1,5 @@
 //! The root causes of wrong results: missed, lost and resurrected writes.
 
-use alloc::format;
-
 use dynamo_core::{Fact, Key, NodeId, Operation, Outcome, Replica, RequestId, Store, Versioning};
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::{EventId, Moment, TraceEvent};

@@ -1,10 +1,6 @@
 //! The reasons for a wrong result, as values. Each comes from the [`Evidence`] that the checks accept
 //! for it, or from a record of the trace.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{Change, Duration, NodeId, Outcome, Replica, RequestId, Strictness};
 use dynamo_sim::trace::DiskFault;
 use dynamo_sim::{Command, EventId, Record, TraceEvent};

@@ -1,8 +1,5 @@
 //! The root causes of each kind of result.
 
-use alloc::format;
-use alloc::vec::Vec;
-
 use dynamo_core::{Key, NodeId, RequestId, Sibling, Store, Subject, Versioning};
 use dynamo_sim::account::Claim;
 use dynamo_sim::trace::{Ended, timeouts};

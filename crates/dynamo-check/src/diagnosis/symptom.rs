@@ -1,7 +1,6 @@
 //! What it means for the subject of a question to occur again in a replay.
 
-use alloc::vec::Vec;
-use core::mem::discriminant;
+use std::mem::discriminant;
 
 use dynamo_core::{Duration, Key, MessageName, NodeId, RequestId, Store, Subject};
 use dynamo_sim::trace::Ended;

@@ -1,8 +1,6 @@
 //! Puts that may have lost a replica to a disk fault or a removal. A put has recovered once all its
 //! primaries store it again.
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::Map;
 use dynamo_core::{Key, NodeId, RequestId, Shared, Store};
 use dynamo_sim::EventId;

@@ -1,7 +1,5 @@
 //! For each request, which replicas its coordinators asked and heard.
 
-use alloc::vec::Vec;
-
 use dynamo_core::MessageKind::{BufferedAck, Get, GetAgain, Put, PutAgain, Read, WriteAck};
 use dynamo_core::collections::Set;
 use dynamo_core::{

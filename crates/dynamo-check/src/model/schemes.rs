@@ -5,8 +5,6 @@
 //! false sibling only after a truncation. The model of last write wins is in
 //! `oracle/puts/timestamps.rs`.
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::{Map, Set, map};
 use dynamo_core::{Key, NodeId, RequestId, Shared};
 

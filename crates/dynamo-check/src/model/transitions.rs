@@ -1,7 +1,5 @@
 //! Removals and changes of N. They weaken R + W > N only for puts that began before they ended.
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Change, History, Key, Membership, NodeId, Ring, Shared, Stage, Stamp, Zone};
 use dynamo_sim::EventId;
@@ -77,8 +75,7 @@ impl Transitions {
         let mut history = History::default();
         memberships.stored().for_each(|(_, it)| history.merge(&it.history));
         if history != *self.all.history {
-            let before =
-                core::mem::replace(&mut self.all, memberships.with_history(node, &history));
+            let before = std::mem::replace(&mut self.all, memberships.with_history(node, &history));
             history.merge(&before.history);
             self.regressed = (history != *self.all.history).then_some(id).or(self.regressed);
         }

@@ -1,8 +1,6 @@
 //! The one judge of reads: what makes a read stale, and a value resurrected. The audit, the checks,
 //! the laboratory and the search for counterexamples all take their verdicts from [`Read`].
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::Set;
 use dynamo_core::{Key, RequestId, Sibling};
 use dynamo_sim::Time;

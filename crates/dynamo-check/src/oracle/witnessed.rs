@@ -1,7 +1,5 @@
 //! The puts that a get must not go back from, for the check of sessions and for the audit.
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{ClientId, Key, RequestId, Shared};
 

@@ -1,9 +1,6 @@
 //! The sentence of an exempt breach: what happened, the cause with its place in the script, and
 //! after a semicolon the remedy.
 
-use alloc::format;
-use alloc::string::String;
-
 use dynamo_core::{RequestId, Versioning};
 use dynamo_words::{Detail, cause, local_quorum, missed, operation, reason};
 

@@ -1,7 +1,5 @@
 //! The sentence of an `ok`: what holds, how much was checked, and what was left out.
 
-use alloc::string::String;
-
 use dynamo_core::Versioning;
 use dynamo_words::{amount, common, holds as say, operation, verdict};
 

@@ -1,10 +1,5 @@
 //! The settings that may prevent a result. One is recommended only if replays with it confirm that.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec;
-use alloc::vec::Vec;
-
 use dynamo_core::{RequestId, Strictness, Versioning};
 use dynamo_sim::disk::DiskFault;
 use dynamo_sim::script::{OperationKind, setting_name};

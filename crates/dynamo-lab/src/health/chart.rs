@@ -1,9 +1,5 @@
 //! The health chart: fault bands above lanes for requests, latency and convergence.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_check::audit::health::{Band, BandKind};
 use dynamo_scene::chart::axes::{Axes, add, rectangle, write};
 use dynamo_scene::chart::{Scale, export};

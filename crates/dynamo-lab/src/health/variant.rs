@@ -1,8 +1,5 @@
 //! The same traffic and faults with one setting changed.
 
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{Quorum, Strictness, Versioning};
 use dynamo_sim::script::Setting;
 use dynamo_sim::{Command, Script, Setup};

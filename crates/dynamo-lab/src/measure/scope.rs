@@ -1,7 +1,5 @@
 //! Which requests of a run are counted, and for which side of a failure.
 
-use alloc::vec::Vec;
-
 use dynamo_core::ClientId;
 use dynamo_sim::view::requests::Completed;
 use dynamo_sim::{EventId, Progress, Script, Time, World};
@@ -47,7 +45,7 @@ impl Meter {
     }
 
     pub(crate) fn finish_sides(mut self, world: &World) -> (Vec<Sample>, Sides) {
-        let sides = core::mem::take(&mut self.sides);
+        let sides = std::mem::take(&mut self.sides);
         (self.finish_in(world), sides)
     }
 }

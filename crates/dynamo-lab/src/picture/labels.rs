@@ -1,9 +1,5 @@
 //! What varies, in the words of a chart. CSV and JSON keep the keywords of scripts.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_sim::script::SettingSpec;
 use dynamo_words as say;
 

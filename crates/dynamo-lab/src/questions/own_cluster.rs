@@ -1,9 +1,5 @@
 //! A built-in question about the user's cluster instead of its own.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_core::collections::map;
 use dynamo_core::ring::Layout;
 use dynamo_core::{Duration, NodeId, Strictness};
@@ -25,7 +21,7 @@ impl Question {
     #[doc(hidden)]
     pub fn about_cluster(&self, setup: &Setup, view: &View) -> Result<(Script, Vec<Axis>), String> {
         let mut script = self.run.parse::<Script>().map_err(|error| error.to_string())?;
-        let own = core::mem::replace(&mut script.setup, current(setup, view));
+        let own = std::mem::replace(&mut script.setup, current(setup, view));
         let setup = &mut script.setup;
         let mut axes: Vec<String> = self.axes.iter().map(ToString::to_string).collect();
         match self.name {

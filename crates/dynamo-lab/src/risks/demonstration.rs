@@ -4,9 +4,6 @@
 
 mod failures;
 
-use alloc::format;
-use alloc::vec::Vec;
-
 use dynamo_core::{ClientId, Duration, Endpoint, Key, MessageKind, NodeId, RequestId, Value};
 use dynamo_scene::replicas::merged;
 use dynamo_sim::hold::HOLD;

@@ -1,7 +1,5 @@
 //! Ends the open faults of a run, so that a demonstration shows only its own.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{Duration, NodeId, Versioning};
 use dynamo_scene::condition::{NodeFault, link_resets};
 use dynamo_sim::hold::{held, reference};

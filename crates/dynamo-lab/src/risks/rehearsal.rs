@@ -1,7 +1,5 @@
 //! A copy of the user's run, in which a demonstration is played before it is offered.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{ClientId, Duration, Key, NodeId, RequestId};
 use dynamo_sim::hold::reference;
 use dynamo_sim::script::{MessageFault, MessageRef, OperationCommand, OperationKind};

@@ -4,8 +4,7 @@
 //! of these numbers. Batches are added in order, so a study goes through the same states as with
 //! [`Study::step`], and either way of running can take over from the other.
 
-use alloc::vec::Vec;
-use core::ops::Range;
+use std::ops::Range;
 
 use dynamo_core::collections::Map;
 use dynamo_sim::Seed;

@@ -1,9 +1,5 @@
 //! The advice in words: what to choose, its weaknesses, and where the model differs.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::Strictness;
 
 use super::figures::{KINDS, Punctuality, millis};

@@ -3,8 +3,6 @@
 //! Configurations are ordered by arithmetic, so sampling error cannot reorder them. A simulation
 //! can only rule one out, by showing that it clearly misses the target.
 
-use alloc::vec::Vec;
-
 use dynamo_core::Strictness;
 
 use super::figures::Punctuality;

@@ -1,8 +1,6 @@
 //! The rows of the table: which N, R, W and quorum modes are worth comparing.
 
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-use core::fmt;
+use std::fmt;
 
 use dynamo_core::Strictness;
 use dynamo_words::tune as say;

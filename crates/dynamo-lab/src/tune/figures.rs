@@ -1,7 +1,5 @@
 //! The cells of a row: each estimate with its 95% confidence interval, or why there is none.
 
-use alloc::string::{String, ToString};
-
 use dynamo_words::lab::{self, percent};
 use dynamo_words::tune as say;
 

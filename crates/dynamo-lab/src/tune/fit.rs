@@ -3,8 +3,6 @@
 //! A request takes a round trip from its client, and then waits for the R-th or W-th fastest
 //! replica. Sampling that formula is far cheaper than a simulation, so the fit can iterate on it.
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::sorted;
 use dynamo_core::{Duration, Strictness};
 use dynamo_sim::latency::Model;

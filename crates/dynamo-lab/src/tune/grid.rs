@@ -1,9 +1,5 @@
 //! One cell of the grid: what happens to a configuration under a failure.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::Strictness;
 
 use super::figures::{self, FAILED, KINDS, LOST, Punctuality, STALE};

@@ -1,9 +1,6 @@
 //! What a configuration guarantees, by quorum arithmetic alone. Each answer holds for every key and
 //! for any choice of the failed nodes.
 
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::Strictness::{Local, Sloppy};
 
 use super::{Configuration, Inputs, Scenario};

@@ -1,9 +1,5 @@
 //! What the user enters, in the form, a link or a terminal.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_core::collections::Set;
 use dynamo_core::{Duration, Strictness};
 use dynamo_sim::latency::Model;

@@ -1,8 +1,5 @@
 //! What the user's measurements decide. They overrule the simulation, whose fit has sampling error.
 
-use alloc::format;
-use alloc::string::String;
-
 use dynamo_core::{Duration, Strictness};
 
 use super::figures::Punctuality;

@@ -1,9 +1,5 @@
 //! Reads inputs as people and monitoring tools write them.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{Duration, Strictness};
 use dynamo_sim::time::duration;
 

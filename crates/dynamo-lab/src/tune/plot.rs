@@ -1,9 +1,5 @@
 //! Latency against risk, for every configuration.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_scene::chart::{Chart, Line, Mark, Scale};
 
 use super::{Tuning, figures};
@@ -25,8 +21,8 @@ impl Tuning {
     pub fn plot(&self) -> Option<Plot> {
         let (inputs, picks) = (&self.inputs, self.picks());
         let percentile = inputs.short_percentile();
-        let mut lines = alloc::vec![Line::default(); 1 + picks.len()];
-        let mut examples = alloc::vec![Vec::new(); lines.len()];
+        let mut lines = vec![Line::default(); 1 + picks.len()];
+        let mut examples = vec![Vec::new(); lines.len()];
         let (mut slowest, mut riskiest) = (0.0_f64, 0.0_f64);
         for (row, it) in self.rows.iter().enumerate() {
             let index = self

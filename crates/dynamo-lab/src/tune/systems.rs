@@ -1,10 +1,6 @@
 //! The advice for Riak and Cassandra: their settings, the conditions that their guarantees need, and
 //! where the model differs from them. `docs/choosing.md` lists the sources.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{Duration, Strictness};
 
 use super::{Configuration, Inputs, Pick, System};

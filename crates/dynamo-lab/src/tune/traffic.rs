@@ -3,10 +3,6 @@
 //! Nodes and keys are evenly spaced on the ring, so that every node is a primary of the same share
 //! of the keys. Client i is in the data centre of node i.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{Duration, Strictness};
 use dynamo_sim::Time;
 use dynamo_words::tune as say;

@@ -1,9 +1,5 @@
 //! The scales, grid lines, labels and bars of every chart.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use super::{Scale, TYPE};
 use crate::shape::{Anchor, Item, Point, Shape, number, place};
 use crate::stage::text_width;

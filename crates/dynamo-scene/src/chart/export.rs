@@ -1,10 +1,6 @@
 //! A chart as a standalone SVG file. Its styles are attributes, because not every program that
 //! reads SVG supports CSS.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use super::{Chart, HEIGHT, TYPE, color, series_items};
 use crate::shape::{Anchor, Item, Point, Shape, number};
 use crate::svg::{element, escaped};

@@ -1,7 +1,5 @@
 //! The membership change that is unfinished, and what blocks it.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{Change, History, Membership, NodeId, Store};
 use dynamo_sim::{View, reach};
 

@@ -1,7 +1,5 @@
 //! What the cluster stores of a key, what each replica lacks, and what is on its way.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{Key, NodeId, Operation, RequestId, Slot, Store, Versions};
 use dynamo_sim::trace::Access;
 use dynamo_sim::view::{Flight, NodeView};

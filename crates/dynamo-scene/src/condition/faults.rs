@@ -1,7 +1,5 @@
 //! The faults that are in effect, and the commands that end them.
 
-use alloc::vec::Vec;
-
 use dynamo_core::NodeId;
 use dynamo_sim::machine::{Drift, MachineFault};
 use dynamo_sim::script::LinkCommand;

@@ -1,7 +1,5 @@
 //! Which nodes belong to the cluster.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{Change, History, Membership, NodeId, Operation, Stage};
 use dynamo_sim::View;
 

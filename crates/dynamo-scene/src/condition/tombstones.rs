@@ -1,7 +1,5 @@
 //! The tombstones that have been garbage-collected, which no later view shows.
 
-use alloc::vec::Vec;
-
 use dynamo_core::storage::Removal;
 use dynamo_core::{Key, Operation, Outcome, Versions};
 use dynamo_sim::{EventId, Moment, Record, Trace, TraceEvent};
@@ -57,7 +55,7 @@ impl Tombstones {
         }
     }
 
-    fn range(&self, key: &Key) -> core::ops::Range<usize> {
+    fn range(&self, key: &Key) -> std::ops::Range<usize> {
         self.0.partition_point(|it| it.key < *key)..self.0.partition_point(|it| it.key <= *key)
     }
 

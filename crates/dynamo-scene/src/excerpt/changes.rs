@@ -1,9 +1,5 @@
 //! The parts in which a JSON document differs from other versions.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use crate::json::{self, Matching};
 
 /// Values that are nested deeper are compared as a whole.

@@ -4,10 +4,6 @@
 //! For each earlier version, a label states something that is false of that version, so two labels
 //! are equal only if their values are. A merge names something from each of its siblings.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{RequestId, Value};
 use dynamo_sim::View;
 use dynamo_sim::trace::Access;

@@ -1,8 +1,6 @@
 //! What operations cost: messages and bytes, and for what a client waited; and how long the
 //! operations of a run took, against the paper's target (2.2: 300 ms for 99.9 % of them).
 
-use alloc::vec::Vec;
-
 use dynamo_core::{
     ClientId, Duration, Endpoint, MessageKind, NodeId, RequestId, Subject, Timer, wire,
 };

@@ -1,8 +1,6 @@
 //! An exchange of two nodes as the trace has it: every question, answer and repair with what it
 //! weighed (4.7).
 
-use alloc::vec::Vec;
-
 use dynamo_core::node::sync::{Compare, ExchangeEnd, Found, Hashes, Places};
 use dynamo_core::{
     Endpoint, Fact, Message, MessageKind, MessageName, NodeId, Subject, TaskKind, wire,

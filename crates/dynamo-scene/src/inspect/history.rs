@@ -5,9 +5,7 @@
 //! context that the writer sent along; with clocks, from the clocks; where the newest wins, from
 //! the stamps.
 
-use alloc::vec;
-use alloc::vec::Vec;
-use core::cmp::Ordering;
+use std::cmp::Ordering;
 
 use dynamo_core::clock::{CausalContext, Causality, VectorClock};
 use dynamo_core::versions::Mark;
@@ -234,8 +232,6 @@ fn holders(view: &View, key: &Key, put: RequestId) -> Vec<Holder> {
 
 #[cfg(test)]
 mod tests {
-    use alloc::format;
-    use alloc::string::String;
 
     use dynamo_sim::{Moment, Run};
 

@@ -1,10 +1,6 @@
 //! The ways in which the items of an array can correspond in its versions. JSON does not say whether
 //! `[8, 47]` is a list of two IDs or one point, so this only ranks them.
 
-use alloc::string::{String, ToString};
-use alloc::vec;
-use alloc::vec::Vec;
-
 use dynamo_core::collections::{Map, sorted};
 
 use super::{Entry, canonical, fields, is_number};

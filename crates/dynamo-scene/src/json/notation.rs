@@ -1,8 +1,5 @@
 //! Splits a JSON object, a JSON array or a plain list into its entries.
 
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use crate::json::{self, Entry, offset};
 
 /// An item of a plain list has at most this many words. More are probably prose.

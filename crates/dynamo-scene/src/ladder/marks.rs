@@ -1,9 +1,5 @@
 //! What lies on the lines: stored versions, requests with their results, quorums and commands.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::MessageKind;
 use dynamo_sim::trace::{Access, Ended, Started};
 use dynamo_sim::view::RequestView;

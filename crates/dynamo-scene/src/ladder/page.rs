@@ -1,8 +1,6 @@
 //! Fits whole requests into a picture of a given size. Events keep their order and get the room
 //! that their marks need, so time is not to scale.
 
-use alloc::vec::Vec;
-
 use dynamo_core::Endpoint;
 use dynamo_sim::EventId;
 

@@ -1,10 +1,7 @@
 //! Draws placed events: the lines of nodes here, what is on them in `marks.rs`, and the messages
 //! between them in `rungs.rs`.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-use core::mem::{discriminant, take};
+use std::mem::{discriminant, take};
 
 use dynamo_core::{Endpoint, Key, NodeId, RequestId, Store};
 use dynamo_sim::View;
@@ -117,7 +114,7 @@ pub(crate) fn paint(
     for index in inherited.into_iter().chain(frame.first..events.len()) {
         it.mark(index);
     }
-    let marks = core::mem::replace(&mut it.canvas.items, lines);
+    let marks = std::mem::replace(&mut it.canvas.items, lines);
     it.rungs();
     it.canvas.items.extend(marks);
     let bounds = Area::from_corner(0.0, 0.0, frame.size);

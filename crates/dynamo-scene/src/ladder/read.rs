@@ -1,7 +1,6 @@
 //! Selects the events of a trace that the diagram draws.
 
-use alloc::vec::Vec;
-use core::ops::Range;
+use std::ops::Range;
 
 use dynamo_core::{
     Endpoint, Fact, Key, NodeId, Operation, Outcome, Removal, RequestId, Slot, Store, Subject,

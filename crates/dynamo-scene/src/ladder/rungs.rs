@@ -1,9 +1,5 @@
 //! Messages as arrows, in the colour of the version that they carry.
 
-use alloc::format;
-use alloc::string::ToString;
-use alloc::vec::Vec;
-
 use dynamo_core::{Message, MessageKind, Store, Subject};
 use dynamo_sim::trace::{Access, Loss};
 use dynamo_sim::{EventId, TraceEvent};

@@ -1,7 +1,5 @@
 //! Makes a [`Plan`]: places the nodes, then the clients, then the regions of a partition.
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::{Map, map};
 use dynamo_sim::View;
 

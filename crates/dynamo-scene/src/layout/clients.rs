@@ -2,8 +2,6 @@
 //!
 //! Each has a lane: a free line to a gap between two nodes, through which its arrows enter the ring.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{ClientId, NodeId};
 use dynamo_sim::View;
 

@@ -5,8 +5,7 @@
 //! share its spare seats. That magnifies a part of the ring. With several tokens, the nodes inside
 //! the ring only move closer together or farther apart.
 
-use alloc::vec::Vec;
-use core::f64::consts::TAU;
+use std::f64::consts::TAU;
 
 use dynamo_core::{NodeId, Position, Ring, Strategy};
 use dynamo_sim::View;

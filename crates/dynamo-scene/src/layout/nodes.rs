@@ -9,8 +9,7 @@
 //!
 //! Each node gets a sector of its own, so a straight line from the centre separates any two.
 
-use alloc::vec::Vec;
-use core::f64::consts::TAU;
+use std::f64::consts::TAU;
 
 use dynamo_core::collections::map;
 use dynamo_core::{NodeId, Ring, Strategy};

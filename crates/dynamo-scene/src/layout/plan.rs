@@ -1,8 +1,6 @@
 //! The fixed places of one view: the ring, the nodes, the clients and the sides of a partition.
 
-use alloc::string::String;
-use alloc::vec::Vec;
-use core::cell::{OnceCell, RefCell};
+use std::cell::{OnceCell, RefCell};
 
 use dynamo_core::collections::Map;
 use dynamo_core::{ClientId, Endpoint, NodeId};

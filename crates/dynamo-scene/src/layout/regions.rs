@@ -3,8 +3,7 @@
 //!
 //! In All keys the sectors end at the ring: a key's position says nothing about its replicas' sides.
 
-use alloc::vec::Vec;
-use core::f64::consts::TAU;
+use std::f64::consts::TAU;
 
 use dynamo_sim::View;
 
@@ -57,7 +56,7 @@ pub(super) fn place(view: &View, plan: &Plan, widest: Option<usize>) -> Vec<Regi
             (angle, side(last + 1))
         })
         .collect();
-    let mut chosen = alloc::vec![STRAIGHT; starts.len()];
+    let mut chosen = vec![STRAIGHT; starts.len()];
     if starts.len().max(plan.clients.len()) <= MOST_BENT {
         let reached: Vec<_> =
             plan.clients.keys().map(|it| plan.sides.reached_by(view, *it)).collect();

@@ -1,8 +1,6 @@
 //! Chooses the way between two tiles from a fixed list of curves: the first that touches no other
 //! tile, which its message would otherwise seem to visit.
 
-use alloc::vec::Vec;
-
 use dynamo_core::Endpoint;
 
 use super::area::Area;

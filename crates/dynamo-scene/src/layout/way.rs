@@ -1,8 +1,5 @@
 //! The curve along which a message travels, from the edge of one tile to the edge of another.
 
-use alloc::format;
-use alloc::string::String;
-
 use dynamo_core::Endpoint;
 
 use super::area::Area;

@@ -1,8 +1,6 @@
 //! The versions of a key that a get has to return. Disks alone cannot tell, because they keep failed
 //! puts and can lose successful ones.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{Key, NodeId, Operation, Outcome, RequestId, Versions};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{EventId, Trace, TraceEvent, View};
@@ -167,8 +165,6 @@ impl<'a> Acknowledged<'a> {
 
 #[cfg(test)]
 mod tests {
-    use alloc::format;
-    use alloc::string::String;
 
     use dynamo_sim::{Moment, Run};
 

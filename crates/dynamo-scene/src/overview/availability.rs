@@ -5,10 +5,6 @@
 //! before the deadline, so the best and the worst cases are played. This assumes that working links
 //! lose nothing, and that a healthy node responds within `replica-timeout`.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_core::node::coordinator::Round;
 use dynamo_core::quorum::{Demand, Standing};
 use dynamo_core::ring::PreferenceList;

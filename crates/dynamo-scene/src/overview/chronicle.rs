@@ -1,7 +1,5 @@
 //! What a view has forgotten: who copied which key, who told whom, and why a node changed its mind.
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::Map;
 use dynamo_core::membership::{History, Stamp};
 use dynamo_core::{
@@ -185,7 +183,7 @@ impl Chronicle {
                 working = Some((*stamp, entry.stage == Stage::InEffect));
             }
         }
-        if core::mem::replace(&mut known.working, working) != working {
+        if std::mem::replace(&mut known.working, working) != working {
             self.work(id, node, Step::Advanced);
         }
     }

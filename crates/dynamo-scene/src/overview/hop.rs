@@ -1,9 +1,5 @@
 //! The gossip that matters: it brings a membership change to a node, or is lost on the way there.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::NodeId;
 use dynamo_core::membership::Stamp;
 use dynamo_sim::{EventId, Moment, View};

@@ -1,7 +1,6 @@
 //! Every key with the nodes that store it, and the state of each replica.
 
-use alloc::vec::Vec;
-use core::ops::Range;
+use std::ops::Range;
 
 use dynamo_core::collections::{Map, sorted};
 use dynamo_core::{Key, NodeId, Operation, Position, Ring, Shared, Store, Versions};

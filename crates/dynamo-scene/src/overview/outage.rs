@@ -1,7 +1,6 @@
 //! Which keys a fault puts at risk, as one client sees it.
 
-use alloc::vec::Vec;
-use core::cell::OnceCell;
+use std::cell::OnceCell;
 
 use dynamo_core::{ClientId, Key, NodeId};
 use dynamo_sim::View;

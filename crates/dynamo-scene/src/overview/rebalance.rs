@@ -1,7 +1,5 @@
 //! What a membership change has moved, and what modulo hashing would have moved instead (4.2, 4.9).
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::{Map, sorted};
 use dynamo_core::membership::Stamp;
 use dynamo_core::{Change, History, Key, Member, NodeId, Operation, Position, Ring, Shared, Stage};

@@ -1,8 +1,6 @@
 //! What Gossip shows: the spread of a membership change (4.8.1), or what the nodes believe about one
 //! of them (4.8.3).
 
-use alloc::vec::Vec;
-
 use dynamo_core::{Duration, NodeId};
 use dynamo_sim::reach::are_connected;
 use dynamo_sim::{EventId, Moment, Time, Trace, View};

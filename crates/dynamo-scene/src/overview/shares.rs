@@ -1,9 +1,5 @@
 //! What tokens and weights do to the nodes' shares of the ring (4.2).
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{Change, Member, Ring, Strategy};
 use dynamo_sim::{Setup, View};
 

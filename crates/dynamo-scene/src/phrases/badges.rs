@@ -1,6 +1,5 @@
 //! Where every drawn kind of thing comes from: the paper, our choice, or the picture alone.
 
-use alloc::string::String;
 use dynamo_words as say;
 
 /// Where something comes from.
@@ -114,7 +113,7 @@ pub const BADGES: [Badge; 23] = [
 
 /// The kind of a shape with these classes.
 pub fn badge_of(class: &str) -> Option<&'static Badge> {
-    let words: alloc::vec::Vec<&str> = class.split(' ').collect();
+    let words: Vec<&str> = class.split(' ').collect();
     // This runs for every shape, and the first test rules out most kinds cheaply.
     let may_fit = |kind: &str| words.iter().any(|word| kind.starts_with(word));
     let fits = |kind: &&str| may_fit(kind) && kind.split(' ').all(|word| words.contains(&word));

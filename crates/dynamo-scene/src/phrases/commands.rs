@@ -1,9 +1,5 @@
 //! Commands in words: what each does, and why one cannot be carried out.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::MessageKind;
 use dynamo_sim::script::{Command, Cut, MessageFault, Rate, Workload};
 use dynamo_sim::trace::Refused;
@@ -60,7 +56,7 @@ pub(crate) fn command_words(command: &Command, names: Names<'_>) -> Option<Strin
         | Command::Rot(..)
         | Command::Misplace(..) => None,
         Command::Tear(node, _) => {
-            Some(alloc::format!("{} will crash during its next disk write.", names.node(*node)))
+            Some(format!("{} will crash during its next disk write.", names.node(*node)))
         }
         Command::Machine(node, fault) => machine_fault(*node, *fault, names),
         Command::CrashZone(zone) => Some(say::caption::zone_lost(zone)),

@@ -1,7 +1,5 @@
 //! How operations end, in words: stored, certainly failed, unknown.
 
-use alloc::string::String;
-
 use dynamo_core::{BadContext, NodeId, Refusal};
 use dynamo_sim::trace::{Doubt, Ended};
 use dynamo_words as say;

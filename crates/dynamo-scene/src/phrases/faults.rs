@@ -1,8 +1,5 @@
 //! What befalls machines and disks, and what a process finds when it starts again.
 
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{NodeId, Recovery};
 use dynamo_sim::disk::DiskFault;
 use dynamo_sim::machine::{Drift, MachineFault};

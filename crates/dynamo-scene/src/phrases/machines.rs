@@ -1,8 +1,5 @@
 //! What is not usual about a node: its machine, its write buffer, its background work.
 
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_sim::view::NodeView;
 use dynamo_words as say;
 
@@ -96,7 +93,6 @@ pub(crate) fn signs_with_kinds(view: &NodeView) -> Vec<(SignKind, Sign)> {
 
 #[cfg(test)]
 mod tests {
-    use alloc::string::ToString;
 
     use dynamo_core::NodeId;
     use dynamo_sim::{Moment, Run, Time};

@@ -1,8 +1,5 @@
 //! Words for joins and leaves, and how a node stands to the ring.
 
-use alloc::format;
-use alloc::string::String;
-
 use dynamo_core::{BadChange, Change, NodeId, Strategy};
 use dynamo_sim::View;
 use dynamo_words as say;

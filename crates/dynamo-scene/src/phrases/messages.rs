@@ -1,8 +1,5 @@
 //! Messages in words: what each kind is for, what one carries, why it did not arrive.
 
-use alloc::format;
-use alloc::string::String;
-
 use dynamo_core::message::Hop;
 use dynamo_core::{Message, MessageKind, MessageName, Store, Subject, TaskKind};
 use dynamo_sim::script::Quoted;

@@ -1,9 +1,6 @@
 //! Display names of nodes and versions. They are looked up by ID, never substituted in finished
 //! text, because a key or value may look like a node ID.
 
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_core::ring::Layout;
 use dynamo_core::{Endpoint, NodeId, RequestId};
 use dynamo_sim::{Command, Run, Setup, View};

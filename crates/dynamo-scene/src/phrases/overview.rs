@@ -1,8 +1,5 @@
 //! Phrases that the pictures, views and captions of All keys and Gossip share.
 
-use alloc::format;
-use alloc::string::String;
-
 use dynamo_core::{Change, Strategy};
 use dynamo_sim::View;
 

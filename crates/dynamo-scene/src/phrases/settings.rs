@@ -1,9 +1,5 @@
 //! Settings in words, without the syntax of a script.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{Knob, Strictness};
 use dynamo_sim::latency::{Latency, Model};
 use dynamo_sim::script::{LinkCommand, Setting};

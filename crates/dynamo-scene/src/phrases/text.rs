@@ -1,9 +1,5 @@
 //! Texts of any length in the room that there is.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_core::{Duration, Key};
 use dynamo_sim::Time;
 use dynamo_words as say;
@@ -61,11 +57,7 @@ pub fn length(length: Duration) -> String {
 pub(crate) fn isolated(text: &str) -> String {
     let is_right_to_left =
         |c| matches!(c, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{fefc}');
-    if text.chars().any(is_right_to_left) {
-        alloc::format!("\u{2068}{text}\u{2069}")
-    } else {
-        text.into()
-    }
+    if text.chars().any(is_right_to_left) { format!("\u{2068}{text}\u{2069}") } else { text.into() }
 }
 
 #[cfg(test)]

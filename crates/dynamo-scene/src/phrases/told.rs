@@ -1,8 +1,5 @@
 //! A line of an explanation.
 
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::Endpoint;
 use dynamo_sim::EventId;
 

@@ -128,7 +128,7 @@ pub fn until(name: &str) -> Option<(Group, &'static str)> {
 
 #[cfg(test)]
 mod tests {
-    use alloc::collections::BTreeSet;
+    use std::collections::BTreeSet;
 
     use super::*;
 

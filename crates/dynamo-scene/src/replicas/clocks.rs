@@ -7,11 +7,8 @@
 //! `[n1:2]` and `[n1:{3}]` look ordered although they are concurrent, so the page then shows a dotted
 //! version as its dot and its context. See `notation.rs`.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-use core::cell::RefCell;
-use core::fmt;
+use std::cell::RefCell;
+use std::fmt;
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::versions::Mark;

@@ -4,9 +4,6 @@
 //! The plain clock of a dotted version counts each node's writes of the key, across restarts. It has
 //! the latest write of each node that the version has seen, and the version itself.
 
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::collections::{Map, map};
 use dynamo_core::{Actor, CausalContext, Dot, Key, NodeId, RequestId, Versions};
 use dynamo_sim::{Trace, View};

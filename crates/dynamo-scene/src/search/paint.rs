@@ -1,9 +1,5 @@
 //! Draws a search: one row for each level, and the two replicas of the key at the bottom.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_core::{Hash, Versioning, Versions};
 use dynamo_sim::{Trace, View};
 

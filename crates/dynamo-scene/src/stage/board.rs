@@ -1,8 +1,6 @@
 //! What is placed in the picture, in this order: the tiles, the arrows between them, and the labels
 //! from the most important. A label that finds no room is left out.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{Endpoint, Key};
 use dynamo_words as say;
 

@@ -1,8 +1,5 @@
 //! Marks the nodes that know a membership change which is spreading (4.8.1).
 
-use alloc::format;
-use alloc::vec::Vec;
-
 use dynamo_core::NodeId;
 
 use super::parts::scene::Scene;

@@ -1,11 +1,6 @@
 //! The line above the ring: the focused key, and how its versions relate. That is a conflict, the
 //! version that replaced it, or a write that last write wins discarded.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec;
-use alloc::vec::Vec;
-
 use dynamo_core::RequestId;
 use dynamo_sim::trace::Access;
 

@@ -1,9 +1,5 @@
 //! The words around the tiles: the names of sides, zones and lines, and notes on the whole cluster.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{Endpoint, Ring, Strategy};
 use dynamo_words as say;
 

@@ -7,10 +7,6 @@ pub(super) mod held;
 pub(super) mod paths;
 pub(super) mod transfers;
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{Duration, Endpoint, Message, Subject};
 use dynamo_sim::trace::Loss;
 use dynamo_sim::view::{Flight, LostFlight};

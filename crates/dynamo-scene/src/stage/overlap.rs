@@ -1,9 +1,5 @@
 //! The nodes that counted for a put and for a get, so that one sees whether the quorums overlap.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::NodeId;
 
 use super::parts::quorum::Quorums;

@@ -1,9 +1,5 @@
 //! The button that crashes or restarts a node, and the larger target that a finger gets for it.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::NodeId;
 
 use super::parts::room::FINGER;

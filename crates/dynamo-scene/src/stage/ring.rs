@@ -6,10 +6,7 @@ pub(super) mod tokens;
 pub(super) mod walk;
 pub(super) mod zones;
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-use core::f64::consts::TAU;
+use std::f64::consts::TAU;
 
 use dynamo_core::collections::Map;
 use dynamo_core::{NodeId, Position, Range, Ring, Strategy};

@@ -1,9 +1,5 @@
 //! Explains a ring that is magnified or striped, and names the small nodes that play a part.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{NodeId, Strategy};
 use dynamo_words as say;
 

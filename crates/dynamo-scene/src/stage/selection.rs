@@ -1,9 +1,6 @@
 //! What only a selected node or request shows: timers, suspicions and the marks of a local view.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-use core::f64::consts::TAU;
+use std::f64::consts::TAU;
 
 use dynamo_core::{NodeId, Timer};
 use dynamo_sim::Time;

@@ -1,9 +1,5 @@
 //! The areas that take clicks and keyboard focus, and what a screen reader says of each.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{ClientId, NodeId};
 use dynamo_sim::script::Quoted;
 use dynamo_sim::trace::Access;

@@ -9,8 +9,6 @@ pub(super) mod nodes;
 mod texts;
 pub(super) mod tile;
 
-use alloc::vec::Vec;
-
 use dynamo_core::{ClientId, Endpoint};
 
 use self::tile::Tile;

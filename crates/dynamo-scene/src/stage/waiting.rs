@@ -1,9 +1,5 @@
 //! The timer on which the next event depends: on the unanswered message, or at the hint.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{Endpoint, NodeId, Timer};
 use dynamo_sim::hold;
 

@@ -4,10 +4,6 @@
 //! A node counts the differences that it has found, even if a disk refuses them or another exchange
 //! finds them too. So the keys are counted here, where they reach a disk.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::collections::Set;
 use dynamo_core::node::sync::ExchangeEnd;
 use dynamo_core::{Fact, Key, NodeId, Outcome};

@@ -1,9 +1,5 @@
 //! Faults, and all other commands that are no requests. Their steps end at once.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::collections::sorted;
 use dynamo_core::{
     Change, Detector, Fact, NodeId, RequestId, Slot, Store, Strictness, TaskKind, Versions,

@@ -1,8 +1,5 @@
 //! The captions of a request on its way to a coordinator. They belong to the request's step.
 
-use alloc::format;
-use alloc::string::String;
-
 use dynamo_core::{Endpoint, Fact, NodeId, Timer};
 use dynamo_sim::account::{Account, Claim, Forwarding};
 use dynamo_sim::{EventId, Trace, TraceEvent};

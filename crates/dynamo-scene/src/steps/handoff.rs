@@ -1,9 +1,5 @@
 //! Fallbacks and hints. A handoff ends when its hints are deleted.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::message::Write;
 use dynamo_core::{
     Endpoint, Fact, Key, Message, MessageName, NodeId, Operation, Outcome, Strictness, TaskKind,

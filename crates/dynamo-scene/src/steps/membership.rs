@@ -1,9 +1,5 @@
 //! After its command, a membership change is two steps: it spreads, and it takes effect.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{Change, Endpoint, Fact, Key, Message, MessageName, NodeId, Operation, TaskKind};
 use dynamo_sim::reach::{can_inform, is_running};
 use dynamo_sim::{TraceEvent, View};
@@ -81,7 +77,7 @@ impl Changes {
         if part == 0 {
             step.set_subject(Subject::KeysMove, at);
         }
-        if !core::mem::replace(&mut self.told[part], true) {
+        if !std::mem::replace(&mut self.told[part], true) {
             line.cue(at);
         }
     }

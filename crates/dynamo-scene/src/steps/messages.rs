@@ -3,9 +3,6 @@
 //! A script names a message of a request. For any other, it changes the link just before the send
 //! and restores it just after, which reads as the same kind of step.
 
-use alloc::format;
-use alloc::string::String;
-
 use dynamo_core::{Endpoint, Message, Outcome};
 use dynamo_sim::script::{LinkCommand, MessageFault};
 use dynamo_sim::trace::{Access, Record};

@@ -1,9 +1,5 @@
 //! What a sentence calls the versions of a key.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::collections::sorted;
 use dynamo_core::{Key, RequestId, Sibling, Value, Versions};
 use dynamo_sim::View;

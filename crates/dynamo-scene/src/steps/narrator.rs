@@ -1,9 +1,5 @@
 //! What the mechanisms word a caption from.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_check::audit::Audit;
 use dynamo_core::{Endpoint, EngineKind, Fact, Key, NodeId, Replica, RequestId, Versions};
 use dynamo_sim::account::Account;

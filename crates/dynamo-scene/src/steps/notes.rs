@@ -4,10 +4,6 @@
 //! view, and can name an automatic step that follows: `# [handoff 2 mode=keys] The second one.`
 //! With `part=NAME`, the text is a part of the step's question instead of its caption.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_sim::{Run, Script};
 
 use super::{Kind, Step, lines};
@@ -70,7 +66,7 @@ impl Note {
                 (Some(("mode", name)), _) => note.mode = Some(Mode::named(name)?),
                 (Some(("view", name)), _) => note.view = name.into(),
                 (Some(("part", name)), _) => {
-                    note.question.push((name.into(), core::mem::take(&mut note.text)));
+                    note.question.push((name.into(), std::mem::take(&mut note.text)));
                 }
                 (_, None) => target = Some((AUTOMATIC.iter().find(|it| it.1 == word)?.0, 1)),
                 (_, Some((kind, _))) => target = Some((kind, word.parse().ok()?)),

@@ -1,9 +1,5 @@
 //! Why a command does less than its reader expects. No record says so, but the state does.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{Change, ClientId, MessageName, NodeId, Timer};
 use dynamo_sim::reach::{Sides, entries, is_running};
 use dynamo_sim::script::{Driven, Workload};

@@ -1,8 +1,5 @@
 //! The caption of All keys while keys are at risk.
 
-use alloc::format;
-use alloc::string::String;
-
 use dynamo_words::number;
 
 use crate::overview::{Outage, Risk};

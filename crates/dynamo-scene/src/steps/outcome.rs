@@ -4,8 +4,6 @@
 mod setbacks;
 mod wording;
 
-use alloc::vec::Vec;
-
 use dynamo_check::audit::{Audit, Flag};
 use dynamo_core::versions::Mark;
 use dynamo_core::{Causality, NodeId, Operation, Outcome, RequestId, VectorClock, Versioning};

@@ -6,9 +6,6 @@ mod conflicts;
 mod hints;
 mod timeouts;
 
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{Duration, NodeId, RequestId};
 use dynamo_sim::trace::Record;
 use dynamo_sim::{EventId, Moment, Time, Trace, TraceEvent};
@@ -130,7 +127,7 @@ fn behind(time: Time) -> Moment {
 /// A record and its causes, the latest first.
 pub(super) fn causes(trace: &Trace, id: EventId) -> impl Iterator<Item = (EventId, &Record)> {
     let with_record = |id| Some((id, trace.get(id)?));
-    core::iter::successors(with_record(id), move |(_, record)| with_record(record.cause?))
+    std::iter::successors(with_record(id), move |(_, record)| with_record(record.cause?))
 }
 
 /// The record that started the timer which another record fires.

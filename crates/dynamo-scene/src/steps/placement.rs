@@ -1,9 +1,5 @@
 //! The caption of All keys for a request: where its key belongs, and then where it is stored.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_sim::View;
 use dynamo_sim::trace::Ended;

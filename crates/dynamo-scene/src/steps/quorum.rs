@@ -1,8 +1,5 @@
 //! The wait for W acknowledgements or R replies. It has a caption, but moves no step.
 
-use alloc::format;
-use alloc::string::String;
-
 use dynamo_core::{Endpoint, Fact, Message, RequestId, Subject};
 use dynamo_sim::TraceEvent;
 use dynamo_sim::trace::Access;

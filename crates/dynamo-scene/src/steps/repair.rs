@@ -1,10 +1,6 @@
 //! Read repair, anti-entropy and the collection of tombstones. An exchange is two steps: the trees
 //! differ, and the replicas agree again.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::collections::Set;
 use dynamo_core::message::Found;
 use dynamo_core::{Duration, Endpoint, Fact, Key, Message, NodeId, RequestId};
@@ -156,7 +152,7 @@ pub(super) fn read_repair(
     let by = it.names.endpoint(actor);
     let get = it.step.and_then(|step| it.view?.requests.get(step.requests.first()?));
     let owner = get.and_then(|get| get.replicas.iter().find(|asked| asked.node == node)?.hint());
-    let stale = it.step.map_or(core::slice::from_ref(&node), |step| &step.nodes);
+    let stale = it.step.map_or(std::slice::from_ref(&node), |step| &step.nodes);
     let fate = |node: &NodeId| it.fate(&request.into(), (*node).into());
     if let Some(full) = stale.iter().find(|node| fate(node) == Some(Fate::DiskFull)) {
         return format!("Read repair cannot update {}: its disk is full.", it.names.node(*full));

@@ -3,8 +3,6 @@
 
 pub(super) mod captions;
 
-use alloc::vec::Vec;
-
 use dynamo_core::{Duration, Fact, Message, NodeId, Operation, Outcome, RequestId};
 use dynamo_sim::trace::{Access, Ended, Loss, Started};
 use dynamo_sim::{Command, EventId, Time, TraceEvent};
@@ -154,7 +152,7 @@ impl Requests {
 
     fn start(&mut self, line: &mut Timeline, at: &At<'_>, index: usize, started: &Started) {
         let (now, client) = (at.record.moment.time, started.request.client);
-        let is_close = now <= core::mem::replace(&mut self.last_start, now) + BATCH;
+        let is_close = now <= std::mem::replace(&mut self.last_start, now) + BATCH;
         self.is_reading = matches!(started.access, Access::Get { .. });
         self.followed[index].is_get = self.is_reading;
         let batch = line.find(&|it| !it.commands.is_empty()).filter(|it| {

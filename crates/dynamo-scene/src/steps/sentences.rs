@@ -2,9 +2,6 @@
 //! exhaustive, so a new event does not compile without a sentence. Fixed sentences come from
 //! `dynamo-words`; those that depend on the run are in the file of their mechanism.
 
-use alloc::format;
-use alloc::string::String;
-
 use dynamo_core::node::sync::ExchangeEnd;
 use dynamo_core::{CoordinatorChoice, Endpoint, Fact, Message, NodeId, Store, Subject};
 use dynamo_sim::{EventId, Time, TraceEvent, View};

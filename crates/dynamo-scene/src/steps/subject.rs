@@ -1,9 +1,5 @@
 //! What a step is about. Its kind and its label follow from that, and no code reads a label.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{ClientId, NodeId};
 
 use crate::phrases::Names;

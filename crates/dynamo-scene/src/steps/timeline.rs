@@ -1,8 +1,5 @@
 //! The steps and cues that the mechanisms write to.
 
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{Key, NodeId, RequestId};
 use dynamo_sim::script::Cut;
 use dynamo_sim::trace::Record;

@@ -1,7 +1,5 @@
 //! The sentence of a single record, as the steps of a run word it.
 
-use alloc::string::String;
-
 use dynamo_core::Fact;
 use dynamo_sim::{EventId, Time, Trace, TraceEvent, View};
 

@@ -1,9 +1,5 @@
 //! The words for the links of an explanation: one sentence each, as a student would say it.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_core::{
     Endpoint, Message, MessageKind, Operation, Outcome, RequestId, Sibling, Versions,
 };

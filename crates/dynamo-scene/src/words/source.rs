@@ -1,7 +1,5 @@
 //! What words and diagrams of a run are made from.
 
-use alloc::string::String;
-
 use dynamo_core::{EngineKind, Key, NodeId};
 use dynamo_sim::{EventId, Time, Trace, TraceEvent};
 
@@ -48,7 +46,7 @@ impl Source<'_> {
         let it = Narrator { engine: self.engine, letters, ..Narrator::new(self.trace, id, names) };
         it.sentence().unwrap_or_else(|| match self.trace.get(id).map(|it| &it.event) {
             Some(TraceEvent::CommandApplied { command, .. }) => {
-                alloc::format!("“{}”", names.command(command))
+                format!("“{}”", names.command(command))
             }
             _ => String::new(),
         })

@@ -1,8 +1,6 @@
 //! Everything that can be said about the course of a request. `words.rs` words each claim, and the
 //! test of statements checks each against the trace. Both match them exhaustively.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{Change, Duration, Endpoint, MessageKind, NodeId, Refusal};
 
 use crate::trace::{EventId, Loss};

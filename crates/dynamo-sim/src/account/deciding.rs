@@ -2,8 +2,6 @@
 //!
 //! Only faults that the request met count, and none after its coordinator's decision.
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::sorted;
 use dynamo_core::{Duration, Endpoint, NodeId};
 

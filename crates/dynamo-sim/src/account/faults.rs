@@ -3,8 +3,6 @@
 //! One crash shows as a lost write, a suspicion or a failed forward, depending on the node that
 //! received the request and on what it had learned before. A text names the crash in each case.
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::map;
 use dynamo_core::{Endpoint, NodeId};
 

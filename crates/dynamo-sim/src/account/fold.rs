@@ -1,7 +1,5 @@
 //! Reads the records of one request into its account.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{
     Endpoint, Fact, Message, MessageKind, NodeId, NotFound, Operation, Outcome, Replica, RequestId,
     Role, Strictness, Subject, Timer, Versions,

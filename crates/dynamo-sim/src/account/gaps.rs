@@ -1,7 +1,5 @@
 //! Why a coordinator lacked its quorum, after asking the replicas or before.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{Endpoint, NodeId, NotFound, Refusal, Replica, Role};
 
 use super::past::Past;

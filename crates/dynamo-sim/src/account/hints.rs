@@ -1,7 +1,5 @@
 //! Why a primary that missed a put has no hint, although the quorum is sloppy.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{NodeId, Refusal, Strictness};
 
 use super::faults::in_order;

@@ -1,7 +1,6 @@
 //! The state of nodes and links just before a record, each with the record that caused it.
 
-use alloc::borrow::Cow;
-use alloc::vec::Vec;
+use std::borrow::Cow;
 
 use dynamo_core::{
     Change, Detector, Endpoint, Fact, History, Knob, Membership, Message, NodeId, Operation,

@@ -1,7 +1,5 @@
 //! How far each part of a request has come, whether it has succeeded, failed or is in flight.
 
-use alloc::vec::Vec;
-
 use dynamo_core::NodeId;
 
 use super::fates::{is_outbound, is_request};

@@ -1,7 +1,5 @@
 //! Selects the statements that explain a failed request, or the detours of any request.
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::Map;
 use dynamo_core::{Endpoint, MessageKind, NodeId, Refusal, Strictness};
 
@@ -232,7 +230,7 @@ impl Account {
             let (Some(node), at) = (contact.replica.hint(), contact.asked) else { continue };
             let fallback = Some(contact.replica.node);
             if let Some(earlier) = all.iter_mut().find(|detour| detour.node == node) {
-                let replaced = core::mem::replace(&mut earlier.fallback, fallback);
+                let replaced = std::mem::replace(&mut earlier.fallback, fallback);
                 earlier
                     .setbacks
                     .extend(replaced.and_then(|node| self.silence(past, attempt, node, at)));

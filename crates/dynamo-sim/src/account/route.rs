@@ -1,7 +1,5 @@
 //! How a request reached its coordinator: the load balancer, forwarding and retries.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{CoordinatorChoice, Endpoint, Fact, NodeId};
 
 use super::fates::is_request;
@@ -89,7 +87,7 @@ impl Account {
         let past = Past { trace, view };
         let (mut all, mut since) = (Vec::new(), self.began);
         let mut setbacks = |until: EventId| -> Vec<Statement> {
-            let span = core::mem::replace(&mut since, until)..until;
+            let span = std::mem::replace(&mut since, until)..until;
             let paths = self.paths(past, until);
             let new = paths.iter().filter(|(start, _)| span.contains(start));
             new.flat_map(|(_, path)| path).filter(|it| it.claim.is_cause()).cloned().collect()

@@ -1,7 +1,5 @@
 //! What counts toward a quorum. A response counts for one slot of the preference list, on each ring.
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::sorted;
 use dynamo_core::ring::PreferenceList;
 use dynamo_core::{Endpoint, NodeId, Replica, Ring, Role, Shared, Strictness};

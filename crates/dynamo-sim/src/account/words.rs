@@ -5,10 +5,6 @@ mod opening;
 mod route;
 mod sentences;
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_core::{BadContext, Change, Endpoint, MessageKind, NodeId, Refusal, Strictness};
 use dynamo_words::{listed, refusal};
 

@@ -1,7 +1,5 @@
 //! The answers that a decision rests on.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{Endpoint, NodeId, RequestId};
 
 use super::chain::{Chain, Role};
@@ -67,7 +65,7 @@ impl Chain<'_> {
 
     /// An answer and the message that asked for it.
     pub(super) fn messages_of_answer(&self, answer: EventId) -> Vec<EventId> {
-        let mut messages = alloc::vec![answer];
+        let mut messages = vec![answer];
         let mut at = self.record(answer).and_then(|record| record.cause);
         while let Some(id) = at {
             let Some(record) = self.record(id) else { break };

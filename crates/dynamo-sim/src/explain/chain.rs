@@ -1,7 +1,5 @@
 //! The steps of an explanation, and the records that they are taken from.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{Fact, RequestId};
 
 use crate::trace::{EventId, Record, Trace, TraceEvent};

@@ -1,8 +1,6 @@
 //! Why a fault of a disk matters: how the lost data had got there, which clients were told that it is
 //! stored, and which disks had lost it before.
 
-use alloc::vec::Vec;
-
 use super::chain::{Chain, Role};
 use crate::trace::{EventId, TraceEvent};
 

@@ -1,7 +1,5 @@
 //! Follows the recorded causes of an event back to commands and clients.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{Endpoint, Fact, Key, NodeId, Outcome, Subject};
 
 use super::chain::{Chain, Role};
@@ -32,7 +30,7 @@ impl Chain<'_> {
                 TraceEvent::DiskAnswered { completed, .. } => Some(*completed),
                 TraceEvent::DiskCompleted { asked, outcome, .. } => {
                     if matches!(outcome, Outcome::Updated { .. } | Outcome::Merged { .. }) {
-                        self.add(id, Role::Cause, &core::mem::take(&mut messages));
+                        self.add(id, Role::Cause, &std::mem::take(&mut messages));
                     }
                     Some(*asked)
                 }
@@ -47,19 +45,19 @@ impl Chain<'_> {
                 }
                 TraceEvent::TimerArmed { .. } | TraceEvent::TimerDisarmed { .. } => record.cause,
                 TraceEvent::Noted { node, fact } => {
-                    self.add(id, Role::Cause, &core::mem::take(&mut messages));
+                    self.add(id, Role::Cause, &std::mem::take(&mut messages));
                     self.fact(id, (*node).into(), fact, record.cause)
                 }
                 TraceEvent::ClientNoted { client, fact } => {
-                    self.add(id, Role::Cause, &core::mem::take(&mut messages));
+                    self.add(id, Role::Cause, &std::mem::take(&mut messages));
                     self.fact(id, (*client).into(), fact, record.cause)
                 }
                 TraceEvent::OperationStarted(_) => {
-                    self.add(id, Role::Cause, &core::mem::take(&mut messages));
+                    self.add(id, Role::Cause, &std::mem::take(&mut messages));
                     None
                 }
                 TraceEvent::OperationEnded { request, ended } => {
-                    self.add(id, Role::Cause, &core::mem::take(&mut messages));
+                    self.add(id, Role::Cause, &std::mem::take(&mut messages));
                     self.end_of_operation(id, *request, ended);
                     record.cause
                 }

@@ -1,7 +1,5 @@
 //! The puts of a key, and which of them a replica has.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{
     Fact, Key, NodeId, Operation, Outcome, Removal, RequestId, Slot, Store, Versions,
 };

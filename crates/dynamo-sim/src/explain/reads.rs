@@ -1,7 +1,5 @@
 //! What an operation returned, and what it did not: versions in conflict, missed versions, no answer.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{
     Endpoint, Fact, MessageKind, NodeId, Operation, Outcome, RequestId, Store, Subject,
 };
@@ -33,7 +31,7 @@ impl Chain<'_> {
     fn writers(&mut self, puts: &[Put], found: &[RequestId]) {
         let writers = puts.iter().rev().filter(|put| found.contains(&put.request));
         for put in writers.take(MOST_WRITERS) {
-            let covered = covered(puts, core::slice::from_ref(&put.request));
+            let covered = covered(puts, std::slice::from_ref(&put.request));
             let others: Vec<RequestId> =
                 found.iter().copied().filter(|other| !covered.contains(other)).collect();
             let role = if others.is_empty() { Role::Cause } else { Role::Unseen { others } };

@@ -1,7 +1,5 @@
 //! Messages that were lost or late, and nodes that were therefore believed to be down.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{Endpoint, Fact, NodeId, RequestId, Subject};
 
 use super::chain::{Chain, Role};

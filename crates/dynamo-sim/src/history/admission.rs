@@ -1,7 +1,5 @@
 //! Asks the simulator whether it would accept a command at any point of a run, without giving it.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{Fact, Operation, Outcome};
 
 use super::Run;

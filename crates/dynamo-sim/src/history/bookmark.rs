@@ -1,8 +1,6 @@
 //! A moment of a run and what is selected there. Links and files have one, so that they open with the
 //! same picture.
 
-use alloc::string::{String, ToString};
-
 use dynamo_core::{Key, NodeId};
 
 use crate::time::Moment;

@@ -5,10 +5,6 @@
 
 mod rewrite;
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use crate::script::{Command, Line, MAX_COMMANDS, MAX_TIME, Script, Trigger};
 use crate::time::Moment;
 use dynamo_core::{Duration, Shared};
@@ -326,7 +322,7 @@ impl Tree {
         // Leaves room for a number.
         let stem: String = wanted.chars().take(MAX_NAME - 5).collect();
         let numbered = (2..).map(|number| format!("{stem} ({number})"));
-        core::iter::once(stem.clone())
+        std::iter::once(stem.clone())
             .chain(numbered)
             .find(|name| self.named(name).is_none())
             .unwrap_or_default()
@@ -540,7 +536,7 @@ mod tests {
         }
         assert_eq!(tree.act(Place::Trunk, at(2), crash(2)), Err(BranchError::TooMany));
         let mut script: Script = TEXT.parse().unwrap();
-        script.lines = alloc::vec![script.lines[0].clone(); MAX_COMMANDS];
+        script.lines = vec![script.lines[0].clone(); MAX_COMMANDS];
         let mut full = Tree::new(script);
         assert_eq!(full.act(Place::Trunk, at(2), crash(2)), Err(BranchError::TooManyActs));
     }

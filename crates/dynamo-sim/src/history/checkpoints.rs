@@ -1,7 +1,5 @@
 //! Checkpoints of a run, so that neither seeking nor a command in the past begins at the first event.
 
-use alloc::vec::Vec;
-
 use dynamo_core::Shared;
 
 use crate::script::Command;

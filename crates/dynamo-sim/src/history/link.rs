@@ -3,9 +3,6 @@
 //! A link can also have a bookmark and a fingerprint of what the run did, so that a later version can
 //! say since when it plays the run differently.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use dynamo_core::Key;
@@ -241,7 +238,7 @@ mod tests {
 
     #[test]
     fn a_bomb_is_not_unpacked() {
-        let bomb = compress_to_vec(&alloc::vec![b'#'; MAX_TEXT_BYTES + 1], LEVEL);
+        let bomb = compress_to_vec(&vec![b'#'; MAX_TEXT_BYTES + 1], LEVEL);
         let fragment = format!("run=1.{}", URL_SAFE_NO_PAD.encode(bomb));
         assert_eq!(Link::read(&fragment), Some(Err(BadLink::TooLarge)));
     }

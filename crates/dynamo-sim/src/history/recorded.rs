@@ -4,10 +4,8 @@
 //! It covers what people see: which messages are sent, and what clients are told. A version that only
 //! records other details plays the same run.
 
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-use core::fmt;
-use core::str::FromStr;
+use std::fmt;
+use std::str::FromStr;
 
 use dynamo_core::wire::{self, Hash};
 use serde::Serialize;

@@ -351,8 +351,6 @@ impl Cursor {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use alloc::string::ToString;
-    use alloc::vec::Vec;
     use dynamo_core::{NodeId, Sibling};
 
     const TEXT: &str = "dynamo 1\nsetup nodes=5 n=3 r=2 w=2 seed=7\n\
@@ -374,7 +372,7 @@ mod tests {
     fn a_client_hears_its_answer_and_the_script_plays_the_same_run_again() {
         let mut run = Run::begin(TEXT.parse().unwrap());
         for number in 0..40 {
-            let put = alloc::format!("c1 put cart \"{number}\"");
+            let put = format!("c1 put cart \"{number}\"");
             assert_eq!(act(&mut run, &put), Ok(Some(Ended::Stored)), "{number}");
             let values = read(&mut run);
             assert!(values.iter().any(|it| it.text() == Some(&*number.to_string())), "{values:?}");

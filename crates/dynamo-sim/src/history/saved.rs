@@ -14,10 +14,8 @@
 //! A plain script is such a file, too. The last line stands behind the rule because version 0.1.0 reads
 //! nothing there. It has a checksum of the text above it, and does not count if that was edited.
 
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-use core::fmt;
-use core::str::FromStr;
+use std::fmt;
+use std::str::FromStr;
 
 use dynamo_core::collections::Set;
 use dynamo_core::{Key, RequestId, wire};
@@ -247,7 +245,7 @@ impl Reader {
             return Err(error(number, &request.to_string(), expected));
         }
         self.comments.extend(line.comments);
-        let line = Line { comments: core::mem::take(&mut self.comments), ..line };
+        let line = Line { comments: std::mem::take(&mut self.comments), ..line };
         let added = self.saved.tree.add_line(line);
         added.map_err(|wrong: BranchError| error(number, say::script::ONE_MORE, &wrong.to_string()))
     }
@@ -304,7 +302,6 @@ mod tests {
     use super::*;
     use crate::script::Command;
     use crate::time::{Moment, Time};
-    use alloc::format;
     use dynamo_core::NodeId;
 
     const TEXT: &str = "dynamo 1\nsetup nodes=5 n=3 r=2 w=2 seed=7\nat 1s c1.1 put a \"x\"\n\

@@ -1,7 +1,5 @@
 //! The nodes among which the load balancer picks.
 
-use alloc::vec::Vec;
-
 use dynamo_core::membership::Stage;
 use dynamo_core::{Change, ClientId, NodeId};
 

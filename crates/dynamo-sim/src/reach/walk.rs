@@ -1,7 +1,5 @@
 //! Whether the nodes that a coordinator reaches form a quorum, by the core's own [`Round`].
 
-use alloc::vec::Vec;
-
 use dynamo_core::node::coordinator::Round;
 use dynamo_core::quorum::{Demand, Standing};
 use dynamo_core::{Key, NodeId, NotFound, PreferenceList, Replica, Strictness};
@@ -72,7 +70,7 @@ impl<'a> Walk<'a> {
             ((config.deadline.as_micros() + wait / 2) / wait).min(self.view.nodes.len() as u64);
         let (mut asked, mut silent): (Vec<Replica>, _) = (round.replicas().collect(), Vec::new());
         for _ in 0..rounds.max(2) {
-            for replica in core::mem::take(&mut asked) {
+            for replica in std::mem::take(&mut asked) {
                 if responds(replica.node) {
                     round.answer(replica.node);
                     responded.push(replica);

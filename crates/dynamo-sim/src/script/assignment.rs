@@ -1,9 +1,6 @@
 //! Finds a put whose equals sign became part of its key or value. Stored scripts depend on
 //! that reading, so the parser accepts it.
 
-use alloc::format;
-use alloc::string::String;
-
 use super::command::{Command, OperationCommand, OperationKind};
 use super::print::{Quoted, Word};
 use super::words::Words;

@@ -1,7 +1,6 @@
 //! The commands of a run, and how they are printed.
 
-use alloc::vec::Vec;
-use core::fmt;
+use std::fmt;
 
 use dynamo_core::{
     Change, Duration, Endpoint, Key, MessageKind, NodeId, NotFound, RequestId, Strictness, Value,

@@ -1,8 +1,6 @@
 //! What is wrong with a run text, and what its author may have meant.
 
-use alloc::format;
-use alloc::string::String;
-use core::fmt;
+use std::fmt;
 
 use dynamo_words as say;
 
@@ -64,7 +62,7 @@ impl fmt::Display for ParseError {
     }
 }
 
-impl core::error::Error for ParseError {}
+impl std::error::Error for ParseError {}
 
 /// The names nearest to a word that is none of them: `crash`, or `clog` or `clock`. A third of the
 /// letters may be wrong.
@@ -98,7 +96,7 @@ pub(super) const LONGEST_NAME: usize = 40;
 #[doc(hidden)]
 pub fn edit_distance(from: &[u8], to: &[u8]) -> usize {
     let to = &to[..to.len().min(LONGEST_NAME)];
-    let mut rows = [[0; LONGEST_NAME + 1], core::array::from_fn(|column| column)];
+    let mut rows = [[0; LONGEST_NAME + 1], std::array::from_fn(|column| column)];
     for (i, a) in from.iter().enumerate() {
         let [before, above] = rows;
         let mut row = [i + 1; LONGEST_NAME + 1];

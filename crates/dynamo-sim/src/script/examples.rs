@@ -1,10 +1,6 @@
 //! Chooses the valid line that an error shows. It reads the raw text, because a wrong line may not
 //! even split into tokens.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use super::aliases::{self, setting_name, standard_term};
 use super::command_table::CommandSpec;
 use super::error::ParseError;

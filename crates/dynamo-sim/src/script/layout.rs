@@ -1,9 +1,5 @@
 //! The setup fields of textbook rings: `names`, `scale`, `positions` and `key-positions`.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_core::ring::Layout;
 use dynamo_core::{Key, NodeId};
 use dynamo_words::layout as say;

@@ -1,8 +1,5 @@
 //! Consistency levels: `one`, `quorum` and `all` as values of R and W.
 
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_core::collections::Set;
 use dynamo_core::{Change, Strictness};
 use dynamo_words as say;
@@ -82,7 +79,7 @@ pub(super) fn read(text: &str, levels: Option<Levels>) -> Result<u8, String> {
 
 /// The fields R and W among the words of a line.
 pub(super) fn quorum_fields(mut words: Words) -> Vec<Token> {
-    let fields = core::iter::from_fn(|| words.next()).filter(Token::is_field);
+    let fields = std::iter::from_fn(|| words.next()).filter(Token::is_field);
     fields.filter(|field| matches!(field.name(), "r" | "w")).collect()
 }
 

@@ -1,10 +1,7 @@
 //! Fields of the setup that are lists, each written as one quoted text: weights, zones, and the
 //! latencies of links and kinds of messages.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-use core::fmt;
+use std::fmt;
 
 use dynamo_core::collections::Map;
 use dynamo_core::{ClientId, Endpoint, MessageKind, MessageName, NodeId, Zone};

@@ -2,10 +2,6 @@
 //! gave, so the parser accepts them. The CLI and the editor refuse them, and a stored run opens with
 //! a notice.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_core::NodeId;
 
 use super::levels::{self, Levels};

@@ -1,9 +1,5 @@
 //! Prints commands with display names instead of node IDs.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use super::aliases::{COMMANDS, standard};
 use super::values::node;
 use super::{Command, Cut, Line, Setup, Trigger};

@@ -1,10 +1,6 @@
 //! Reads a script line by line. Every error names line, column and what was expected.
 
-use alloc::borrow::ToOwned;
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-use core::str::FromStr;
+use std::str::FromStr;
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{ClientId, Duration, Fact, RequestId};
@@ -259,7 +255,7 @@ impl<'a> Reader<'a> {
             }
             self.levels.follow(&command);
             self.roster.follow(&command, &trigger, &self.script.setup);
-            let comments = core::mem::take(&mut self.comments);
+            let comments = std::mem::take(&mut self.comments);
             self.script.lines.push(Line { comments, trigger: trigger.clone(), command });
         }
         Ok(())

@@ -1,9 +1,5 @@
 //! Reads the arguments of commands that have more than a node.
 
-use alloc::borrow::ToOwned;
-use alloc::string::ToString;
-use alloc::vec::Vec;
-
 use dynamo_core::{Change, ClientId, Endpoint, Member, NotFound, RequestId, Zone};
 use dynamo_words as say;
 
@@ -185,7 +181,7 @@ pub(super) fn operation(
     if read.is_ok() || !assigned.split_assignment() {
         return read;
     }
-    core::mem::swap(words, &mut assigned);
+    std::mem::swap(words, &mut assigned);
     operation_as_written(words, client, number)
 }
 

@@ -1,8 +1,5 @@
 //! Reads the fields of the `setup` line.
 
-use alloc::string::ToString;
-use alloc::vec::Vec;
-
 use dynamo_words as say;
 
 use super::aliases;

@@ -1,6 +1,6 @@
 //! Words of a run text as they are printed.
 
-use core::fmt;
+use std::fmt;
 
 /// Text as one word: bare if it can be, else in quotes.
 pub(crate) struct Word<'a>(pub &'a str);

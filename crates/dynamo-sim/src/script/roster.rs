@@ -1,9 +1,5 @@
 //! Expands `crash all`, `restart all` and `isolate n3`, which depend on the lines above them.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_core::{Change, NodeId};
 
 use super::Trigger;

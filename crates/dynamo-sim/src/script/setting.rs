@@ -3,9 +3,7 @@
 //! N and the ring change by commands of their own, because they move data. The storage engine and
 //! the kind of versions hold for a whole run.
 
-use alloc::string::String;
-use alloc::vec::Vec;
-use core::fmt;
+use std::fmt;
 
 use dynamo_core::{Duration, Knob, NotFound, Strictness};
 use dynamo_words as say;

@@ -1,8 +1,6 @@
 //! The declaration of a setting, and what is derived from the table of all declarations.
 
-use alloc::string::String;
-use alloc::vec::Vec;
-use core::fmt;
+use std::fmt;
 
 use dynamo_words as say;
 

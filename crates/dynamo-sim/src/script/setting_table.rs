@@ -4,9 +4,6 @@
 //! To add a setting, add a field with its default to `Config` or [`Setup`], and a row here. The
 //! value types are in `syntax.rs`. A rule that involves several settings goes in [`CONSTRAINTS`].
 
-use alloc::format;
-use alloc::string::{String, ToString};
-
 use dynamo_core::{
     BadRing, ClientId, CoordinatorChoice, Detector, Duration, EngineKind, Interval, Knob, NodeId,
     NotFound, Quorum, Strictness, Versioning, Zone,

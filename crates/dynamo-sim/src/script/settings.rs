@@ -1,7 +1,5 @@
 //! The settings of a run at a moment: the setup, and what commands have changed since.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{Change, Config, Duration, NotFound, Quorum, Shared, Strictness};
 
 use crate::latency::Latency;

@@ -1,8 +1,6 @@
 //! What the world starts with.
 
-use alloc::string::String;
-use alloc::vec::Vec;
-use core::fmt;
+use std::fmt;
 
 use dynamo_core::collections::Map;
 use dynamo_core::ring::Layout;

@@ -1,9 +1,5 @@
 //! From the bytes of a file to text, and from text to lines.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_words as say;
 
 use super::error::ParseError;
@@ -16,7 +12,7 @@ pub fn decode(bytes: &[u8]) -> Result<String, ParseError> {
         [0xff, 0xfe, ..] | [b'\t'..=b'z', 0, ..] => u16::from_le_bytes,
         [0xfe, 0xff, ..] | [0, b'\t'..=b'z', ..] => u16::from_be_bytes,
         _ => {
-            let text = core::str::from_utf8(bytes).map_err(|wrong| {
+            let text = std::str::from_utf8(bytes).map_err(|wrong| {
                 let (read, rest) = bytes.split_at(wrong.valid_up_to());
                 let found = rest.first().map_or(String::new(), |byte| format!("byte 0x{byte:02x}"));
                 undecodable(&String::from_utf8_lossy(read), found)

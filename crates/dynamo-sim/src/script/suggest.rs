@@ -1,9 +1,5 @@
 //! What the author of an unknown word may have meant, by meaning or by spelling.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_words as say;
 
 use super::aliases::{self, Aliases};

@@ -1,8 +1,6 @@
 //! The value types of settings. Each one parses, prints and says what input a form offers.
 
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-use core::fmt::Display;
+use std::fmt::Display;
 
 use dynamo_core::collections::Map;
 use dynamo_core::{Config, Duration, Strictness, Zone};

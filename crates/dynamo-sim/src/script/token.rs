@@ -1,7 +1,5 @@
 //! One word of a line, with or without quotes, as keyboards and word processors write it.
 
-use alloc::string::{String, ToString};
-
 use dynamo_words as say;
 
 use super::error::ParseError;

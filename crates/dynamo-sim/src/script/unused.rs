@@ -1,9 +1,5 @@
 //! Settings that have no effect, because another setting turns their mechanism off.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_core::{Change, Duration, EngineKind, Versioning};
 
 use super::{Command, Driven, Rate, Script, Setting, Trigger};

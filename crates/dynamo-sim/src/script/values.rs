@@ -1,9 +1,7 @@
 //! Single values of a run text: numbers, times, names of nodes and clients, modes. Errors say what
 //! was expected.
 
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-use core::fmt::Display;
+use std::fmt::Display;
 
 use dynamo_core::{ClientId, Duration, Endpoint, NodeId, RequestId, Strictness, Zone};
 use dynamo_words as say;

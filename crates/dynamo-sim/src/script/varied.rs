@@ -1,8 +1,6 @@
 //! The values that a sweep varies, as far as they change what the words of a script stand for:
 //! `quorum` and `all` depend on N, the mode and the zones, and `crash all` and `isolate` on the nodes.
 
-use alloc::string::String;
-
 use super::levels;
 use super::setting_spec::FIELDS;
 use super::setup::Setup;

@@ -1,8 +1,5 @@
 //! Selects a command by its first word, and expands lines that stand for several commands.
 
-use alloc::format;
-use alloc::vec::Vec;
-
 use dynamo_core::ClientId;
 use dynamo_words as say;
 

@@ -1,9 +1,6 @@
 //! The words of one line, read as nodes, times, keys and other values.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::{self, Vec};
-use core::iter::Peekable;
+use std::iter::Peekable;
 
 use dynamo_core::{Duration, Endpoint, Key, MessageKind, NodeId, RequestId, Value, Zone};
 use dynamo_words as say;

@@ -1,7 +1,6 @@
 //! A steady mix of reads, writes and deletes from several clients: one line instead of hundreds.
 
-use alloc::string::String;
-use core::fmt;
+use std::fmt;
 
 use dynamo_core::Duration;
 use dynamo_words as say;

@@ -1,8 +1,6 @@
 //! Random runs with hundreds of keys. Merkle trees get inner nodes, scans and transfers take
 //! several batches, background work runs out of slices, and a node forgets old outcomes.
 
-use alloc::format;
-
 use super::outline::Outline;
 use crate::script::Script;
 

@@ -5,10 +5,7 @@
 //! In the end, clients delete some keys, removed nodes return after the tombstones are collected,
 //! and every key is read from all replicas.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-use core::ops::Range;
+use std::ops::Range;
 
 use super::draw::Draw;
 use super::outline::in_order;

@@ -1,8 +1,5 @@
 //! Draws the commands of a random run: operations, crashes, cuts, faults of messages, settings.
 
-use alloc::format;
-use alloc::vec::Vec;
-
 use dynamo_core::collections::Set;
 use dynamo_core::{
     ClientId, Duration, Endpoint, Key, MessageKind, NodeId, NotFound, RequestId, Strictness, Value,

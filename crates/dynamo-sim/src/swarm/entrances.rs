@@ -1,9 +1,7 @@
 //! Random runs in which requests enter through joining, fenced and departed nodes while the
 //! membership changes. Little else goes wrong, so nearly all of them must succeed.
 
-use alloc::format;
-use alloc::string::String;
-use core::ops::Range;
+use std::ops::Range;
 
 use super::outline::Outline;
 use crate::script::Script;

@@ -1,8 +1,6 @@
 //! Draws the faults of a random run: of disks, links and machines, crashes at bad moments, and clients
 //! that lie.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{Duration, Endpoint, EngineKind, Key, NodeId, Operation, Outcome};
 
 use super::draw::Draw;

@@ -1,7 +1,5 @@
 //! Draws changes of the members and of the ring.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{Change, Duration, Member, NodeId, Strategy, Zone};
 
 use super::draw::Draw;

@@ -1,9 +1,5 @@
 //! A random script that is written as text, in any order. Times are in milliseconds.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::collections::sorted;
 
 use super::draw::Draw;

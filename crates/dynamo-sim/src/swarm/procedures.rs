@@ -3,10 +3,6 @@
 mod timestamps;
 mod zones;
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{
     Change, ClientId, CoordinatorChoice, Duration, Key, Member, NodeId, RequestId, Strategy, Value,
 };

@@ -1,8 +1,6 @@
 //! Random runs with a given setup, to search for a counterexample. Their faults may destroy the last copy
 //! of a write, and are not repaired in the end.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{Duration, Key};
 
 use super::commands::{Mixture, command, push};
@@ -96,7 +94,6 @@ pub fn script_with(setup: &Setup, faults: &[FaultKind], puts: PutMix, seed: u64)
 mod tests {
     use super::*;
     use crate::script::Command;
-    use alloc::string::ToString;
 
     const PUTS: PutMix = PutMix { without_context: 30, deletes: 20 };
 

@@ -1,8 +1,5 @@
 //! Draws the setup of a random run.
 
-use alloc::format;
-use alloc::vec::Vec;
-
 use dynamo_core::{
     ClientId, CoordinatorChoice, Detector, Duration, EngineKind, Key, MessageKind, NodeId,
     NotFound, Quorum, Strictness, Versioning, Zone,

@@ -1,7 +1,5 @@
 //! The events of a trace.
 
-use alloc::vec::Vec;
-
 use dynamo_core::storage::Content;
 use dynamo_core::{
     BadChange, Boot, ClientId, Duration, Endpoint, EngineKind, Fact, Key, Message, MessageName,

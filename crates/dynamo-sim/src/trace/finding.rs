@@ -1,8 +1,6 @@
 //! The result of a check.
 
-use alloc::string::String;
-use alloc::vec::Vec;
-use core::fmt;
+use std::fmt;
 
 use dynamo_core::{Change, Duration, Key, NodeId, RequestId};
 
@@ -105,7 +103,7 @@ impl Finding {
             Status::Counted(cases) => dynamo_words::verdict::cases(cases),
             _ => String::new(),
         };
-        self.detail.as_ref().map(|detail| alloc::format!("{detail}{cases}."))
+        self.detail.as_ref().map(|detail| format!("{detail}{cases}."))
     }
 }
 

@@ -1,9 +1,6 @@
 //! Lines of a script that did nothing: they wait for a fact that no node noted, name a message that
 //! was never sent, or come after the end of the run.
 
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::collections::Set;
 use dynamo_core::{Fact, MessageName, Subject};
 use dynamo_words as say;

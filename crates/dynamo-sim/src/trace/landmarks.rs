@@ -1,8 +1,6 @@
 //! An index of the rare records that change a lasting state, such as a crash or a suspicion. It
 //! finds the state at any record without reading or unpacking all earlier ones.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{Endpoint, Fact, Knob, NodeId, Outcome};
 
 use super::segment::SEGMENT;

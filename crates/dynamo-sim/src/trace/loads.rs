@@ -1,7 +1,5 @@
 //! When workloads run.
 
-use alloc::vec::Vec;
-
 use crate::script::{Rate, Workload};
 use crate::trace::{Record, TraceEvent};
 use crate::{Command, Moment, Script};

@@ -1,9 +1,6 @@
 //! Warns when local quorums are impossible or need not overlap. N is fixed for the cluster and not
 //! for each zone, so every membership change can alter the number of replicas in a zone.
 
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{Membership, Operation, Ring, Shared, Strictness, Zone};
 use dynamo_words::local_quorum as say;
 
@@ -24,7 +21,7 @@ fn extremes(
 ) -> Option<[Replicas; 2]> {
     // Unlike a load balancer, a library stays in its zone when the last node there has left.
     let libraries = setup.client_zones.values().filter(|_| setup.driven == Driven::Client);
-    let before = core::mem::take(known);
+    let before = std::mem::take(known);
     for ring in membership.rings() {
         let is_listed = known.iter().any(|it| it.0 == *ring);
         known.extend(before.iter().filter(|it| it.0 == *ring && !is_listed).cloned());

@@ -1,7 +1,6 @@
 //! Segments of a trace. Older ones are packed, and unpacked when somebody reads them.
 
-use alloc::vec::Vec;
-use core::cell::OnceCell;
+use std::cell::OnceCell;
 
 use dynamo_core::Shared;
 use dynamo_core::wire;

@@ -4,10 +4,6 @@
 //! ShiViz reads from the first line of a file how to parse it, and from the second what separates
 //! several executions: nothing, as there is one.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_core::Endpoint;
 use dynamo_core::collections::Map;
 
@@ -84,7 +80,7 @@ fn told(trace: &Trace, record: &Record, row: Option<String>) -> Option<(Endpoint
 mod tests {
     use super::*;
     use crate::{Run, Script};
-    use alloc::collections::BTreeMap;
+    use std::collections::BTreeMap;
 
     #[test]
     fn clocks_grow_by_one_and_an_arrival_has_its_send_behind_it() {

@@ -1,7 +1,5 @@
 //! Counters of a run: results of operations, repairs, messages. Two runs are compared by them.
 
-use alloc::vec::Vec;
-
 use dynamo_core::wire;
 
 use crate::time::Moment;

@@ -1,9 +1,5 @@
 //! Warns about timeouts that are shorter than the round trips measured in a run.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::collections::{Map, sorted};
 use dynamo_core::{Duration, Endpoint, MessageKind, RequestId, Subject};
 use dynamo_words::mismatch as say;

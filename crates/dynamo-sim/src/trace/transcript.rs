@@ -9,10 +9,7 @@ mod messages;
 mod reasons;
 mod unfinished;
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-use core::fmt::{self, Write};
+use std::fmt::{self, Write};
 
 use super::idle::idle;
 use super::timeouts::Warnings;

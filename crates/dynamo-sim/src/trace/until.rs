@@ -93,7 +93,7 @@ fn lost_hint((slot, content): &Content) -> Option<NodeId> {
 fn concerns(trace: &Trace, id: EventId, record: &Record, node: NodeId) -> bool {
     let here = Endpoint::Node(node);
     let is_named = |by: Endpoint, fact: &Fact| {
-        let name = alloc::format!("{node}");
+        let name = format!("{node}");
         fields(by, fact).iter().any(|(_, value)| *value == name)
     };
     match &record.event {
@@ -127,7 +127,7 @@ fn asked(trace: &Trace, end: EventId, request: RequestId) -> Option<NodeId> {
 
 #[cfg(test)]
 mod tests {
-    use alloc::collections::BTreeSet;
+    use std::collections::BTreeSet;
 
     use super::*;
     use crate::history::run::Run;
@@ -192,7 +192,7 @@ mod tests {
             TraceEvent::Noted { node, .. } => Some(node.0),
             _ => None,
         });
-        let script = script.replace("n4", &alloc::format!("n{}", keeper.expect("somebody")));
+        let script = script.replace("n4", &format!("n{}", keeper.expect("somebody")));
         assert!(first(&script, HINT_LOST, None).is_some());
         assert_eq!(first(&script, HINT_LOST, Some(5)), first(&script, HINT_LOST, keeper));
     }

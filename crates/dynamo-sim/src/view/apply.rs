@@ -1,7 +1,5 @@
 //! How each record changes a view.
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::Set;
 use dynamo_core::storage::Content;
 use dynamo_core::{

@@ -1,8 +1,7 @@
 //! A map by operation whose copies share what has not changed: there may be thousands of operations,
 //! and a view is copied for every frame.
 
-use alloc::string::String;
-use core::ops::Index;
+use std::ops::Index;
 
 use dynamo_core::collections::Map;
 use dynamo_core::{ClientId, RequestId, Shared};
@@ -102,8 +101,6 @@ impl<T: Clone> Index<&RequestId> for ByRequest<T> {
 
 #[cfg(test)]
 mod tests {
-    use alloc::vec;
-    use alloc::vec::Vec;
 
     use super::*;
 

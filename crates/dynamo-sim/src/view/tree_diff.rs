@@ -1,7 +1,5 @@
 //! The Merkle trees of two nodes compared, down to the keys that differ (4.7).
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::Map;
 use dynamo_core::merkle::{Below, FAN_OUT, Path, Tree};
 use dynamo_core::{Hash, Key, NodeId, Partition, Store, wire};
@@ -104,8 +102,6 @@ impl View {
 
 #[cfg(test)]
 mod tests {
-    use alloc::format;
-    use alloc::string::{String, ToString};
 
     use dynamo_core::Position;
 

@@ -1,7 +1,6 @@
 //! The clients: which operations they have begun, which contexts they hold, how long they wait.
 
-use alloc::collections::BTreeMap;
-use alloc::vec::Vec;
+use std::collections::BTreeMap;
 
 use dynamo_core::collections::Set;
 use dynamo_core::collections::long_map::LongMap;

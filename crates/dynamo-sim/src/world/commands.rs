@@ -1,8 +1,6 @@
 //! The commands of a script. The parser has checked their form; here stands, for each, whether it
 //! is possible now and what it does.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{
     Call, ClientId, CoordinatorChoice, Duration, Endpoint, Input, Knob, NodeId, Strictness, Zone,
 };
@@ -63,7 +61,7 @@ impl<A: Actor> World<A> {
             Command::Wipe(node) => self.check_known(*node),
             Command::Rot(node, key) => self.check_stored(*node, key),
             Command::Misplace(node, key, over) => {
-                core::iter::once(key).chain(over).try_for_each(|it| self.check_stored(*node, it))
+                std::iter::once(key).chain(over).try_for_each(|it| self.check_stored(*node, it))
             }
             Command::Tear(node, _) => self.check_appending(*node),
             Command::Cut(links) | Command::Clog(links) | Command::HealLinks(links) => {

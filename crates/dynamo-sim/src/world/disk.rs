@@ -1,8 +1,7 @@
 //! The disk of a node: it has a storage engine and carries out one operation after the other. What
 //! the write buffer does need not wait for the disk (6.1).
 
-use alloc::collections::VecDeque;
-use alloc::vec::Vec;
+use std::collections::VecDeque;
 
 use dynamo_core::collections::sorted;
 use dynamo_core::storage::Content;
@@ -95,7 +94,7 @@ impl Disk {
     /// The work of what its log has gained since the last call.
     pub(super) fn take_work(&mut self) -> u64 {
         let now = self.engine.as_ref().map_or((0, 0), Engine::log_size);
-        let before = core::mem::replace(&mut self.counted, now);
+        let before = std::mem::replace(&mut self.counted, now);
         log_work(now.0.saturating_sub(before.0), now.1.saturating_sub(before.1))
     }
 

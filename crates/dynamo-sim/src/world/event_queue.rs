@@ -1,8 +1,7 @@
 //! The event queue: what happens next, ordered by time, then by the order of scheduling.
 
-use alloc::collections::{BinaryHeap, VecDeque};
-use alloc::vec::Vec;
-use core::cmp::Reverse;
+use std::cmp::Reverse;
+use std::collections::{BinaryHeap, VecDeque};
 
 use dynamo_core::collections::Map;
 

@@ -1,7 +1,5 @@
 //! The faults of processes, machines, disks and single messages.
 
-use alloc::vec::Vec;
-
 use dynamo_core::storage::Content;
 use dynamo_core::{Endpoint, EngineKind, Key, MessageKind, NodeId, Subject};
 
@@ -30,7 +28,7 @@ impl<A: Actor> World<A> {
         host.answers.clear();
         let changed = host.disk.crash(self.moment.time, &host.machine, tear);
         host.machine.crash();
-        for (_, handle) in core::mem::take(&mut host.timers) {
+        for (_, handle) in std::mem::take(&mut host.timers) {
             self.queue.cancel(handle);
         }
         self.outbox.retain(|pending| pending.from != node.into());
@@ -140,7 +138,7 @@ impl<A: Actor> World<A> {
         let Some(host) = self.nodes.get_mut(node) else { return };
         let is_up = host.process.is_some();
         let now = self.moment.time;
-        for event in core::mem::take(&mut host.delayed) {
+        for event in std::mem::take(&mut host.delayed) {
             match event {
                 QueuedEvent::TimerDue { .. } if !is_up => {}
                 QueuedEvent::TimerDue { timer, .. } => {

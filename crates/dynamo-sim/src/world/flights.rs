@@ -1,7 +1,5 @@
 //! Messages in flight.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{Message, MessageName, Shared};
 
 use super::event_queue::Handle;

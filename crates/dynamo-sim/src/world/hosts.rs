@@ -1,7 +1,6 @@
 //! The machine of a node: its process, its disk and its timers.
 
-use alloc::collections::VecDeque;
-use alloc::vec::Vec;
+use std::collections::VecDeque;
 
 use dynamo_core::collections::Map;
 use dynamo_core::{Input, Timer};

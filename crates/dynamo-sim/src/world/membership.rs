@@ -1,7 +1,5 @@
 //! Changes of the members that an administrator orders (4.8.1).
 
-use alloc::vec::Vec;
-
 use dynamo_core::{BadChange, Change, Fact, Input, Membership, NodeId};
 
 use super::hosts::Host;
@@ -24,7 +22,7 @@ impl<A: Actor> World<A> {
         let all = self.config.seeds.iter().copied().chain(self.nodes.names());
         let mut able = all.filter(is_able);
         let first = able.next()?;
-        core::iter::once(first).chain(able).find(|node| !is_unfit(node)).or(Some(first))
+        std::iter::once(first).chain(able).find(|node| !is_unfit(node)).or(Some(first))
     }
 
     /// The nodes that a wiped node can ask for the ring: all but removed nodes, which may not know

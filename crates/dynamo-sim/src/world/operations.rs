@@ -1,8 +1,6 @@
 //! The operations of clients: they begin at a node that a load balancer chooses, or at the client's
 //! own library, are retried after silence, and end.
 
-use alloc::vec::Vec;
-
 use dynamo_core::node::get::Get;
 use dynamo_core::node::put::{Hop, Put};
 use dynamo_core::{Call, Duration, Message, NodeId, RequestId, Shared};

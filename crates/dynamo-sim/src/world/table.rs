@@ -1,8 +1,6 @@
 //! A map from nodes or clients to values, as fast as an array.
 
-use alloc::boxed::Box;
-use alloc::vec::Vec;
-use core::marker::PhantomData;
+use std::marker::PhantomData;
 
 use dynamo_core::{ClientId, NodeId};
 

@@ -3,9 +3,7 @@
 //! They are sorted by event and fields, so a fact is compared only with the lines that agree with it
 //! so far. Thousands of lines that never match therefore cost almost nothing.
 
-use alloc::string::String;
-use alloc::vec::Vec;
-use core::cmp::Ordering;
+use std::cmp::Ordering;
 
 use dynamo_core::collections::sorted;
 use dynamo_core::{Endpoint, Fact, Shared};
@@ -79,7 +77,6 @@ fn narrow<'a>(
 
 #[cfg(test)]
 mod tests {
-    use alloc::string::ToString;
 
     use dynamo_core::{Duration, Key, NodeId};
     use proptest::prelude::*;

@@ -1,7 +1,6 @@
 //! Runs that reach a limit of the simulator before their script ends.
 
-use alloc::format;
-use core::fmt;
+use std::fmt;
 
 use dynamo_words::truncation as say;
 

@@ -1,8 +1,5 @@
 //! Workloads that run: each draws its operations one after the other.
 
-use alloc::format;
-use alloc::string::ToString;
-
 use dynamo_core::{ClientId, Duration, Key, RequestId, Value};
 
 use super::{Actor, QueuedEvent, World};

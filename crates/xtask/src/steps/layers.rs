@@ -19,9 +19,6 @@ const LAYERS: &[&[&str]] = &[
     &["xtask"],
 ];
 
-/// The layers that do without the standard library. Only tests use the one below them.
-const NO_STD: std::ops::Range<usize> = 1..6;
-
 /// A crate of this workspace, and what it depends on, for any target and for tests too.
 struct Member {
     name: String,
@@ -32,12 +29,6 @@ struct Member {
 pub fn check() -> Outcome {
     let sentences = wrong_arrows(&members()?);
     if sentences.is_empty() { Ok(()) } else { Err(sentences.join("\n")) }
-}
-
-/// The crates that have to build where there is no standard library.
-pub fn no_std_packages() -> Outcome<Vec<String>> {
-    let names = members()?.into_iter().map(|member| member.name);
-    Ok(names.filter(|name| layer(name).is_some_and(|layer| NO_STD.contains(&layer))).collect())
 }
 
 /// All crates of the workspace, with what they depend on.

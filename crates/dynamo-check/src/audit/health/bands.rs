@@ -1,9 +1,5 @@
 //! The periods in which a fault or a membership change lasted.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Change, NodeId, Shared, Strategy};
 use dynamo_sim::links::Links;

@@ -2,8 +2,7 @@
 //! W is met. It must not while hinted handoff is off, or for a node that has been silent for longer
 //! than the hint window.
 
-use alloc::collections::VecDeque;
-use alloc::vec::Vec;
+use std::collections::VecDeque;
 
 use dynamo_core::collections::Map;
 use dynamo_core::{Duration, Endpoint, Fact, NodeId, RequestId, Store, Strictness, Subject};

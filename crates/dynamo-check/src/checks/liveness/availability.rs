@@ -5,8 +5,6 @@
 //! healthy node was suspected a moment before, or because its library had an outdated ring. That is
 //! counted if the script explains the delay, suspicion or ring. Any other failure is a violation.
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::Map;
 use dynamo_core::collections::long_map::LongMap;
 use dynamo_core::node::get::{GetOutcome, GetReply};

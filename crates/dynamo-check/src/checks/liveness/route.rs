@@ -4,8 +4,6 @@
 //! that the request may use. Faults elsewhere do not matter. One of these nodes may be faulty; the
 //! timeouts leave no room to find out about a second.
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::Set;
 use dynamo_core::{Endpoint, NodeId, Ring, Strictness, Zone};
 use dynamo_sim::EventId;
@@ -46,7 +44,7 @@ impl Standby {
                 self.admitted.insert(other);
             }
         }
-        let before = core::mem::replace(&mut self.fenced, fenced);
+        let before = std::mem::replace(&mut self.fenced, fenced);
         has_flipped || before != self.fenced
     }
 

@@ -1,7 +1,5 @@
 //! What may excuse a failed request.
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::Map;
 use dynamo_core::{Duration, Endpoint};
 use dynamo_sim::EventId;

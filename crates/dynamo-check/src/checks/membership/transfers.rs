@@ -1,8 +1,6 @@
 //! A change takes effect only after each new primary has got its keys from a primary that it
 //! displaces, or else from all old primaries that were not removed.
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::Set;
 use dynamo_core::{Fact, Key, Membership, NodeId, Ring, Shared, Stage, Stamp, Store};
 use dynamo_sim::{Finding, TraceEvent};

@@ -1,8 +1,6 @@
 //! A read returns or supersedes every version that was acknowledged, or returned to any client,
 //! before it began, and it returns none that was superseded. This also applies to keys with siblings.
 
-use alloc::format;
-
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Key, RequestId, Shared, Sibling};
 use dynamo_sim::trace::{Access, Ended, Started};

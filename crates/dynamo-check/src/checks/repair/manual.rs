@@ -1,8 +1,6 @@
 //! When a manual repair of a node ends with success, every primary of the node's keys has all that
 //! any of them had when it began.
 
-use alloc::string::String;
-
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Fact, Key, NodeId, RequestId, Store, Versioning};
 use dynamo_sim::disk::DiskFault;

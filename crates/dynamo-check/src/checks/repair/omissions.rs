@@ -3,8 +3,7 @@
 //!
 //! A read is left out if its ring or its settings change, or if its own coordinator is interrupted.
 
-use alloc::collections::VecDeque;
-use alloc::vec::Vec;
+use std::collections::VecDeque;
 
 use dynamo_core::collections::Set;
 use dynamo_core::{Endpoint, Fact, NodeId, Versions};

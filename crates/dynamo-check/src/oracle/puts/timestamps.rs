@@ -3,8 +3,6 @@
 //!
 //! A put that gives way in any other case is *overruled*, and lost once no disk holds it.
 
-use alloc::vec::Vec;
-
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Dot, Key, NodeId, RequestId, Shared};
 use dynamo_sim::{EventId, Time};

@@ -1,7 +1,5 @@
 //! The demonstrations in which a request fails.
 
-use alloc::vec::Vec;
-
 use dynamo_sim::Command;
 use dynamo_sim::script::{MessageFault, MessageRef};
 use dynamo_sim::trace::Ended;

@@ -1,6 +1,3 @@
-use alloc::string::ToString;
-use alloc::vec;
-
 use proptest::prelude::*;
 
 use super::*;

@@ -1,7 +1,5 @@
 //! A line drawn across the ring by hand: it parts the nodes into the two groups on its sides.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{ClientId, Endpoint, NodeId};
 use dynamo_sim::View;
 use dynamo_sim::script::{Command, Cut};
@@ -94,8 +92,6 @@ impl Knife {
 mod tests {
     use super::*;
     use crate::layout::CENTRE;
-    use alloc::format;
-    use alloc::vec;
     use dynamo_sim::{Moment, Run, Script};
 
     fn view() -> View {

@@ -1,9 +1,5 @@
 //! A line drawn around some of those on the stage by hand: it cuts them off from the other nodes.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::Endpoint;
 use dynamo_sim::View;
 use dynamo_sim::script::{Command, Cut};
@@ -116,7 +112,6 @@ pub fn marks(view: &View, size: Size, these: &[Endpoint]) -> Vec<Item> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use alloc::string::ToString;
     use dynamo_core::{ClientId, NodeId};
     use dynamo_sim::{Moment, Run, Script, Time};
 
@@ -130,7 +125,7 @@ mod tests {
 
     /// A circle by hand, or the part of one.
     fn round(centre: Point, radius: f64, turns: f64) -> Vec<Point> {
-        let at = |step: i32| f64::from(step) / 40.0 * turns * core::f64::consts::TAU;
+        let at = |step: i32| f64::from(step) / 40.0 * turns * std::f64::consts::TAU;
         let on = |angle: f64| centre.shifted(radius * libm::cos(angle), radius * libm::sin(angle));
         (0..=40).map(|step| on(at(step))).collect()
     }

@@ -1,10 +1,6 @@
 //! A crowd: so many messages that one cannot be told from the other. They are dots without ways,
 //! signs and words; thousands are only counted.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_core::collections::Map;
 use dynamo_core::collections::sorted;
 use dynamo_core::{Endpoint, Message};
@@ -156,7 +152,7 @@ pub(in crate::stage) fn paint_counts(scene: &Scene<'_>, items: &mut Vec<Item>) {
     for flight in scene.view.flights.values() {
         *links.entry((flight.name.from, flight.name.to)).or_default() += 1;
     }
-    let ranked = links.into_iter().map(|(link, count)| (core::cmp::Reverse(count), link));
+    let ranked = links.into_iter().map(|(link, count)| (std::cmp::Reverse(count), link));
     let mut busiest: Vec<((Endpoint, Endpoint), usize)> =
         sorted(ranked.collect()).into_iter().map(|(count, link)| (link, count.0)).collect();
     let all = busiest.len();

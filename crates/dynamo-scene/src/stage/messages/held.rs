@@ -1,10 +1,6 @@
 //! Held messages. Each rests on its way, between the buttons that release it and overtake it.
 //! Among several, only the selected one has buttons, and each of the others is one label.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{Endpoint, NodeId, Store};
 use dynamo_sim::view::Flight;
 use dynamo_sim::{EventId, View, hold};

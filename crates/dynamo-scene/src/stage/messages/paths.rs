@@ -1,9 +1,6 @@
 //! The lines that a request leaves behind, so that a still picture tells it. Each has the colour of
 //! the version that it carried, and an arrow in its direction.
 
-use alloc::format;
-use alloc::vec::Vec;
-
 use dynamo_core::{Endpoint, Message};
 use dynamo_sim::trace::Loss;
 use dynamo_words as say;

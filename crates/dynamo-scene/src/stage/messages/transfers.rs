@@ -1,8 +1,5 @@
 //! The transfer of the focused key to a new owner (4.9). All keys shows what else moves.
 
-use alloc::format;
-use alloc::vec::Vec;
-
 use dynamo_words as say;
 
 use crate::phrases::shortened;

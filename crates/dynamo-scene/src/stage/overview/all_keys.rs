@@ -1,10 +1,6 @@
 //! What All keys draws besides its spokes: the load on each tile, the moves of a membership change,
 //! the writes in flight, and a legend.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_core::collections::Map;
 use dynamo_core::{Change, Endpoint, Message, NodeId, Ring, Store, Subject};
 use dynamo_sim::view::NodeView;

@@ -1,9 +1,5 @@
 //! Labelled arrows between the tiles of All keys and Gossip.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::NodeId;
 use dynamo_sim::EventId;
 

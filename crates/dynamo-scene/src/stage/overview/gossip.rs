@@ -1,10 +1,6 @@
 //! What Gossip draws: who told whom of a membership change, or what each node believes about one
 //! of them and why (4.8).
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{Endpoint, Message, NodeId};
 use dynamo_sim::view::NodeView;
 

@@ -1,9 +1,5 @@
 //! Blocks of text in the corners of All keys: the headline, the counts and the legend.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::Key;
 
 use super::look::Look;

@@ -1,8 +1,5 @@
 //! The mark of one replica in All keys. Its shape tells its state without colour.
 
-use alloc::format;
-use alloc::string::String;
-
 use crate::layout::area::Area;
 use crate::overview::{Risk, State};
 use crate::shape::{Item, Point, Shape, number, place};

@@ -1,9 +1,5 @@
 //! The texts of All keys during a fault: the keys at risk, and those for which requests work.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_words::number;
 
 use super::legend::{self, Line};

@@ -3,10 +3,7 @@
 //!
 //! All dots of one node and look are one shape, so a thousand keys are a few hundred elements.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-use core::f64::consts::TAU;
+use std::f64::consts::TAU;
 
 use dynamo_core::collections::Map;
 use dynamo_core::{NodeId, Ring};

@@ -4,9 +4,6 @@
 //!
 //! What the node believes is a view like any other, so it is drawn like any other.
 
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::collections::Map;
 use dynamo_core::{Change, Endpoint, Key, NodeId, RequestId};
 use dynamo_sim::View;

@@ -1,9 +1,5 @@
 //! A version as a chip: its name and value on its colour, on a disk, in a message or at a client.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{RequestId, Value};
 
 use super::text::{REGULAR, SMALLEST, centred, ending, starting, text_width, wrapped};

@@ -1,9 +1,5 @@
 //! The last row of a tile: the quorum of a coordinator, or the context of a client.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use super::chip::{Chip, row_items, row_width, shortened_row};
 use super::text::{REGULAR, SMALLEST, centred, ending, starting, text_width};
 use crate::layout::area::Area;

@@ -1,7 +1,5 @@
 //! The nodes that the clockwise walk from the focused key meets: its preference list (4.3, 4.6).
 
-use alloc::vec::Vec;
-
 use dynamo_core::{Key, NodeId, Position, PreferenceList};
 use dynamo_sim::View;
 use dynamo_sim::view::RequestView;

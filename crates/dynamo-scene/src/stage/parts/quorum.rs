@@ -3,10 +3,6 @@
 
 mod row;
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{Endpoint, NodeId, Refusal, RequestId, Strictness};
 use dynamo_sim::account::{Account, End};
 use dynamo_sim::trace::{Access, Ended};

@@ -1,8 +1,7 @@
 //! The room that tiles and arrows leave for labels. Each takes the first of its places that covers
 //! nothing.
 
-use alloc::vec::Vec;
-use core::f64::consts::TAU;
+use std::f64::consts::TAU;
 
 use dynamo_core::Endpoint;
 
@@ -49,7 +48,7 @@ impl<'a> Room<'a> {
 
     /// Reserves every way that has been drawn.
     pub fn reserve_ways(&mut self) {
-        let points = |way: Way| core::array::from_fn(|step| way.at(step as f64 / 12.0));
+        let points = |way: Way| std::array::from_fn(|step| way.at(step as f64 / 12.0));
         self.taken.lines =
             self.plan.ways().into_iter().map(|(ends, it)| (ends, points(it))).collect();
     }

@@ -1,8 +1,6 @@
 //! What there is to show, and where. Every painter reads this and nothing reads a painter.
 
-use alloc::string::String;
-use alloc::vec::Vec;
-use core::cell::{OnceCell, RefCell};
+use std::cell::{OnceCell, RefCell};
 
 use dynamo_check::audit::Discard;
 use dynamo_core::node::get::GetOutcome;

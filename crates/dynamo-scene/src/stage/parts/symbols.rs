@@ -1,9 +1,5 @@
 //! A sample of each kind of thing that is drawn, for the legend.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_words as say;
 
 use super::text::centred;

@@ -1,8 +1,6 @@
 //! Text on the stage. Scenes are computed without fonts, so widths are estimates for a wide
 //! sans-serif face.
 
-use alloc::string::String;
-
 use crate::shape::{Anchor, Point, Shape};
 
 /// Widths are for bold text; this factor gives those of regular text.

@@ -3,8 +3,6 @@
 //! It stays in the picture until the next thing happens: another request, a fault, a change of the
 //! network or the membership, or a repair of the key, which leaves its own messages.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{
     Endpoint, Fact, Key, Message, MessageName, NodeId, Outcome, RequestId, Shared, Subject,
 };
@@ -94,7 +92,7 @@ impl Trail {
         trace.show(self.events, events, |event, record| {
             self.apply(trace, event, &record.event, key, is_picked);
         });
-        if core::mem::replace(&mut self.events, events) != events {
+        if std::mem::replace(&mut self.events, events) != events {
             self.account = self.request.and_then(|id| Account::of(trace, view, id));
             self.responses = self.account.as_ref().and_then(responses).unwrap_or_default();
         }

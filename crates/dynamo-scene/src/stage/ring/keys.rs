@@ -1,10 +1,6 @@
 //! Keys at their positions on the ring: the focused one with a marker and a label, the others as
 //! dots (4.2).
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{Key, Position};
 use dynamo_sim::View;
 use dynamo_words as say;
@@ -130,7 +126,7 @@ pub(in crate::stage) fn paint_marker(
     room.reserve(area.grown(2.0));
     let corner = |turn: f64, length: f64| place(around(area.at, angle + turn, length));
     let size = if plan.detail == Detail::Large && plan.form != Form::Virtual { 12.0 } else { 9.5 };
-    let quarter = core::f64::consts::FRAC_PI_2;
+    let quarter = std::f64::consts::FRAC_PI_2;
     let d = format!(
         "M{}L{}L{}Z",
         corner(quarter, size),

@@ -1,9 +1,5 @@
 //! Who can reach whom: the shaded sides of a partition, and single blocked links.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::Endpoint;
 use dynamo_core::collections::map;
 use dynamo_words as say;

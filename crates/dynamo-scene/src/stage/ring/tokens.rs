@@ -1,9 +1,5 @@
 //! The numbers of chosen tokens, on a ring whose nodes are not drawn at their tokens.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_core::NodeId;
 use dynamo_words as say;
 

@@ -1,10 +1,6 @@
 //! The line of the walk from the focused key. It is solid up to the last primary and dotted from
 //! there to the fallbacks (4.3, 4.6).
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_core::Position;
 use dynamo_words as say;
 

@@ -1,9 +1,6 @@
 //! Data centres: a grey enclosure behind the nodes of each, so that none looks like a partition.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-use core::f64::consts::TAU;
+use std::f64::consts::TAU;
 
 use dynamo_core::{Duration, Zone};
 use dynamo_sim::latency::Model;

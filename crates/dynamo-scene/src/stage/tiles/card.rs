@@ -1,8 +1,5 @@
 //! The tile of a node in All keys and Gossip: its name and one line, both centred.
 
-use alloc::format;
-use alloc::vec::Vec;
-
 use super::content::{Content, State};
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;

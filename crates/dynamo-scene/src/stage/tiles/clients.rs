@@ -1,9 +1,5 @@
 //! What the tile of a client says: its last request, what it got, and whether that was right.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_core::ClientId;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;

@@ -1,8 +1,5 @@
 //! What is wrong with a node that is up, in words that are seen at any size.
 
-use alloc::format;
-use alloc::vec::Vec;
-
 use dynamo_core::NodeId;
 use dynamo_sim::reach;
 use dynamo_sim::view::NodeView;

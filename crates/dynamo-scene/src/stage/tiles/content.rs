@@ -1,9 +1,5 @@
 //! What the tile of a node or client has to say, before it is fitted to its room.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use crate::phrases::machines::SignKind;
 use crate::pick::Pick;
 use crate::shape::{Item, Point};

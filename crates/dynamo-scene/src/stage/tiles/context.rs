@@ -1,10 +1,6 @@
 //! The context of `put(key, context, value)` (4.1), as the letters of the versions that it covers.
 //! A client holds one for the focused key, and its put carries it.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{ClientId, RequestId, Versioning};
 use dynamo_sim::script::ContextChoice;
 use dynamo_sim::trace::Access;

@@ -1,10 +1,6 @@
 //! What the tile of a node says: its role for the focused key, what it stores and its condition.
 //! The Replicas view and the inspector have what a tile leaves out.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_core::collections::{Map, Set, map};
 use dynamo_core::{Endpoint, EngineKind, Key, Message, NodeId, Slot, Store, Versioning};
 use dynamo_sim::view::NodeView;

@@ -1,9 +1,6 @@
 //! Chooses one text for each version in a picture. Tiles and messages show that text or only the
 //! version's letter, and different values never have the same text.
 
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use super::tile::Tile;
 use crate::excerpt;
 use crate::letters::is_own_label;

@@ -2,9 +2,6 @@
 
 mod paint;
 
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use super::content::{Content, Group, Note};
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;

@@ -2,10 +2,6 @@
 //!
 //! The critical path says what it waited for. Its account says why the faster nodes were missing.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{Duration, Endpoint, NodeId, Timer};
 use dynamo_sim::account::{Account, Cause, Claim, Detour, Fault, Statement};
 use dynamo_sim::{Trace, View};

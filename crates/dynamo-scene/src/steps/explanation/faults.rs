@@ -1,9 +1,5 @@
 //! The faults behind a wrong result, as the first sentence of its story.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_check::audit::Flag;
 use dynamo_core::collections::sorted;
 use dynamo_core::{Endpoint, NodeId};

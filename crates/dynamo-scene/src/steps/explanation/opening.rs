@@ -1,9 +1,5 @@
 //! What opens the story of a result: its faults, and then what happened and how.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_check::audit::{Anomaly, Audit, Flag};
 use dynamo_check::diagnosis::{Diagnosis, Ground};
 use dynamo_core::{Replica, RequestId};

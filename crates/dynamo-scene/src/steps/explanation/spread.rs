@@ -1,8 +1,5 @@
 //! How a version reached a node that was not in its write quorum.
 
-use alloc::format;
-use alloc::string::String;
-
 use dynamo_core::{Fact, NodeId, Outcome, RequestId, Subject, TaskKind};
 use dynamo_sim::account::Account;
 use dynamo_sim::trace::Access;

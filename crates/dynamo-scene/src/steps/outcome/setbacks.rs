@@ -1,9 +1,6 @@
 //! Why a request failed or was late.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-use core::mem::discriminant;
+use std::mem::discriminant;
 
 use dynamo_core::{Refusal, Strictness};
 use dynamo_sim::account::{Account, Claim, Fault};

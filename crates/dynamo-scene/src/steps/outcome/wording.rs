@@ -1,9 +1,5 @@
 //! A request's outcome in words, at the length of a caption and in full.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_check::audit::{Anomaly, Flag};
 use dynamo_core::collections::sorted;
 use dynamo_core::{NodeId, RequestId, Sibling};

@@ -1,10 +1,6 @@
 //! The three parts of a conflict: two clients read the same version, both write, and the replicas
 //! keep both. Requests that turn out otherwise keep their own captions.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{Operation, Outcome, RequestId};
 use dynamo_sim::trace::{Access, Ended, Started};
 use dynamo_sim::{EventId, Moment, TraceEvent};

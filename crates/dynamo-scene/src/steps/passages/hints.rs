@@ -1,9 +1,5 @@
 //! A hint waits until its holder scans its hints, or probes the owner that it suspects.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{Endpoint, Timer};
 use dynamo_sim::{Command, Moment, TraceEvent, View};
 

@@ -1,9 +1,5 @@
 //! A node waits for a response, its timer expires, and it turns to another node or gives up.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{Endpoint, Fact, NodeId, RequestId, Strictness, Timer};
 use dynamo_sim::account::Account;
 use dynamo_sim::trace::{Access, Ended};

@@ -1,9 +1,5 @@
 //! The captions of a request. They are short, because the picture shows its hops.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{Endpoint, EngineKind, NodeId, Operation, Outcome, Replica, RequestId, Store};
 use dynamo_sim::account::Account;
 use dynamo_sim::trace::{Access, Ended, Record, Started};

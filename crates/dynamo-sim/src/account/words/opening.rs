@@ -1,9 +1,5 @@
 //! The sentence with which "Why?" opens: the causes of a result, and the rule that made them matter.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::{Change, Endpoint, Strictness};
 
 use super::{Clause, Words};

@@ -1,8 +1,5 @@
 //! The wording of forwarding. Its caption is in the present tense, because it passes with the message.
 
-use alloc::format;
-use alloc::string::String;
-
 use dynamo_core::NodeId;
 
 use super::{Tense, Words};

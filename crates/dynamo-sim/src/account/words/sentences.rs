@@ -1,9 +1,5 @@
 //! Each claim as a sentence of "Why?".
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_core::Strictness;
 use dynamo_words::root_cause;
 

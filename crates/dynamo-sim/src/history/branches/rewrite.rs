@@ -1,7 +1,5 @@
 //! Changes one run of a tree and leaves the commands of the others as they are.
 
-use alloc::vec::Vec;
-
 use dynamo_core::Shared;
 
 use super::{Place, Tree, moment};
@@ -68,7 +66,6 @@ impl Tree {
 
 #[cfg(test)]
 mod tests {
-    use alloc::string::ToString;
 
     use super::*;
     use crate::{Command, Saved, Time};

@@ -1,9 +1,6 @@
 //! Last write wins, used as with Cassandra: clients write and delete without reading first, while
 //! clocks are skewed, the network is partitioned or a replica is away for longer than `gc-grace`.
 
-use alloc::format;
-use alloc::vec::Vec;
-
 use dynamo_core::{ClientId, Duration, Key, NodeId, Versioning};
 
 use super::{IDLE_CLIENT, Operator};

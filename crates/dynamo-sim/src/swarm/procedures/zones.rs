@@ -1,9 +1,6 @@
 //! Membership changes under local quorums. Each change follows writes that reached as few replicas as
 //! W allows, and their client reads them back while the ranges move.
 
-use alloc::format;
-use alloc::vec::Vec;
-
 use dynamo_core::{Change, Duration, Member, NodeId, Quorum, Strategy, Strictness, Zone};
 
 use super::{CLIENT, Operator};

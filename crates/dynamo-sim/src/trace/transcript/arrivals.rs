@@ -1,8 +1,5 @@
 //! When each message arrives or is lost, for its row.
 
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use dynamo_words as say;
 
 use super::reasons::loss;

@@ -1,9 +1,6 @@
 //! Short names for dots and for what holds them.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-use core::fmt::Display;
+use std::fmt::Display;
 
 use dynamo_core::collections::Map;
 use dynamo_core::{

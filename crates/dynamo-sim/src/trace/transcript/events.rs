@@ -1,9 +1,5 @@
 //! The row of each kind of event.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_core::storage::Content;
 use dynamo_core::{Endpoint, NodeId, Operation, Outcome, Recovery, Removal};
 use dynamo_words as say;

@@ -1,8 +1,6 @@
 //! What each kind of fact says in a row.
 
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-use core::fmt::Display;
+use std::fmt::Display;
 
 use dynamo_core::node::sync::ExchangeEnd;
 use dynamo_core::{

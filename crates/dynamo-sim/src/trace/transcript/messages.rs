@@ -1,9 +1,5 @@
 //! What each kind of message says in a row.
 
-use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
 use dynamo_core::membership::Entry;
 use dynamo_core::merkle::Path;
 use dynamo_core::node::get::GetOutcome;

@@ -1,8 +1,6 @@
 //! How operations end, and why messages are lost and commands refused, in words.
 
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-use core::fmt;
+use std::fmt;
 
 use dynamo_core::{BadChange, BadContext, Refusal, Value};
 use dynamo_words as say;
@@ -62,7 +60,7 @@ impl fmt::Display for Refused {
     }
 }
 
-impl core::error::Error for Refused {}
+impl std::error::Error for Refused {}
 
 /// Why a line was refused, in words.
 pub fn refused(why: &Refused) -> String {

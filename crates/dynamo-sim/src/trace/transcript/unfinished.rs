@@ -1,8 +1,6 @@
 //! Follows repairs and joins, so that a row can say what a crash or a command means for one that is
 //! unfinished.
 
-use alloc::vec::Vec;
-
 use dynamo_core::{BadChange, Change, Fact, NodeId};
 
 use crate::script::Command;

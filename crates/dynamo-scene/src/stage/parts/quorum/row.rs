@@ -1,9 +1,5 @@
 //! The wordings of a quorum in the last row of its coordinator's tile.
 
-use alloc::format;
-use alloc::string::String;
-use alloc::vec::Vec;
-
 use super::{Progress, Quorum};
 use crate::pick::Pick;
 use crate::stage::parts::footer::Tally;

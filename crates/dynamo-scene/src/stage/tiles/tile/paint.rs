@@ -1,8 +1,5 @@
 //! The shapes of a tile that has been fitted.
 
-use alloc::format;
-use alloc::vec::Vec;
-
 use super::{LINE, Rows, Tile};
 use crate::layout::area::Area;
 use crate::layout::detail::Detail;
