@@ -20,7 +20,6 @@ use dynamo_session::shown::phrase::{Part, Phrase};
 use dynamo_session::sort::InOrder;
 use dynamo_sim::explain::Question;
 use dynamo_sim::{Command, Time};
-use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::tag;
@@ -40,7 +39,7 @@ pub fn chip(shown: &Shown, key: &Key, put: RequestId) -> Html {
     match look(shown, key, put) {
         Some(look) => look.with_put(&shown.view, put, &excerpt::values(&shown.view, key)),
         None => {
-            html! { <span class="version is-unborn" title={say::common::not_stored(put)}>{ stored_value(shown.value(put).as_deref(), &[]) }</span> }
+            html! { <span class="version is-unborn" title={not_stored(put)}>{ stored_value(shown.value(put).as_deref(), &[]) }</span> }
         }
     }
 }
@@ -59,7 +58,7 @@ pub fn version(shown: &Shown, key: &Key, put: RequestId) -> Html {
     match look(shown, key, put) {
         Some(look) => look.with(html! {}),
         None => {
-            html! { <span class="version is-unborn" title={say::common::not_stored(put)}>{ "–" }</span> }
+            html! { <span class="version is-unborn" title={not_stored(put)}>{ "–" }</span> }
         }
     }
 }
@@ -123,7 +122,7 @@ pub fn why(dispatch: &Dispatch, question: Question, about: impl Display) -> Html
     let onclick =
         Callback::from(move |_: MouseEvent| dispatch.dispatch(Explain::Why(question.clone())));
     html! {
-        <button type="button" class="link why" aria-label={say::why::about(about)} {onclick}>{ say::why::WHY }</button>
+        <button type="button" class="link why" aria-label={format!("Why? {about}")} {onclick}>{ "Why?" }</button>
     }
 }
 
@@ -152,7 +151,7 @@ pub fn node_name(dispatch: &Dispatch, node: NodeId) -> String {
 
 /// The label of a node that is down.
 pub fn down(is_up: bool) -> Html {
-    html! { if !is_up { <span class="state is-down">{ say::common::DOWN }</span> } }
+    html! { if !is_up { <span class="state is-down">{ "down" }</span> } }
 }
 
 /// A button that selects a request.
@@ -168,8 +167,8 @@ pub fn key(dispatch: &Dispatch, key: &Key) -> Html {
 /// A button that crashes or restarts a node.
 pub fn process_button(dispatch: &Dispatch, node: NodeId, is_up: bool) -> Html {
     let (name, command) = match is_up {
-        true => (say::faults::CRASH, Command::Crash(node)),
-        false => (say::faults::RESTART, Command::Restart(node)),
+        true => ("Crash", Command::Crash(node)),
+        false => ("Restart", Command::Restart(node)),
     };
     act_button(dispatch, name, format!("{name} {}", node_name(dispatch, node)), command)
 }
@@ -181,4 +180,8 @@ pub fn act_button(dispatch: &Dispatch, name: &str, label: String, command: Comma
     html! {
         <button type="button" class="button is-small" aria-label={label} {onclick}>{ name }</button>
     }
+}
+
+fn not_stored(request: impl Display) -> String {
+    format!("{request}, not stored")
 }

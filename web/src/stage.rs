@@ -27,7 +27,6 @@ use dynamo_session::selection::Mode;
 use dynamo_session::shown::sight::Frame;
 pub use dynamo_session::shown::sight::Sight;
 use dynamo_sim::{Command, View};
-use dynamo_words as say;
 use gestures::Gestures;
 pub use gestures::merge_button;
 use hand::{hand_bar, use_hand};
@@ -156,7 +155,7 @@ fn differences(sight: &Sight, size: Size, aspects: &[Aspect]) -> Html {
 fn label(view: &View, name: Option<&str>) -> String {
     let up = view.nodes.values().filter(|node| node.is_up()).count();
     let all = view.nodes.len();
-    let cut = if view.links.cuts.is_empty() { "" } else { say::stage::IS_CUT };
-    let name = name.map(say::stage::of_run).unwrap_or_default();
-    say::stage::ring(name, up, all, cut)
+    let cut = if view.links.cuts.is_empty() { "" } else { ", the network is partitioned" };
+    let name = name.map(|name| format!(" of “{name}”")).unwrap_or_default();
+    format!("The ring{name}: {up} of {all} nodes are up{cut}")
 }

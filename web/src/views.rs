@@ -25,7 +25,6 @@ use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Select;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::sight::Sight;
-use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::tabs::tab_row;
@@ -90,11 +89,9 @@ pub fn Views(props: &ViewsProps) -> Html {
         _ => matches!(selected, Tab::Versions | Tab::Messages | Tab::Gossip),
     };
     let way_back = match can_close {
-        true => tag::button(
-            "button is-small",
-            say::common::CLOSE,
-            dispatch.callback::<MouseEvent>(Select::Close),
-        ),
+        true => {
+            tag::button("button is-small", "Close", dispatch.callback::<MouseEvent>(Select::Close))
+        }
         false => size_button(&dispatch, Size::Stage(*is_staged)),
     };
     // What was chosen in a view applies to one key of one document.
@@ -133,7 +130,7 @@ pub fn Views(props: &ViewsProps) -> Html {
     }
     // The key keeps a view from opening at the scroll position of the previous one.
     html! {
-        <section class={classes!("views", is_staged.then_some("is-staged"))} aria-label={say::views::NAME}>
+        <section class={classes!("views", is_staged.then_some("is-staged"))} aria-label="Live views">
             <div class="views-head"><Tabs {selected} {all} {has_traffic} />{ way_back }</div>
             <div class="pane"><div key={selected.label()} id="view" class="pane-body view" role="tabpanel" tabindex="0" aria-labelledby={id(selected)} aria-describedby={summary::ID}>{ body }</div></div>
             if has_selection { { bar.clone() } }
@@ -157,5 +154,5 @@ fn Tabs(TabsProps { selected, all, has_traffic }: &TabsProps) -> Html {
     let tabs = all.iter().map(|it| (id(*it), label(*it))).collect();
     let at = all.iter().position(|it| *it == selected).unwrap_or(0);
     let on_select = Callback::from(move |at: usize| dispatch.dispatch(Select::View(all[at])));
-    tab_row(say::views::NAME, "view", tabs, at, on_select)
+    tab_row("Live views", "view", tabs, at, on_select)
 }

@@ -1,55 +1,68 @@
-//! Turns values into texts. The texts themselves are in `dynamo-words`.
+//! Texts that several views share, and values as text.
 
 pub mod compare;
 mod forms;
 pub mod hand;
 pub mod inspect;
 
+use std::fmt::Display;
+
 use dynamo_core::{Key, NotFound};
 pub use dynamo_session::words::*;
 use dynamo_sim::Moment;
 use dynamo_sim::trace::Loss;
-use dynamo_words as say;
 pub use forms::*;
+
+pub(crate) const NOT_SAVED: &str = "The browser could not save the file.";
+pub(crate) const SCRIPT_LABEL: &str = "Script of this run";
+pub(crate) const SEE_AN_EXAMPLE: &str = "See an example";
+pub(crate) const SAVE_AS_A_FILE: &str = "Save as a file";
+pub(crate) const OPEN_A_FILE: &str = "Open a file";
+pub(crate) const N_LABEL: &str = "N: replicas per key";
+pub(crate) const R_LABEL: &str = "R: responses per get";
+pub(crate) const W_LABEL: &str = "W: acknowledgements per put";
+pub(crate) const CREATE_A_CONFLICT: &str = "Create a conflict";
+pub(crate) const NOT_COPIED: &str =
+    "The browser did not allow copying: select the text and copy it.";
 
 /// Says why a message did not arrive.
 pub fn loss(why: Loss) -> &'static str {
     match why {
-        Loss::Dropped => say::fate::DROPPED,
-        Loss::Taken => say::fate::TAKEN,
-        Loss::Cut => say::fate::CUT,
-        Loss::ReceiverDown => say::fate::RECEIVER_DOWN,
-        Loss::Corrupt => say::fate::CORRUPT,
-        Loss::Overflow => say::fate::OVERFLOW,
+        Loss::Dropped => "lost: dropped by the network",
+        Loss::Taken => "lost: dropped by a command",
+        Loss::Cut => "lost: network partition",
+        Loss::ReceiverDown => "lost: the receiver is down",
+        Loss::Corrupt => "lost: corrupted in transit",
+        Loss::Overflow => "lost: the link was at capacity",
     }
 }
 
 /// What it means if a replica does not have the key.
 pub fn not_found(choice: NotFound) -> &'static str {
     match choice {
-        NotFound::Counts => say::operation_card::NOT_FOUND_COUNTS,
-        NotFound::Waits => say::operation_card::NOT_FOUND_WAITS,
-        NotFound::Majority => say::operation_card::NOT_FOUND_MAJORITY,
+        NotFound::Counts => "counts toward R",
+        NotFound::Waits => "does not count toward R",
+        NotFound::Majority => "does not count toward R; a majority of N ends the read",
     }
 }
 
 /// The keys of the keyboard and what they do.
 pub const KEYS: [(&str, &str); 15] = [
-    (say::keyboard::SPACE, say::keyboard::PLAY_OR_PAUSE),
-    ("→", say::keyboard::NEXT),
-    ("←", say::keyboard::BEFORE),
+    ("Space", "play or pause"),
+    ("→", "next event"),
+    ("←", "previous event"),
     ("PageDown, PageUp", "Next, previous step of a run, a lesson or an explanation"),
     ("P", "Present the run or the lesson"),
-    (say::keyboard::HOME, say::keyboard::TO_START),
-    (say::keyboard::BRACKETS, say::keyboard::TO_BRANCH),
-    ("K", say::toolbox::CRASH_SELECTED),
-    (say::keyboard::CTRL_Z, say::keyboard::UNDO),
-    (say::controls::REDO_KEYS, say::controls::REDO_HELP),
-    ("?", say::keyboard::HELP),
-    (say::keyboard::ESC, say::keyboard::CLOSE),
-    (say::keyboard::TAB, say::keyboard::NEXT_CONTROL),
-    (say::keyboard::X_THEN_C, say::keyboard::MARK_AND_CUT),
-    (say::keyboard::UP_DOWN, "in Messages: select the previous or next message"),
+    ("Home", "go to the start"),
+    ("[ and ]", "previous or next branch"),
+    ("K", "crash or restart the selected node"),
+    ("Ctrl Z", "undo the last action"),
+    ("Ctrl Shift Z", "redo the last undone change"),
+    ("?", "show this help"),
+    ("Esc", "close the open panel"),
+    ("Tab", "next control"),
+    ("X, then C", "on the ring: mark nodes or clients, then isolate them"),
+    ("↑ and ↓", "in Messages: select the previous or next message"),
 ];
 
 // Explanations.
@@ -57,5 +70,13 @@ pub const KEYS: [(&str, &str); 15] = [
 /// The question why a replica holds its versions of a key.
 pub fn replica_question(node: &str, key: &Key, moment: Moment) -> String {
     let time = dynamo_scene::words::instant(moment.time);
-    say::why::replica_question(node, key, time)
+    format!("Why is {node}'s replica of {key} in this state at {time}?")
+}
+
+pub(crate) fn more_keys(count: impl Display) -> String {
+    format!("Show more keys ({count} left)")
+}
+
+pub(crate) fn not_written(key: impl Display) -> String {
+    format!("{key} has not been written yet.")
 }

@@ -76,8 +76,8 @@ mod trails;
 use dynamo_core::{BadChange, Dot, Key, NodeId, RequestId};
 use dynamo_sim::EventId;
 use dynamo_sim::disk::DiskFault;
-use dynamo_words::{Detail, cause};
 
+use crate::detail::Detail;
 use crate::model::Loss;
 use crate::oracle::Overruled;
 pub(crate) use faults::{Faults, NOW, Source};
@@ -87,6 +87,8 @@ pub(crate) use replay::{BUDGET, Causes, Observer, PATIENCE, START, is_fault, occ
 pub(crate) use replicas::ring_change;
 pub(crate) use revivals::{Revival, Revivals, deleted_at, is_fenced, tombstone_life};
 pub(crate) use trails::{Repeat, Trails};
+
+static DELETE_LOST: Detail = Detail::fixed("the delete had been lost", "see the durability result");
 
 /// Why a breach is no violation, and where the script causes that.
 #[derive(Clone, Copy, Debug)]
@@ -277,7 +279,7 @@ impl Evidence {
                 .or_else(|| Evidence::unrecovered(delete, EventId(0), known))?;
             Some(match cause.reason {
                 Reason::Replaced(_) => cause,
-                _ => cause.consequence(&cause::DELETE_LOST),
+                _ => cause.consequence(&DELETE_LOST),
             })
         };
         Evidence::repeated(put, known)

@@ -8,7 +8,6 @@ use dynamo_sim::network::Links;
 use dynamo_sim::script::OperationKind;
 use dynamo_sim::view::Settings;
 use dynamo_sim::{Command, EventId, Record, Setup, Status, Time, TraceEvent, Wait};
-use dynamo_words::reason;
 
 use crate::memberships::Memberships;
 use crate::oracle::{Cause, Change};
@@ -146,16 +145,35 @@ impl Cluster {
     pub(crate) fn obstacle(&self, name: &mut dyn FnMut(NodeId) -> String) -> Option<String> {
         let is_fetching = |node: &NodeId| self.memberships.has_lost_ring(*node);
         Some(match self.impaired() {
-            Some(node) if self.is_down(node) => reason::down(name(node)),
-            Some(node) => reason::impaired(name(node)),
-            None if !self.links.are_well() => reason::LINKS.into(),
-            None if !self.settings.loses_nothing() => reason::LOSS.into(),
-            None if self.suspects_everybody() => reason::DETECTOR.into(),
+            Some(node) if self.is_down(node) => {
+                format!("the check waits because {} is down; restart or remove it", name(node))
+            }
+            Some(node) => format!(
+                "the check waits because {} is paused, slow or full; end that \
+                fault",
+                name(node)
+            ),
+            None if !self.links.are_well() => {
+                "the check waits until all links are healed; add `heal`".into()
+            }
+            None if !self.settings.loses_nothing() => "the check waits while messages are lost or \
+                corrupted at random; switch off loss, corruption and capacity limits"
+                .into(),
+            None if self.suspects_everybody() => "the check cannot complete with \
+                detector=contrary, which suspects every healthy node, so that no hint is handed \
+                off; add `set detector=timeouts`"
+                .into(),
             None if let Some(node) = self.unsettled() => match is_fetching(&node) {
-                true => reason::fetching(name(node)),
-                false => reason::MEMBERSHIP.into(),
+                true => format!(
+                    "{} lost its disk and waits for the ring from the other members; \
+                    keep them up and run longer",
+                    name(node)
+                ),
+                false => "the check waits for a membership change to complete; run longer".into(),
             },
-            None if !self.writes.is_empty() => reason::WRITES.into(),
+            None if !self.writes.is_empty() => {
+                "the check waits for writes in flight; run longer".into()
+            }
             None => return None,
         })
     }

@@ -14,8 +14,7 @@ use dynamo_core::collections::sorted;
 use dynamo_core::{Endpoint, NodeId, Replica, RequestId, Subject};
 use dynamo_sim::account::Account;
 use dynamo_sim::explain::{Question, Step, explain};
-use dynamo_sim::{EventId, Run, View};
-use dynamo_words::root_cause as say;
+use dynamo_sim::{EventId, Run, View, english};
 
 use crate::audit::{Audit, Flag};
 use crate::causes::{Causes, Source, source_of};
@@ -169,7 +168,7 @@ impl<'a> Inquiry<'a> {
 
     /// The version of a put at the beginning of a sentence.
     fn opening(&self, put: RequestId) -> String {
-        dynamo_words::capitalized((self.version)(put))
+        english::capitalized(&(self.version)(put))
     }
 
     /// Proposes a cause.
@@ -238,10 +237,12 @@ impl<'a> Inquiry<'a> {
     /// Replicas by name, each fallback with its primary.
     fn nodes(&self, replicas: &[Replica]) -> String {
         let name = |it: Replica| match it.hint() {
-            Some(primary) => say::fallback_for(self.view.name(it.node), self.view.name(primary)),
+            Some(primary) => {
+                format!("{} (fallback for {})", self.view.name(it.node), self.view.name(primary))
+            }
             None => self.view.name(it.node),
         };
         let names: Vec<String> = sorted(replicas.to_vec()).into_iter().map(name).collect();
-        dynamo_words::listed(&names)
+        english::listed(&names)
     }
 }

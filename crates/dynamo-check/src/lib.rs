@@ -6,7 +6,7 @@
 //! | Layer | Contents | Files |
 //! |---|---|---|
 //! | Model | What was written, read, sent and stored, and who was a member | `oracle`, `model`, `cluster`, `memberships`, `activity`, `conditions`, `quiescence`, `by_request` |
-//! | Causes | From a result back to its command or setting, and the replays that confirm it. [`Known`] holds this and the model. | `causes`, `known` |
+//! | Causes | From a result back to its command or setting, and the replays that confirm it. [`Known`] holds this and the model. | `causes`, `known`, `detail` |
 //! | Checks | The [`Check`] trait, one property per file, and rules for client histories. A built-in check needs a cause to count or excuse a breach. | `check`, `checks/`, `clients`, `severity` |
 //! | Report | Runs the checks and words their results; flags wrong responses; answers "Why?" | `checks.rs`, `running`, `citations`, `cursor`, `reasons`, `summary`, `hint_window`, `audit`, `diagnosis`, `lib` |
 //!
@@ -78,6 +78,7 @@ mod clients;
 pub mod cluster;
 mod conditions;
 mod cursor;
+mod detail;
 #[doc(hidden)]
 pub mod diagnosis;
 mod hint_window;

@@ -5,18 +5,27 @@ mod exempt;
 mod holds;
 mod remedies;
 
+use std::fmt::Display;
+
 use dynamo_core::{Duration, NodeId};
 use dynamo_sim::script::MAX_TIME;
 use dynamo_sim::trace::DiskFault;
 use dynamo_sim::{Finding, Status, Wait};
-use dynamo_words::{Detail, cause, common, predicate, reason, verdict, violation};
 
 use crate::check::names::{name, subject};
 use crate::check::{Breach, Grounds, Named};
+use crate::detail::Detail;
 use crate::known::Known;
+use crate::reasons::exempt::{
+    BACKUP, FORGED, FORMER_MEMBER, GRACE_AFTER_FAULT, MEMBER_FORGOTTEN, OLD_WRITE, RESTARTED,
+    SHORT_LIFE, grace_expired,
+};
 use crate::severity::Fault;
 pub(crate) use exempt::cite;
 pub(crate) use remedies::{Candidates, Remedy, longer_timeouts, with_settings};
+
+const MISSED: &str = "was missed by a later read";
+const SAME_ID: &str = "got a version ID that was used before";
 
 /// The result of a check with this detail.
 pub(crate) fn finding(Breach { found, at, .. }: Breach, detail: Option<Detail>) -> Finding {
@@ -54,15 +63,27 @@ impl<'a> Wording<'a> {
             return Some(Detail { remedy: detail.and_then(|note| note.remedy), ..text.into() });
         }
         // A custom check need not have a text.
-        let Detail { statement, remedy } = detail
-            .unwrap_or_else(|| self.status().unwrap_or_else(|| verdict::BROKEN.into()).into());
+        let Detail { statement, remedy } = detail.unwrap_or_else(|| {
+            self.status().unwrap_or_else(|| "the property does not hold".into()).into()
+        });
         let needs_remedy = found.status == Status::Violated && remedy.is_none();
         let clause = self.with_names(statement.into());
         let text = match &known.activity {
             _ if !needs_remedy || texts(found.check).is_none() => clause,
-            it if it.has_corruption => verdict::after(clause, cause::CORRUPTION),
-            it if it.has_clone => verdict::after(clause, cause::CLONE),
-            _ => verdict::bug(clause),
+            it if it.has_corruption => verdict_after(
+                clause,
+                Detail::new("a corrupted message was accepted", "set checksums=on"),
+            ),
+            it if it.has_clone => verdict_after(
+                clause,
+                Detail::new(
+                    "`reuse` gave two processes one identity",
+                    "start every process with a new identity",
+                ),
+            ),
+            _ => format!(
+                "{clause}; this is a bug, so minimize the script with `dynamo shrink` and report it"
+            ),
         };
         Some(Detail { remedy, ..text.into() })
     }
@@ -104,13 +125,23 @@ impl<'a> Wording<'a> {
         match found.status {
             Status::NotYetDue(Wait::Mending) => known.cluster.obstacle(&mut |node| self.node(node)),
             Status::NotYetDue(Wait::Quiet(more)) if more.as_micros() > MAX_TIME.as_micros() => {
-                Some(reason::NO_BOUND.into())
+                Some(
+                    "repair is still in progress and may take longer than a run can last; use \
+                      fewer keys or shorter intervals"
+                        .into(),
+                )
             }
-            Status::NotYetDue(Wait::Quiet(more)) => {
-                Some(reason::quiet(Duration::micros(more.as_micros().next_multiple_of(100_000))))
-            }
+            Status::NotYetDue(Wait::Quiet(more)) => Some(format!(
+                "the check is due after {} more without writes or faults; run longer",
+                Duration::micros(more.as_micros().next_multiple_of(100_000))
+            )),
             Status::Violated => texts_of(found, known).map(|(violation, _)| violation.into()),
-            _ => texts_of(found, known).map(|(violation, _)| verdict::no_guarantee(violation)),
+            _ => texts_of(found, known).map(|(violation, _)| {
+                format!(
+                    "{violation}, which these \
+                settings allow; see the register result for the cause and remedy"
+                )
+            }),
         }
     }
 
@@ -124,23 +155,23 @@ impl<'a> Wording<'a> {
         let (unnamed, known) = (&self.unnamed, self.known);
         let has_subject = unnamed.request.is_some() || unnamed.key.is_some();
         let subject = match &unnamed.change {
-            Some(change) => Some(verdict::change(change)),
+            Some(change) => Some(format!("`{change}`")),
             None => has_subject.then(|| subject(unnamed, known)),
         };
-        let subject = match (unnamed.missed_by.map(verdict::get), subject) {
-            (Some(read), Some(subject)) => Some(common::and(read, subject)),
+        let subject = match (unnamed.missed_by.map(|request| format!("get {request}")), subject) {
+            (Some(read), Some(subject)) => Some(format!("{read} and {subject}")),
             (read, subject) => read.or(subject),
         };
         let subject = match (subject, unnamed.node.map(|node| known.cluster.setup().name(node))) {
             (Some(change), Some(node)) if unnamed.change.is_some() => {
-                verdict::awaiting(change, node)
+                format!("{change}, which waits for {node}")
             }
-            (Some(subject), Some(node)) => verdict::on_node(subject, node),
+            (Some(subject), Some(node)) => format!("{subject} on {node}"),
             (Some(subject), None) => subject,
-            (None, Some(node)) => return verdict::on(node, clause),
+            (None, Some(node)) => return format!("on {node}, {clause}"),
             (None, None) => return clause,
         };
-        verdict::about(subject, clause)
+        format!("for {subject}, {clause}")
     }
 
     /// Says what broke the property of the check, and why.
@@ -155,10 +186,10 @@ impl<'a> Wording<'a> {
             None => {
                 (self.unnamed.request, self.unnamed.key) = (None, None);
                 let predicate = texts_of(found, known).and_then(|(_, predicate)| predicate);
-                verdict::because(
+                format!(
+                    "{} {}, because {cause}",
                     subject(found, known),
-                    predicate.unwrap_or(predicate::BROKEN),
-                    cause,
+                    predicate.unwrap_or("broke the property")
                 )
             }
         };
@@ -169,16 +200,16 @@ impl<'a> Wording<'a> {
     fn fault(&mut self, fault: Fault) -> Detail {
         let check = self.breach.found.check;
         match fault {
-            Fault::Disk(DiskFault::Wiped) if check == "resurrection" => cause::MEMBER_FORGOTTEN,
-            Fault::Disk(_) if check == "resurrection" => cause::BACKUP,
-            Fault::Disk(fault) => disk_fault(fault, cause::A_REPLICA),
-            Fault::OldWrite => cause::OLD_WRITE,
-            Fault::ForgedContext => cause::FORGED,
-            Fault::ForgottenRefusal => cause::RESTARTED,
-            Fault::ShortTombstoneLife => cause::SHORT_LIFE,
-            Fault::FormerMember => cause::FORMER_MEMBER,
-            Fault::GraceExpired(Some(node)) => cause::grace_expired(self.node(node)),
-            Fault::GraceExpired(None) => cause::GRACE_AFTER_FAULT,
+            Fault::Disk(DiskFault::Wiped) if check == "resurrection" => MEMBER_FORGOTTEN,
+            Fault::Disk(_) if check == "resurrection" => BACKUP,
+            Fault::Disk(fault) => disk_fault(fault, "a replica"),
+            Fault::OldWrite => OLD_WRITE,
+            Fault::ForgedContext => FORGED,
+            Fault::ForgottenRefusal => RESTARTED,
+            Fault::ShortTombstoneLife => SHORT_LIFE,
+            Fault::FormerMember => FORMER_MEMBER,
+            Fault::GraceExpired(Some(node)) => grace_expired(self.node(node)),
+            Fault::GraceExpired(None) => GRACE_AFTER_FAULT,
         }
     }
 }
@@ -186,10 +217,22 @@ impl<'a> Wording<'a> {
 /// A disk fault as a cause.
 fn disk_fault(fault: DiskFault, node: &str) -> Detail {
     match fault {
-        DiskFault::BufferLost | DiskFault::Finished => cause::buffer(node),
-        DiskFault::Wiped => cause::wiped(node),
-        DiskFault::Rotten | DiskFault::Outdated => cause::damaged(node),
-        DiskFault::Restored => cause::restored(node),
+        DiskFault::BufferLost | DiskFault::Finished => Detail::new(
+            format!("{node} crashed before it flushed its write buffer"),
+            "raise W, shorten flush-every or use engine=log",
+        ),
+        DiskFault::Wiped => Detail::new(
+            format!("{node} was wiped"),
+            "raise W or N, and let repair finish between disk faults",
+        ),
+        DiskFault::Rotten | DiskFault::Outdated => Detail::new(
+            format!("the disk of {node} lost the record"),
+            "raise W or N, and let repair finish between disk faults",
+        ),
+        DiskFault::Restored => Detail::new(
+            format!("{node} was restored from an older backup"),
+            "raise W or N, and let repair finish between disk faults",
+        ),
     }
 }
 
@@ -217,29 +260,57 @@ fn texts_of(found: &Finding, known: &Known) -> Option<(&'static str, Option<&'st
 /// What a violation of a check means, and what an exempt breach did to its request.
 fn texts(check: &str) -> Option<(&'static str, Option<&'static str>)> {
     Some(match check {
-        "durability" => (violation::DURABILITY, Some(predicate::LOST)),
-        "overlap" => (violation::OVERLAP, Some(predicate::MISSED)),
-        "answers" => (violation::ANSWERS, Some(predicate::STORED)),
-        "convergence" => (violation::CONVERGENCE, None),
-        "domination" => (violation::DOMINATION, Some(predicate::DISCARDED)),
-        "resurrection" => (violation::RESURRECTION, Some(predicate::RESURRECTED)),
-        "concurrency" => (violation::CONCURRENCY, Some(predicate::FALSE_SIBLING)),
-        "provenance" => (violation::PROVENANCE, Some(predicate::SAME_ID)),
-        "identity" => (violation::IDENTITY, Some(predicate::SAME_ID)),
-        "quorum" => (violation::QUORUM, Some(predicate::TOO_FEW)),
-        "repair" => (violation::REPAIR, None),
-        "hints" => (violation::HINTS, Some(predicate::HINT_DROPPED)),
-        "ring" => (violation::RING, None),
-        "membership" => (violation::MEMBERSHIP, None),
-        "sessions" => (violation::SESSIONS, Some(predicate::MISSED)),
+        "durability" => {
+            ("an acknowledged write is on no disk", Some("was acknowledged but is on no disk"))
+        }
+        "overlap" => ("a read missed a write that R + W > N guarantees it", Some(MISSED)),
+        "answers" => (
+            "a write that was reported as failed was stored",
+            Some("was reported as failed but was stored"),
+        ),
+        "convergence" => ("the replicas still differ although the cluster is healthy", None),
+        "domination" => (
+            "a disk dropped a write that nothing supersedes",
+            Some("was discarded for a version that does not supersede it"),
+        ),
+        "resurrection" => {
+            ("a deleted value reappeared", Some("reappeared after it had been deleted"))
+        }
+        "concurrency" => (
+            "a version is kept as a sibling of its own descendant",
+            Some("was kept beside a version that supersedes it"),
+        ),
+        "provenance" => ("a version matches no put, or two puts share a dot", Some(SAME_ID)),
+        "identity" => ("a node issued a dot that is not new or not its own", Some(SAME_ID)),
+        "quorum" => (
+            "a request succeeded with fewer responses than R or W",
+            Some("succeeded although too few replicas had it"),
+        ),
+        "repair" => {
+            ("read repair wrote to a current replica, or wrote what no replica returned", None)
+        }
+        "hints" => (
+            "a hint was deleted before delivery, or never delivered",
+            Some("lost its hint although the primary did not have it"),
+        ),
+        "ring" => ("the ring is invalid or has not converged on the membership", None),
+        "membership" => ("the change did not take effect, or was rejected without a reason", None),
+        "sessions" => ("a client missed its own write or a version that it had read", Some(MISSED)),
         "register" => ("a read fits no order of the key's operations", None),
-        "liveness" => (violation::LIVENESS, None),
-        "merkle" => (violation::MERKLE, None),
-        "storage" => (violation::STORAGE, None),
-        "metadata" => (violation::METADATA, Some(predicate::UNKNOWN_ENTRY)),
-        "determinism" => (violation::DETERMINISM, None),
+        "liveness" => ("the request outlasted its client timeout", None),
+        "merkle" => ("a Merkle tree or repair does not match the disk", None),
+        "storage" => ("a disk did not return what was stored", None),
+        "metadata" => (
+            "a context has more entries than there were coordinators",
+            Some("has a context entry that no coordinator issued"),
+        ),
+        "determinism" => ("a replay produced different events", None),
         _ => return None,
     })
+}
+
+fn verdict_after(clause: impl Display, fault: impl Display) -> String {
+    format!("{clause}, after {fault}")
 }
 
 #[cfg(test)]

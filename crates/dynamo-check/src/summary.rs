@@ -5,8 +5,7 @@ use std::fmt;
 use dynamo_core::RequestId;
 use dynamo_core::collections::Set;
 use dynamo_sim::trace::Ended;
-use dynamo_sim::{EventId, Moment, Record, Run, TraceEvent};
-use dynamo_words::{amount, verdict};
+use dynamo_sim::{EventId, Moment, Record, Run, TraceEvent, english};
 
 use crate::audit::{Anomaly, Audit, Discard};
 use crate::cluster::Cluster;
@@ -99,14 +98,15 @@ impl Tally {
 impl fmt::Display for Summary {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.requests == 0 {
-            return f.write_str(verdict::NO_REQUESTS);
+            return f.write_str("No client request has ended.");
         }
-        f.write_str(&verdict::summary(
-            amount::requests(self.requests),
-            amount::failed(self.failed_requests),
-            amount::stale(self.stale_reads),
-            amount::lost(self.lost_writes),
-            amount::resurrected(self.resurrected_values),
+        f.write_str(&format!(
+            "In {requests}, clients experienced {failed}, {stale}, {lost} and {resurrected}.",
+            requests = english::counted_or_no(self.requests, "request"),
+            failed = english::counted_or_no(self.failed_requests, "failed request"),
+            stale = english::counted_or_no(self.stale_reads, "stale read"),
+            lost = english::counted_or_no(self.lost_writes, "lost write"),
+            resurrected = english::counted_or_no(self.resurrected_values, "resurrected value")
         ))?;
         match self.discarded_writes {
             0 => Ok(()),

@@ -15,8 +15,7 @@ use dynamo_scene::overview::shares::automatic_scale;
 use dynamo_scene::words::Names;
 use dynamo_sim::trace::idle::idle;
 use dynamo_sim::trace::loads::has_workload;
-use dynamo_sim::{Command, Finding, Script, Status};
-use dynamo_words::number;
+use dynamo_sim::{Command, Finding, Script, Status, english};
 
 use crate::play::judge;
 use crate::{Outcome, Source, Verdict, print};
@@ -80,7 +79,8 @@ fn cluster(Script { setup, lines, .. }: &Script, keys: &[&Key]) -> String {
     };
     let can_move = lines.iter().any(|line| matches!(line.command, Command::Membership { .. }));
     let belongs = if can_move { "first belongs" } else { "belongs" };
-    let mut text = format!("{}, N={n} R={r} W={w}, {mode}{versions}.", number::nodes(setup.nodes));
+    let mut text =
+        format!("{}, N={n} R={r} W={w}, {mode}{versions}.", english::counted(setup.nodes, "node"));
     if keys.len() <= MOST_KEYS {
         let ring = setup.ring();
         for key in keys {

@@ -7,7 +7,6 @@ use dynamo_lab::csv;
 use dynamo_lab::health::{Timeline, chart, describe, interval_for};
 use dynamo_sim::Run;
 use dynamo_sim::script::unused_settings;
-use dynamo_words::health as say;
 
 use crate::play::{report_missing_targets, warn_about_rejected_lines};
 use crate::{Outcome, Source, Verdict, as_played, output, print, write};
@@ -50,7 +49,11 @@ pub fn timeline(arguments: &Arguments) -> Outcome<Verdict> {
     let until = run.script().horizon().min(run.known_until());
     let timeline = Timeline::of(&run, until, interval.unwrap_or_else(|| interval_for(until)));
     if timeline.total.requests() == 0 {
-        return Err(format!("{}: {}", source.name(), say::NO_REQUESTS));
+        return Err(format!(
+            "{}: the script has no requests; add a line such as `at 0s workload rate=50 \
+             length=30s`",
+            source.name()
+        ));
     }
     let output = |path: &Path, text: &str| match path == Path::new("-") {
         true => print(text),
@@ -60,7 +63,8 @@ pub fn timeline(arguments: &Arguments) -> Outcome<Verdict> {
         output(path, &csv::document(&timeline.rows()))?;
     }
     if let Some(path) = svg {
-        let title = run.script().title().map_or(say::NAME.into(), say::of);
+        let title =
+            run.script().title().map_or("Health".into(), |title| format!("Health: {title}"));
         output(path, &chart::svg(&[(String::new(), timeline.clone())], &title, &colour))?;
     }
     if csv.is_none() && svg.is_none() {

@@ -2,8 +2,7 @@
 
 use dynamo_sim::latency::Model;
 use dynamo_sim::script::{Line, Rate};
-use dynamo_sim::{Latency, Script};
-use dynamo_words as say;
+use dynamo_sim::{Latency, Script, english};
 
 use crate::experiment::{Axis, changes, is_request, setup_of_requests};
 use crate::picture::time;
@@ -16,19 +15,19 @@ pub fn cluster(script: &Script, axes: &[Axis]) -> String {
     let setup = setup_of_requests(script);
     let (n, r, w) = setup.quorum.into();
     let latency = match setup.latency {
-        _ if !setup.latencies.is_empty() => say::lab::LATENCIES.to_string(),
+        _ if !setup.latencies.is_empty() => "latencies by message type".to_string(),
         Latency { body: Model::Lognormal { median, p99 }, tail: None } => {
             let [median, p99] = [median, p99].map(|it| time(it.as_micros() as f64));
-            say::lab::latency_and_p99(median, p99)
+            format!("latency {median} (p99 {p99})")
         }
-        latency => say::lab::latency(latency),
+        latency => format!("latency {latency}"),
     };
     let parts = [
-        ("nodes", say::number::nodes(setup.nodes)),
-        ("n", say::lab::equals("N", n)),
-        ("r", say::lab::equals("R", r)),
-        ("w", say::lab::equals("W", w)),
-        ("mode", say::lab::quorum(setup.strictness)),
+        ("nodes", english::counted(setup.nodes, "node")),
+        ("n", format!("N = {n}")),
+        ("r", format!("R = {r}")),
+        ("w", format!("W = {w}")),
+        ("mode", format!("{} quorum", setup.strictness)),
         ("latency", latency),
     ];
     let varies = |name: &str| axes.iter().any(|axis| axis.name == name);
@@ -41,7 +40,7 @@ pub fn cluster(script: &Script, axes: &[Axis]) -> String {
     let steady = says.len();
     for (name, rate) in [("loss", script.setup.loss), ("copies", script.setup.copies)] {
         if rate != Rate::NEVER && !varies(name) {
-            says.push(say::lab::equals(name, rate));
+            says.push(format!("{name} = {rate}"));
         }
     }
     let mut has_begun = false;
@@ -54,10 +53,10 @@ pub fn cluster(script: &Script, axes: &[Axis]) -> String {
         }
     }
     match says.len() - steady {
-        0 => says.push(say::lab::NO_FAULTS.to_string()),
+        0 => says.push("no faults".to_string()),
         count if count > MOST => {
             says.truncate(steady + MOST);
-            says.push(say::common::more(count - MOST));
+            says.push(format!("{} more", count - MOST));
         }
         _ => {}
     }

@@ -10,17 +10,20 @@
 //! ```
 
 use std::fmt;
+use std::fmt::Display;
 use std::str::FromStr;
 
 use dynamo_core::Change;
 use dynamo_sim::script::{
-    FIELDS, Line, OperationKind, SETTINGS, Trigger, nearest, setting_name, standard_term,
+    FIELDS, Line, OperationKind, SETTINGS, Trigger, did_you_mean, nearest, setting_name,
+    standard_term,
 };
 use dynamo_sim::settings::Settings;
 use dynamo_sim::{Command, Moment, Script, Seed, Setup};
-use dynamo_words as say;
 
 use crate::rejection::foreseen;
+
+const EXPERIMENT_AXIS: &str = "NAME=VALUES, such as r=1..3 or loss=0,1%,5%";
 
 /// The most combinations of values.
 pub const MAX_CELLS: usize = 1_000;
@@ -47,21 +50,23 @@ impl FromStr for Axis {
 
     /// Reads `r=1..3`, `loss=0,1%,5%` or, for values that have commas, `zones=A|B`.
     fn from_str(text: &str) -> Result<Axis, String> {
-        let (name, values) = text.split_once('=').ok_or(say::experiment::AXIS)?;
+        let (name, values) = text.split_once('=').ok_or(EXPERIMENT_AXIS)?;
         let name = name.trim().to_ascii_lowercase();
         let name = setting_name(&name).map_or(name, String::from);
         if !names().any(|it| it == name) {
             return Err(match nearest(&name, names().map(standard_term)) {
-                Some(meant) => say::script::did_you_mean(name, meant),
-                None => say::experiment::cannot_vary(name),
+                Some(meant) => did_you_mean(name, meant),
+                None => format!(
+                    "{name} cannot be varied: choose a setup field, a setting or a workload field"
+                ),
             });
         }
         let mark = if values.contains('|') { '|' } else { ',' };
         let values = values.split(mark).map(str::trim).filter(|value| !value.is_empty());
         let values: Vec<String> = values.flat_map(range).collect();
         match values.len() {
-            0 => Err(say::experiment::AXIS.to_string()),
-            count if count > MAX_CELLS => Err(say::experiment::too_many(MAX_CELLS)),
+            0 => Err(EXPERIMENT_AXIS.to_string()),
+            count if count > MAX_CELLS => Err(too_many(MAX_CELLS)),
             _ => Ok(Axis { name, values }),
         }
     }
@@ -134,11 +139,11 @@ impl Experiment {
     ) -> Result<Experiment, String> {
         let count = axes.iter().try_fold(1usize, |all, axis| all.checked_mul(axis.values.len()));
         if count.is_none_or(|count| count > MAX_CELLS) {
-            return Err(say::experiment::too_many(MAX_CELLS));
+            return Err(too_many(MAX_CELLS));
         }
         for (index, axis) in axes.iter().enumerate() {
             if axes[..index].iter().any(|other| other.name == axis.name) {
-                return Err(say::script::only_once(&axis.name));
+                return Err(format!("{} only once", axis.name));
             }
         }
         let mut combinations = Vec::from([Vec::new()]);
@@ -245,10 +250,10 @@ fn with_values(mut script: Script, values: &[(String, String)]) -> Result<Script
         let Some(value) = value(field.name) else { continue };
         field
             .enter(&mut script.setup, value)
-            .map_err(|expected| say::experiment::not_so(field.name, value, expected))?;
+            .map_err(|expected| format!("{}={value}: expected {expected}", field.name))?;
     }
     if let Some((name, expected)) = script.setup.contradiction() {
-        return Err(say::experiment::contradicts(self::name(values), name, expected));
+        return Err(format!("{}: {name} must be {expected}", self::name(values)));
     }
     check_levels(&script, values)?;
     for name in SETTINGS.iter().filter(|spec| spec.field.is_none()).map(|spec| spec.name) {
@@ -260,7 +265,11 @@ fn with_values(mut script: Script, values: &[(String, String)]) -> Result<Script
         let Some(value) = value(name) else { continue };
         let mut loads =
             script.lines.iter_mut().filter(|it| matches!(it.command, Command::Workload(_)));
-        let Some(first) = loads.next() else { return Err(say::experiment::no_workload(name)) };
+        let Some(first) = loads.next() else {
+            return Err(format!(
+                "{name} is a workload field, but the script has no workload command"
+            ));
+        };
         for line in std::iter::once(first).chain(loads) {
             let text = line.command.to_string();
             let others = text.split(' ').filter(|word| word.split('=').next() != Some(name));
@@ -291,11 +300,15 @@ fn check_levels(script: &Script, values: &[(String, String)]) -> Result<(), Stri
 }
 
 fn read(command: &str) -> Result<Command, String> {
-    command.parse::<Command>().map_err(|error| say::experiment::not_so_in(command, error.expected))
+    command.parse::<Command>().map_err(|error| format!("{command}: expected {}", error.expected))
 }
 
 fn at_start(command: Command) -> Line {
     Line { comments: Vec::new(), trigger: Trigger::At(Moment::default()), command }
+}
+
+fn too_many(most: impl Display) -> String {
+    format!("at most {most} combinations")
 }
 
 #[cfg(test)]

@@ -9,7 +9,6 @@ use dynamo_scene::cost::TARGET;
 use dynamo_scene::words::instant;
 use dynamo_sim::view::requests::Completed;
 use dynamo_sim::{EventId, Run, Time, Trace, View};
-use dynamo_words::health as say;
 
 use crate::csv;
 use crate::histogram::{Example, Histogram};
@@ -165,7 +164,14 @@ impl Timeline {
     /// The totals in words.
     pub fn summary(&self) -> String {
         let total = &self.total;
-        say::summary(total.requests(), total.failed_share(), total.stale_share(), self.lost_writes)
+        format!(
+            "Of {requests} requests, {failed} failed. {stale} of reads were stale. Lost writes: \
+             {lost}.",
+            requests = total.requests(),
+            failed = total.failed_share(),
+            stale = total.stale_share(),
+            lost = self.lost_writes
+        )
     }
 
     /// The intervals as rows of a table, below the names of its columns.
@@ -198,8 +204,8 @@ impl Timeline {
 pub fn describe(band: &Band) -> String {
     let (label, from) = (&band.label, instant(band.from));
     match band.until {
-        None => say::band_since(label, from),
-        Some(until) if until == band.from => say::band_at(label, from),
-        Some(until) => say::band(label, from, instant(until)),
+        None => format!("{label} since {from}"),
+        Some(until) if until == band.from => format!("{label} at {from}"),
+        Some(until) => format!("{label} from {from} to {}", instant(until)),
     }
 }

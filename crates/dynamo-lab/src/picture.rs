@@ -2,9 +2,10 @@
 
 mod labels;
 
+use std::fmt::Display;
+
 use dynamo_scene::chart::{Chart, Line, Mark, Scale};
 use dynamo_scene::shape::number;
-use dynamo_words as say;
 
 use crate::experiment::name;
 use crate::histogram::{Example, Histogram, share_range};
@@ -13,6 +14,21 @@ use crate::questions::{Published, Shows};
 use crate::result::CellResult;
 #[doc(hidden)]
 pub use labels::combination;
+pub use labels::{RATE_LABEL, SKEW_LABEL, STRATEGY_1, STRATEGY_2, STRATEGY_3};
+
+/// The label of resurrected values.
+pub const RESURRECTED: &str = "Resurrected values per run";
+/// The label of moved keys.
+pub const MOVED: &str = "Keys moved per run";
+/// The label of siblings.
+pub const SIBLINGS: &str = "Siblings per read";
+/// What stands in place of an empty chart.
+pub const NO_SAMPLES: &str = "These runs have no data for this metric.";
+/// The label of failed puts.
+pub const PUTS_FAILED: &str = "Failed or timed-out writes";
+/// The label of failed gets.
+pub const GETS_FAILED: &str = "Failed or timed-out reads";
+const SINCE_WRITE: &str = "Time since the write succeeded";
 
 /// The curves of a chart of latencies: name, name in CSV, and thousandths.
 pub(crate) const PERCENTILES: [(&str, &str, u64); 3] =
@@ -61,8 +77,8 @@ impl Dot {
     fn says(&self, place: String, unit: Unit) -> String {
         let [value, low, high] = [self.y, self.range.0, self.range.1].map(|it| unit.show(it));
         match self.y == 0.0 && self.total > 0 {
-            true => say::tune::none_at(place, thousands(self.total), high),
-            false => say::lab::share_at(place, value, low, high),
+            true => format!("{place}: none observed in {} (below {high})", thousands(self.total)),
+            false => share_at(place, value, low, high),
         }
     }
 }
@@ -101,19 +117,21 @@ fn chart(shows: Shows, results: &[CellResult], published: &[Published]) -> Pictu
                 Some((ratio(failed, all), share_range(failed, all), all, example))
             })
         }
-        Shows::Lost => by_first_axis(results, say::lab::LOST, Unit::Share, &|result| {
+        Shows::Lost => by_first_axis(results, "Lost writes", Unit::Share, &|result| {
             let (lost, puts) = (result.of(Measure::Lost), result.of(Measure::Put));
             let example = lost.points().chain(puts.points()).next()?.0.example;
             let (lost, total) = (lost.total(), puts.total());
             Some((ratio(lost, total), share_range(lost, total), total, example))
         }),
-        Shows::Balance => by_first_axis(results, say::lab::BALANCE, Unit::Share, &|result| {
-            let balance = result.of(Measure::Balance);
-            let (low, high) = balance.percentile_range(500)?;
-            let middle = balance.percentile(500)?;
-            let part = |value: Option<u64>| balance_fraction(value.unwrap_or_default());
-            Some((part(middle.value), (part(low.value), part(high.value)), 0, middle.example))
-        }),
+        Shows::Balance => {
+            by_first_axis(results, "Mean load / maximum load", Unit::Share, &|result| {
+                let balance = result.of(Measure::Balance);
+                let (low, high) = balance.percentile_range(500)?;
+                let middle = balance.percentile(500)?;
+                let part = |value: Option<u64>| balance_fraction(value.unwrap_or_default());
+                Some((part(middle.value), (part(low.value), part(high.value)), 0, middle.example))
+            })
+        }
         Shows::Mean(measure) => means(measure, results),
     }
 }
@@ -121,10 +139,19 @@ fn chart(shows: Shows, results: &[CellResult], published: &[Published]) -> Pictu
 /// A point opens the run with the highest count.
 fn means(measure: Measure, results: &[CellResult]) -> Picture {
     let (title, missing) = match measure {
-        Measure::Resurrected => (say::lab::RESURRECTED, say::lab::NO_DELETES),
-        Measure::Moved => (say::lab::MOVED, say::lab::NO_MOVES),
-        Measure::Siblings => (say::lab::SIBLINGS, say::lab::NO_READS),
-        _ => (say::lab::MEAN, say::lab::NO_SAMPLES),
+        Measure::Resurrected => (
+            RESURRECTED,
+            "No delete succeeded. Add one to the script, or a workload with deletes=0.2.",
+        ),
+        Measure::Moved => (
+            MOVED,
+            "The membership did not change. Add a join, a leave or a removal to the script.",
+        ),
+        Measure::Siblings => (
+            SIBLINGS,
+            "No read returned a version. Add writes and reads of the same key to the script.",
+        ),
+        _ => ("Mean", NO_SAMPLES),
     };
     let picture = by_first_axis(results, title, Unit::Count, &|result| {
         let counts = result.of(measure);
@@ -137,7 +164,7 @@ fn means(measure: Measure, results: &[CellResult]) -> Picture {
 }
 
 fn failures(measure: Measure) -> &'static str {
-    if measure == Measure::Put { say::lab::PUTS_FAILED } else { say::lab::GETS_FAILED }
+    if measure == Measure::Put { PUTS_FAILED } else { GETS_FAILED }
 }
 
 /// Which share of these requests failed, for each cell where some did.
@@ -145,11 +172,11 @@ fn failed(measure: Measure, results: &[CellResult]) -> String {
     let cells = results.iter().filter_map(|result| {
         let (failed, all) = result.failed(measure);
         let share = percent(ratio(failed.total(), all));
-        (failed.total() > 0).then(|| say::lab::failed_of(combination(&result.cell), share))
+        (failed.total() > 0).then(|| format!("{share} with {}", combination(&result.cell)))
     });
     let cells = cells.collect::<Vec<_>>().join("; ");
-    let cells = if cells.is_empty() { say::common::NONE } else { &cells };
-    say::lab::failed(failures(measure), cells)
+    let cells = if cells.is_empty() { "none" } else { &cells };
+    format!("{}: {cells}.", failures(measure))
 }
 
 fn ratio(part: u64, of: u64) -> f64 {
@@ -184,19 +211,23 @@ fn staleness(results: &[CellResult], published: &[Published]) -> Picture {
     };
     let lines =
         results.iter().enumerate().map(|(cell, it)| (combination(&it.cell), dots(cell, it)));
-    let mut picture = of_times(lines.collect(), say::lab::SINCE_WRITE, say::lab::STALE);
+    let mut picture = of_times(lines.collect(), SINCE_WRITE, "Stale reads");
     for it in published {
         let Some(ours) = results.iter().find(|result| name(&result.cell) == it.cell) else {
             continue;
         };
         let Some(fresh) = it.fresh else { continue };
         let x = (fresh as f64).max(AT_ONCE);
-        let title = say::lab::published_fresh(combination(&ours.cell), time(fresh as f64));
+        let title = format!(
+            "Published for {}: 99.9% of reads are consistent, {}",
+            combination(&ours.cell),
+            time(fresh as f64)
+        );
         picture.chart.published.push(Mark { x, y: 0.001, low: 0.001, high: 0.001, title });
     }
     let shares = picture.chart.lines.iter().flat_map(|line| &line.marks).map(|mark| mark.y);
     let least = shares.filter(|share| *share > 0.0).fold(RARE, f64::min);
-    picture.chart.y = log_shares(say::lab::STALE, least);
+    picture.chart.y = log_shares("Stale reads", least);
     picture
 }
 
@@ -208,7 +239,7 @@ fn log_shares(title: &str, least: f64) -> Scale {
         power *= 10.0;
     }
     let from = 1.0 / power;
-    ticks.insert(0, (from, say::common::NONE.to_string()));
+    ticks.insert(0, (from, "none".to_string()));
     Scale { title: title.to_string(), from, to: 1.0, is_log: true, ticks }
 }
 
@@ -236,10 +267,10 @@ fn up_to(measure: Measure, results: &[CellResult]) -> Picture {
     let lines =
         results.iter().enumerate().map(|(cell, it)| (combination(&it.cell), dots(cell, it)));
     let (since, title) = match measure {
-        Measure::Hint => ("Time since the hint was stored", say::lab::HINTS_HOME),
-        Measure::News => ("Time since the first node knew", say::lab::NEWS_KNOWN),
-        Measure::Spread => (say::lab::SINCE_WRITE, say::lab::REPLICAS_EQUAL),
-        _ => (say::lab::TIME, say::lab::DONE),
+        Measure::Hint => ("Time since the hint was stored", "Hints delivered"),
+        Measure::News => ("Time since the first node knew", "Nodes informed"),
+        Measure::Spread => (SINCE_WRITE, "Writes on all replicas"),
+        _ => ("Time", "Completed"),
     };
     of_times(lines.collect(), since, title)
 }
@@ -273,7 +304,7 @@ fn percentiles(measure: Measure, results: &[CellResult], published: &[Published]
     let published = published.iter().filter_map(|it| {
         let cell = results.iter().position(|result| name(&result.cell) == it.cell)?;
         let y = if measure == Measure::Put { it.put } else { it.get } as f64;
-        let title = say::lab::published_percentile(combination(&results[cell].cell), time(y));
+        let title = format!("Published for {}: {}", combination(&results[cell].cell), time(y));
         Some(Mark { x: cell as f64, y, low: y, high: y, title })
     });
     let published: Vec<Mark> = published.collect();
@@ -283,18 +314,17 @@ fn percentiles(measure: Measure, results: &[CellResult], published: &[Published]
     };
     let (from, to) = (values().fold(f64::MAX, f64::min), values().fold(AT_ONCE, f64::max));
     let title = match measure {
-        Measure::Put => say::lab::PUTS_TOOK,
-        _ => say::lab::GETS_TOOK,
+        Measure::Put => "Write latency",
+        _ => "Read latency",
     };
     let y = log_times(title, from.min(to) / 1.5, to * 1.5);
     let mut picture = draw(cells(results), y, lines, &|dot| {
         let high = if dot.range.1 < f64::MAX { time(dot.range.1) } else { "∞".to_string() };
         let result = &results[dot.place.cell];
-        let says =
-            say::lab::share_at(combination(&result.cell), time(dot.y), time(dot.range.0), high);
+        let says = share_at(combination(&result.cell), time(dot.y), time(dot.range.0), high);
         match result.failed(measure) {
             (failed, all) if failed.total() > 0 => {
-                say::lab::and_failed(says, percent(ratio(failed.total(), all)))
+                format!("{says}; {} failed", percent(ratio(failed.total(), all)))
             }
             _ => says,
         }
@@ -434,9 +464,9 @@ fn digits(value: f64) -> String {
 /// A time for people: `8 ms`, `1.3 s`.
 pub fn time(micros: f64) -> String {
     match micros {
-        1_000_000.0.. => say::lab::seconds(digits(micros / 1_000_000.0)),
-        100.0.. => say::lab::millis(digits(micros / 1_000.0)),
-        _ => say::lab::AT_ONCE.to_string(),
+        1_000_000.0.. => format!("{} s", digits(micros / 1_000_000.0)),
+        100.0.. => format!("{} ms", digits(micros / 1_000.0)),
+        _ => "immediately".to_string(),
     }
 }
 
@@ -444,7 +474,7 @@ pub fn time(micros: f64) -> String {
 pub fn percent(share: f64) -> String {
     // What was observed is never rounded to 0%.
     let percent = share * 100.0;
-    say::lab::percent(if share < RARE { significant(percent, 1) } else { digits(percent) })
+    format!("{}%", if share < RARE { significant(percent, 1) } else { digits(percent) })
 }
 
 /// A number with this many significant digits, or more if they are all before the point.
@@ -460,8 +490,17 @@ pub(crate) fn significant(value: f64, digits: u32) -> String {
 pub(crate) fn thousands(count: u64) -> String {
     match count {
         0..1_000 => count.to_string(),
-        _ => format!("{}{}{:03}", thousands(count / 1_000), say::number::THOUSANDS, count % 1_000),
+        _ => format!("{},{:03}", thousands(count / 1_000), count % 1_000),
     }
+}
+
+fn share_at(
+    place: impl Display,
+    value: impl Display,
+    low: impl Display,
+    high: impl Display,
+) -> String {
+    format!("{place}: {value} ({low} to {high})")
 }
 
 #[cfg(test)]

@@ -3,8 +3,6 @@
 
 mod own_cluster;
 
-use dynamo_words as say;
-
 use crate::measure::Measure;
 
 /// A question that many runs answer. Its title is that of its run.
@@ -34,10 +32,25 @@ impl Question {
     /// How it differs from what was published, or what its numbers mean.
     pub fn about(&self) -> Option<&'static str> {
         match self.name {
-            "lnkd-ssd" | "lnkd-disk" | "ymmr" | "wan" => Some(say::lab::MODEL),
-            "coordinators" => Some(say::lab::COORDINATORS),
-            "balance" => Some(say::lab::STRATEGIES),
-            "last-write-wins" => Some(say::lab::LAST_WRITE),
+            "lnkd-ssd" | "lnkd-disk" | "ymmr" | "wan" => Some(
+                "Bailis et al., VLDB 2012, Table 4. Both their model and this simulation omit \
+                 client links, disks, load, failures, hints and read repair. Differences are \
+                 sampling error: tail percentiles vary by a few percent between samples.",
+            ),
+            "coordinators" => Some(
+                "Table 2 of the Dynamo paper was measured in production, with different load and \
+                 hardware. Compare the two approaches with each other, not the absolute \
+                 latencies.",
+            ),
+            "balance" => Some(
+                "Strategy 3 is also best in Figure 8 of the Dynamo paper, which compares equal \
+                 amounts of membership metadata with 30 nodes and far more keys. With only 1,000 \
+                 keys, every strategy is slightly unbalanced here.",
+            ),
+            "last-write-wins" => Some(
+                "The clock of n1 is 200 ms ahead. An acknowledged write is lost if an earlier \
+                 write has a higher timestamp. An ordinary overwrite is no loss.",
+            ),
             _ => None,
         }
     }

@@ -3,10 +3,8 @@
 
 use std::ops::Range;
 
-use dynamo_core::collections::Map;
-use dynamo_core::collections::sorted;
+use dynamo_core::collections::{Map, sorted};
 use dynamo_sim::{ParseError, Script, Seed, Time};
-use dynamo_words as say;
 use serde::{Deserialize, Serialize};
 
 use crate::experiment::{Cell, Experiment};
@@ -109,7 +107,10 @@ impl CellResult {
     pub fn add(&mut self, other: &CellResult) -> Result<(), String> {
         let seeds = sorted([&*self.seeds, &*other.seeds].concat());
         if let Some(two) = seeds.windows(2).find(|two| two[1].0 < two[0].1) {
-            return Err(say::experiment::played_twice(two[1].0));
+            return Err(format!(
+                "seed {} appears in two of these results and would count twice",
+                two[1].0
+            ));
         }
         self.seeds.clear();
         for (from, to) in seeds {
@@ -132,7 +133,12 @@ pub fn truncation_warning(results: &[CellResult]) -> Option<String> {
     let (first, _) = truncated.points().next()?;
     let all: u64 = results.iter().map(CellResult::runs).sum();
     let at = Time(first.value?.next_multiple_of(100_000));
-    Some(say::truncation::runs(truncated.total(), all, first.example.seed, at))
+    Some(format!(
+        "These results include {} incomplete runs of {all}, which reached the limit on events, \
+         work, simulated time or puts per key (seed {} at about {at}).",
+        truncated.total(),
+        first.example.seed
+    ))
 }
 
 /// Results of all cells before any run.

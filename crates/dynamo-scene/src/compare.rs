@@ -6,16 +6,14 @@
 
 use dynamo_core::collections::Set;
 use dynamo_core::{Endpoint, Key, NodeId, RequestId, Sibling, Store, Versions};
-use dynamo_sim::View;
 use dynamo_sim::trace::{Access, Ended, Started};
 use dynamo_sim::view::{NodeView, RequestView};
-use dynamo_words as say;
+use dynamo_sim::{View, english};
 
 use crate::layout::Size;
 use crate::layout::plan::Plan;
 use crate::letters::{Letters, is_own_label};
-use crate::phrases::Names;
-use crate::phrases::{listed, machines, shortened, tone};
+use crate::phrases::{Names, listed, machines, shortened, tone};
 use crate::pick::Pick;
 use crate::shape::{Anchor, Item, Point, Shape};
 
@@ -137,19 +135,20 @@ impl Aspect {
     /// What it is, as the head of a row; the act of an operation is that of either run.
     pub fn name(&self, one: &View, other: &View) -> String {
         match self {
-            Aspect::Setting(_) => say::difference::SETTING.into(),
-            Aspect::Links => say::difference::LINKS.into(),
+            Aspect::Setting(_) => "Setting".into(),
+            Aspect::Links => "Links".into(),
             Aspect::Process(node) => one.name(*node),
-            Aspect::Machine(node) => say::difference::machine_of(one.name(*node)),
-            Aspect::Opinions(node) => say::difference::suspects(one.name(*node)),
-            Aspect::Members(node) => say::difference::has_heard_of(one.name(*node)),
+            Aspect::Machine(node) => format!("Faults on {}", one.name(*node)),
+            Aspect::Opinions(node) => format!("{} suspects", one.name(*node)),
+            Aspect::Members(node) => format!("{} knows of", one.name(*node)),
             Aspect::Replica(node, key) => {
-                say::difference::replica(shortened(key.as_str(), VALUE), one.name(*node))
+                format!("{} on {}", shortened(key.as_str(), VALUE), one.name(*node))
             }
-            Aspect::Hint(node, owner, key) => say::difference::hint(
-                shortened(key.as_str(), VALUE),
-                one.name(*node),
-                one.name(*owner),
+            Aspect::Hint(node, owner, key) => format!(
+                "Hint on {node} for {owner}: {key}",
+                node = one.name(*node),
+                owner = one.name(*owner),
+                key = shortened(key.as_str(), VALUE)
             ),
             Aspect::Operation(request) => {
                 let begun = one.requests.get(request).or_else(|| other.requests.get(request));
@@ -171,29 +170,29 @@ impl Aspect {
             Aspect::Setting(at) => view.settings.all()[*at].to_string(),
             Aspect::Links => links(view),
             Aspect::Process(node) => match of(node).map(NodeView::is_up) {
-                Some(true) => say::common::UP.into(),
-                Some(false) => say::common::DOWN.into(),
-                None => say::difference::NOT_THERE.into(),
+                Some(true) => "up".into(),
+                Some(false) => "down".into(),
+                None => "absent".into(),
             },
             Aspect::Machine(node) => {
                 let signs = of(node).map(machines::signs).unwrap_or_default();
                 let words: Vec<String> = signs.into_iter().map(|sign| sign.word).collect();
-                if words.is_empty() { say::difference::AS_USUAL.into() } else { words.join(", ") }
+                if words.is_empty() { "normal".into() } else { words.join(", ") }
             }
             Aspect::Opinions(node) => {
                 let suspects = of(node).map(|it| it.suspects.keys().copied().collect());
                 let suspects: Vec<NodeId> = suspects.unwrap_or_default();
-                if suspects.is_empty() { say::common::NOBODY.into() } else { listed(&suspects) }
+                if suspects.is_empty() { "none".into() } else { listed(&suspects) }
             }
             Aspect::Members(node) => {
                 let known = view.membership(*node);
-                let heard = say::number::changes(known.history.len());
-                say::difference::in_effect(heard, known.age())
+                let heard = english::counted(known.history.len(), "change");
+                format!("{heard}, {} in effect", known.age())
             }
             Aspect::Replica(node, key) => slot(node, Store::Main, key),
             Aspect::Hint(node, owner, key) => slot(node, Store::Hints(*owner), key),
             Aspect::Operation(request) => match view.requests.get(request) {
-                None => say::difference::NOT_BEGUN.into(),
+                None => "not started".into(),
                 Some(it) => became(it, letters, names),
             },
         }
@@ -229,11 +228,11 @@ impl Aspect {
 fn links(view: &View) -> String {
     let (cut, slow) = (view.links.cuts.iter().count(), view.links.clogs.iter().count());
     match (cut, slow) {
-        (0, 0) if view.links.are_well() => say::difference::AS_USUAL.into(),
-        (0, 0) => say::difference::OWN_RULES.into(),
-        (cut, 0) => say::difference::cut(cut),
-        (0, slow) => say::difference::clogged(slow),
-        (cut, slow) => say::difference::cut_and_clogged(cut, slow),
+        (0, 0) if view.links.are_well() => "normal".into(),
+        (0, 0) => "some have custom settings".into(),
+        (cut, 0) => format!("{cut} blocked"),
+        (0, slow) => format!("{slow} clogged"),
+        (cut, slow) => format!("{cut} blocked, {slow} clogged"),
     }
 }
 
@@ -250,7 +249,7 @@ fn spelled_out<'a>(
     names: Names<'_>,
 ) -> String {
     let words = siblings.map(|(request, text)| {
-        let value = text.map_or_else(|| say::difference::DELETED.into(), quoted);
+        let value = text.map_or_else(|| "deleted".into(), quoted);
         let number = letters.index(request).filter(|_| letters.is_about(key));
         match number.map(|number| names.version(request, number)) {
             Some(name) if is_own_label(&name, text.unwrap_or_default()) => name,
@@ -259,13 +258,13 @@ fn spelled_out<'a>(
         }
     });
     let words: Vec<String> = words.collect();
-    if words.is_empty() { say::common::NOTHING.into() } else { words.join(", ") }
+    if words.is_empty() { "nothing".into() } else { words.join(", ") }
 }
 
 /// What has become of an operation.
 fn became(view: &RequestView, letters: &Letters, names: Names<'_>) -> String {
     match view.ended.as_ref().map(|(_, ended, _)| ended) {
-        None => say::difference::GOING_ON.into(),
+        None => "in progress".into(),
         Some(Ended::Found { siblings }) => {
             let found = siblings.iter().map(|it| (it.request, it.text()));
             format!(

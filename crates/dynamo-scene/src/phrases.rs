@@ -19,10 +19,11 @@ pub mod until;
 
 pub use checks::{CheckWords, check, status};
 pub use commands::{command_help, refused, workload};
-pub use ends::{Tone, ended_after, refusal, tone};
+pub use ends::{Tone, WAITING, ended_after, refusal, tone};
 pub use faults::{fault_section, recovery_found};
 pub use messages::{KindWords, kind, loss};
 pub use names::Names;
+pub use settings::sloppy_with_primaries;
 
 #[doc(hidden)]
 pub use ends::{setback, setback_predicate};
@@ -35,5 +36,5 @@ pub use text::{listed, shortened};
 pub(crate) use commands::command_words;
 pub(crate) use ends::is_unconfirmed;
 pub(crate) use faults::disk_fault;
-pub(crate) use messages::message_title;
+pub(crate) use messages::{lost_message, message_title};
 pub(crate) use text::{isolated, key_words};

@@ -5,9 +5,8 @@ mod clocks;
 mod notation;
 
 use dynamo_core::{Key, NodeId, PreferenceList, RequestId, Value, Versions};
-use dynamo_sim::View;
 use dynamo_sim::view::{NodeView, RequestView};
-use dynamo_words as say;
+use dynamo_sim::{View, english};
 
 use crate::condition::{Copies, has_departed, has_siblings, stores_superseded};
 pub(crate) use crate::condition::{hints, stored};
@@ -19,6 +18,8 @@ pub use clocks::Dotted;
 pub use clocks::{Clock, Entry, clock};
 #[doc(hidden)]
 pub use notation::Notation;
+
+pub(crate) const NOT_REPLICA: &str = "not a replica";
 
 /// One node's part in storing a key.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -58,9 +59,9 @@ impl Role {
     /// A short label: `1st replica`, `fallback for n3`.
     pub fn words(self, view: &View) -> String {
         match self {
-            Role::Primary { rank } => say::ring_label::primary(say::ring::place(rank)),
-            Role::Fallback { owner } => say::ring_label::fallback(view.name(owner)),
-            Role::NotReplica => say::ring_label::NOT_REPLICA.into(),
+            Role::Primary { rank } => format!("{} replica", english::ordinal(rank)),
+            Role::Fallback { owner } => format!("fallback for {}", view.name(owner)),
+            Role::NotReplica => NOT_REPLICA.into(),
         }
     }
 }
@@ -84,11 +85,11 @@ impl Status {
     /// A one-word label.
     pub fn word(self) -> &'static str {
         match self {
-            Status::Current => say::ring_label::CURRENT,
-            Status::Stale => say::ring_label::STALE,
-            Status::Sibling => say::ring_label::SIBLING,
-            Status::Hint => say::ring_label::HINT,
-            Status::Empty => say::ring_label::EMPTY,
+            Status::Current => "current",
+            Status::Stale => "stale",
+            Status::Sibling => "sibling",
+            Status::Hint => "hint",
+            Status::Empty => "empty",
         }
     }
 }

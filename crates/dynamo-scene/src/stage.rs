@@ -57,6 +57,7 @@ pub use gestures::lasso::{Lasso, NoCut, Stops, cut_off};
 pub use messages::crowd::is_crowd;
 #[doc(hidden)]
 pub use messages::held::{GET_THROUGH, RELEASE, behind_held};
+pub use messages::transfers::transfer_caption;
 pub use parts::belief;
 #[doc(hidden)]
 pub use parts::quorum::{Counted, Quorums, counted};
@@ -66,6 +67,7 @@ pub use parts::symbols::{SYMBOL, symbol};
 pub use parts::text::{fitted, text_width};
 #[doc(hidden)]
 pub use scale::{MORE_NODES, ONE_TOKEN, SCALE};
+pub use selection::{FLUSHES_BUFFER, SCANS_FOR_HINTS};
 #[doc(hidden)]
 pub use {
     gestures::knife::knife, messages::crowd::in_crowd, parts::trail::Trail, power::POWER,

@@ -7,13 +7,13 @@ pub mod repair;
 
 use dynamo_sim::link::MAX_CHARACTERS;
 use dynamo_sim::script::nearest;
-use dynamo_words as say;
 use options::Screen;
 
 use crate::course::study::Study;
 use crate::document::route::{Route, part};
 use crate::selection::step_view::StepView;
 use crate::session::{Action, Layer, Layers, Navigate, Select, Session, Touring};
+use crate::words::link_not_opened;
 use crate::{files, words};
 
 /// What the link of a search hit ends with, so that it is no progress in a new tab either.
@@ -41,11 +41,11 @@ pub fn opening(route: Route, new_seed: fn() -> u32) -> Option<Action> {
             Ok(Action::Navigate(Navigate::Study(study, _))) => {
                 Action::Navigate(Navigate::Study(study, step))
             }
-            other => other.unwrap_or_else(|wrong| Action::Fail(say::link::not_opened(wrong))),
+            other => other.unwrap_or_else(|wrong| Action::Fail(link_not_opened(wrong))),
         },
         Route::Practice(set, step) => match practice_link::decode(&set, new_seed) {
             Ok(study) => Action::Navigate(Navigate::Study(Box::new(study), step)),
-            Err(wrong) => Action::Fail(say::link::not_opened(wrong)),
+            Err(wrong) => Action::Fail(link_not_opened(wrong)),
         },
         Route::Term(name) => {
             let mut terms = dynamo_lessons::glossary().ok()?.into_iter();
@@ -61,8 +61,10 @@ pub fn lesson(name: &str, step: usize) -> Action {
         let chapters = dynamo_lessons::syllabus();
         let names = chapters.iter().flat_map(|chapter| &chapter.lessons).map(|it| it.name.as_str());
         return Action::Fail(match nearest(name, names) {
-            Some(near) => say::lesson::similar(name, near),
-            None => say::lesson::unknown(name),
+            Some(near) => format!("There is no lesson “{name}”. Did you mean {near}?"),
+            None => format!(
+                "There is no lesson “{name}”. The page for teachers (?print) lists all lessons."
+            ),
         });
     };
     Action::Navigate(Navigate::Study(Box::new(Study::new(Some(name.to_string()), lesson)), step))

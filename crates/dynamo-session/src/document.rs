@@ -27,7 +27,6 @@ use std::rc::Rc;
 
 use dynamo_lab::health::variant::Variant;
 use dynamo_sim::{Place, Script, Time, Tree};
-use dynamo_words as say;
 
 use crate::course::exercise::Exercise;
 use crate::course::study::Study;
@@ -178,7 +177,7 @@ impl Document {
     /// The title of the run. On a branch of somebody else's run, it says that the run was changed.
     pub fn title(&self) -> Option<String> {
         let title = self.tree.trunk().title().filter(|it| !it.is_empty())?;
-        Some(if self.is_as_described() { title.into() } else { say::page::changed(title) })
+        Some(if self.is_as_described() { title.into() } else { format!("{title} (modified)") })
     }
 
     /// Whether the title and the description are about the shown run.
@@ -255,7 +254,7 @@ impl Document {
     pub fn variant_names(&self) -> Option<[String; 2]> {
         let variant = self.variant()?;
         let own = variant.in_script(self.run.get().script());
-        Some([own.map_or(say::health::THIS_RUN.into(), Variant::name), variant.name()])
+        Some([own.map_or("this run".into(), Variant::name), variant.name()])
     }
 
     /// Whether the end is part of a prepared script, so that playback pauses there under traffic.

@@ -5,7 +5,6 @@ use std::fmt;
 use dynamo_lessons::{Lesson, Problem};
 use dynamo_sim::ParseError;
 use dynamo_sim::script::{MAX_TEXT_BYTES, decode, misreading};
-use dynamo_words as say;
 
 use crate::course::outdated;
 use crate::course::study::Study;
@@ -94,7 +93,7 @@ pub fn opened(
     if let Some(kind) = export_kind(bytes) {
         return Err(kind.into());
     } else if size > MOST_BYTES {
-        return Err(say::file::too_large(size, MAX_TEXT_BYTES));
+        return Err(format!("it has {size} bytes and the limit is {MAX_TEXT_BYTES}"));
     }
     let text = decode(bytes).map_err(|wrong| wrong.to_string())?;
     let editable = file::unmarked(&text);

@@ -7,7 +7,6 @@ use dynamo_core::RequestId;
 use dynamo_sim::script::{OperationCommand, OperationKind};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Command, ParseError, Script, TraceEvent};
-use dynamo_words as say;
 
 use crate::session::{Input, Session};
 
@@ -58,7 +57,7 @@ fn give(
     input: fn(&Script, Command) -> Input,
 ) -> Result<Session, String> {
     if line.trim().contains(['\n', '\r']) {
-        return Err(say::api::NOT_ONE_ACT.into());
+        return Err("expected one action on one line".into());
     }
     let commands = session.document.tree.trunk().setup.parse_commands(line.trim());
     let mut next = session.clone();

@@ -4,9 +4,10 @@ pub mod labels;
 pub mod search;
 pub mod until;
 
+use std::fmt::Display;
+
 use dynamo_sim::recorded::Difference;
-use dynamo_sim::{BranchError, Place, Tree};
-use dynamo_words as say;
+use dynamo_sim::{BranchError, Place, Tree, english};
 
 /// The warnings about a lesson file, as sentences.
 pub fn unused_lines(markdown: &str) -> Vec<String> {
@@ -29,29 +30,34 @@ pub fn ignored_parts(names: &[String]) -> String {
 
 /// Says why a change of the branches is refused.
 pub fn unfit(unfit: BranchError) -> String {
-    say::act::unfit(unfit)
+    format!("Not applied: expected {unfit}.")
 }
 
 /// Says that a branch was dropped.
 pub fn dropped(name: &str) -> String {
-    say::act::branch_dropped(name)
+    format!("Deleted “{name}”. Undo (Ctrl Z) restores it.")
 }
 
 /// Says that a run differs from its recording.
 pub fn differs(difference: &Difference) -> String {
     let Difference { version, same_until } = difference;
     match same_until.map(|time| time.as_micros() / 10_000) {
-        None => say::link::may_differ(version),
+        None => {
+            format!("This run was recorded with version {version}. It may differ in this version.")
+        }
         Some(hundredths) => {
             let seconds = format!("{}.{:02}", hundredths / 100, hundredths % 100);
-            say::link::differs(version, seconds)
+            format!(
+                "This run was recorded with version {version}. In this version it diverges after \
+                 {seconds} s."
+            )
         }
     }
 }
 
 /// The name of a run in a tree.
 pub fn run_name(tree: &Tree, place: Place) -> String {
-    tree.branch(place).map_or_else(|| say::runs::ORIGINAL.to_string(), |branch| branch.name.clone())
+    tree.branch(place).map_or_else(|| "Original run".to_string(), |branch| branch.name.clone())
 }
 
 /// A title as a name in links and files: lower-case letters and digits, with dashes in between.
@@ -64,7 +70,7 @@ pub fn slug(title: &str) -> String {
 
 /// The text with a capital at the start.
 pub fn capital(text: &str) -> String {
-    say::capitalized(text.into())
+    english::capitalized(text)
 }
 
 /// A key in a sentence.
@@ -90,11 +96,30 @@ pub fn who(who: &str) -> String {
     let is_client = |name: &str| name.strip_prefix('c').is_some_and(|it| it.parse::<u16>().is_ok());
     let name = who.split_whitespace().next().unwrap_or_default();
     match who.split_whitespace().last() {
-        Some(">") => say::mark::ACT.to_string(),
-        Some("=") if !is_client(name) => say::log::disk(name),
+        Some(">") => "action".to_string(),
+        Some("=") if !is_client(name) => format!("{name} disk"),
         Some("!" | "=" | "x" | "+") => name.to_string(),
         _ => who.replace("->", "→").split_whitespace().collect::<Vec<_>>().join(" "),
     }
+}
+
+pub(crate) fn link_not_opened(wrong: impl Display) -> String {
+    format!("This link cannot be opened: {wrong}. The current run is unchanged.")
+}
+
+/// The error for a merged value beyond the limit.
+pub fn value_too_long(long: impl Display) -> String {
+    format!("{long}: shorten it.")
+}
+
+/// The label of the button that crashes a zone.
+pub fn crash_zone(zone: impl Display) -> String {
+    format!("Crash zone {zone}")
+}
+
+/// The label of the button that restarts a zone.
+pub fn restart_zone(zone: impl Display) -> String {
+    format!("Restart zone {zone}")
 }
 
 #[cfg(test)]

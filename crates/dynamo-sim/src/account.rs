@@ -19,6 +19,7 @@ mod hints;
 mod past;
 mod progress;
 mod reasons;
+pub mod refusals;
 mod route;
 mod tally;
 mod words;

@@ -5,7 +5,6 @@ use std::fmt;
 use std::str::FromStr;
 
 use dynamo_core::Duration;
-use dynamo_words as say;
 use serde::{Deserialize, Serialize};
 
 use crate::chance::Chance;
@@ -165,7 +164,10 @@ const SHAPE_PLACES: usize = 3;
 const SHARE_PLACES: usize = 6;
 
 /// The forms that [`Latency`] is read from.
-pub const FORMS: &str = say::script::LATENCY;
+pub const FORMS: &str = "constant-5ms, uniform-1ms-9ms (minimum, maximum), lognormal-4ms-15ms \
+    (median, 99th percentile), exponential-6ms (mean) or pareto-1ms-2.5 (minimum, shape from 0.5 \
+    to 100), with durations from 1us to 60s; optionally a tail and its probability, as in \
+    pareto-235us-10+0.0878-exponential-602us";
 
 impl FromStr for Model {
     type Err = String;
@@ -183,14 +185,14 @@ impl FromStr for Model {
             ["uniform", low, high] => {
                 let (low, high) = (length(low)?, length(high)?);
                 if low > high {
-                    return Err(say::script::LOW_END.to_string());
+                    return Err("a minimum that does not exceed the maximum".to_string());
                 }
                 Model::Uniform(low, high)
             }
             ["lognormal", median, p99] => {
                 let (median, p99) = (length(median)?, length(p99)?);
                 if median > p99 {
-                    return Err(say::script::MEDIAN.to_string());
+                    return Err("a median that does not exceed the 99th percentile".to_string());
                 }
                 Model::Lognormal { median, p99 }
             }
@@ -202,7 +204,7 @@ impl FromStr for Model {
             _ => return Err(FORMS.to_string()),
         };
         if model.p99() > 60_000_000.0 {
-            return Err(say::script::P99.to_string());
+            return Err("a distribution whose 99th percentile is at most 60s".to_string());
         }
         Ok(model)
     }
@@ -217,7 +219,7 @@ impl FromStr for Latency {
         };
         let (share, tail) = tail.split_once('-').ok_or(FORMS)?;
         let share = fixed(share, SHARE_PLACES).filter(|share| (1..1_000_000).contains(share));
-        let share = share.ok_or(say::script::TAIL_SHARE)?;
+        let share = share.ok_or("a tail probability between 0 and 1, such as 0.0878")?;
         Ok(Latency { body: body.parse()?, tail: Some((share, tail.parse()?)) })
     }
 }

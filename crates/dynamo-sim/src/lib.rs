@@ -58,6 +58,8 @@
 //! Items marked `#[doc(hidden)]` are not public API, and can change in any release.
 
 pub mod chance;
+#[doc(hidden)]
+pub mod english;
 pub mod latency;
 pub mod links;
 pub mod machine;
@@ -87,8 +89,7 @@ pub use history::{
     run as timeline,
 };
 pub use latency::Latency;
-pub use script::settings;
-pub use script::{Command, ParseError, Script, Setup};
+pub use script::{Command, ParseError, Script, Setup, settings};
 pub use time::{Moment, Time};
 pub use trace::{
     Condition, EventId, Finding, Record, Recorder, Settled, Status, Trace, TraceEvent, Wait, idle,

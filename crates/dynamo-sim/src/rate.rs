@@ -2,7 +2,6 @@
 
 use std::fmt;
 
-use dynamo_words as say;
 use serde::{Deserialize, Serialize};
 
 /// A probability in parts per million.
@@ -28,13 +27,13 @@ impl Rate {
     /// Reads a share, from 0 to 1 or in percent.
     pub fn share(text: &str) -> Result<Rate, String> {
         let millionths = Rate::millionths(text).filter(|millionths| *millionths <= 1_000_000);
-        millionths.map(Rate).ok_or_else(|| say::script::SHARE.to_string())
+        millionths.map(Rate).ok_or_else(|| "a fraction from 0 to 1, such as 0.5".to_string())
     }
 
     /// Reads a rate of faults, from 0 to 0.9 or in percent.
     pub fn parse(text: &str) -> Result<Rate, String> {
         let millionths = Rate::millionths(text).filter(|millionths| *millionths <= 900_000);
-        millionths.map(Rate).ok_or_else(|| say::script::RATE.to_string())
+        millionths.map(Rate).ok_or_else(|| "a rate from 0 to 0.9, such as 0.05".to_string())
     }
 }
 

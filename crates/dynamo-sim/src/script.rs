@@ -64,7 +64,7 @@ pub use command::{
 pub use command_table::{COMMANDS, CommandSpec};
 #[doc(hidden)]
 pub use error::edit_distance;
-pub use error::{ParseError, nearest};
+pub use error::{END_OF_LINE, ParseError, did_you_mean, nearest};
 #[doc(hidden)]
 pub use examples::REQUEST_EXAMPLES;
 #[doc(hidden)]
@@ -79,7 +79,7 @@ pub use print::Quoted;
 pub(crate) use print::Word;
 pub use setting::Setting;
 pub use setting_spec::{FIELDS, Field, SettingGroup, SettingSpec};
-pub use setting_table::SETTINGS;
+pub use setting_table::{NOT_FOUND_LABEL, SETTINGS};
 pub use setup::{Driven, Setup};
 pub use source::decode;
 #[doc(hidden)]

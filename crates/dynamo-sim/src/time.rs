@@ -4,7 +4,6 @@ use std::fmt;
 use std::ops::Add;
 
 use dynamo_core::Duration;
-use dynamo_words as say;
 use serde::{Deserialize, Serialize};
 
 /// An instant, in microseconds from the start of the run.
@@ -77,7 +76,7 @@ impl fmt::Display for Moment {
 /// Reads a length of time with its unit: `2s`, `2.5ms`, `300us`, `5 sec`, `3h`. It must be a whole number of
 /// microseconds.
 pub fn duration(text: &str) -> Result<Duration, String> {
-    let wrong = || say::script::DURATION.to_string();
+    let wrong = || "a time with its unit, such as 2s, 25ms or 300us".to_string();
     let split = text.find(char::is_alphabetic).ok_or_else(wrong)?;
     let (number, name) = text.split_at(split);
     let (places, times) = unit(name).ok_or_else(wrong)?;
@@ -88,7 +87,7 @@ pub fn duration(text: &str) -> Result<Duration, String> {
         return Err(wrong());
     }
     if rest.len() > places {
-        return Err(say::script::WHOLE_MICROSECONDS.to_string());
+        return Err("a time in whole microseconds".to_string());
     }
     let count = format!("{whole}{rest:0<places$}").parse::<u64>().map_err(|_| wrong())?;
     count.checked_mul(times).map(Duration::micros).ok_or_else(wrong)

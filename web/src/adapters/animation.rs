@@ -42,7 +42,7 @@ pub(super) fn with_view(
         true => shoot(&mut Scenes::until_pause(session.clone())),
         false => export::animation(session, shoot),
     };
-    let title = session.document.title().unwrap_or_else(|| dynamo_words::page::NAME.into());
+    let title = session.document.title().unwrap_or_else(|| "Dynamo Playground".into());
     if stage.is_some() {
         return film.document(size, &title);
     }

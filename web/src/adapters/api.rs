@@ -8,7 +8,6 @@ use dynamo_session::session::{Branching, Clock, Navigate};
 use dynamo_session::shown::export;
 use dynamo_session::tour::famous;
 use dynamo_sim::{Moment, ParseError, Place, Run, Saved, Script, Time, transcript};
-use dynamo_words as say;
 use js_sys::{Array, BigInt, Error, Map, Number, Object, Reflect};
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
@@ -55,7 +54,7 @@ fn whole(number: f64, name: &str, most: f64) -> Result<u64, JsValue> {
         Ok(number as u64)
     } else {
         let (most, found) = (most as u64, String::from(Number::from(number).to_js_string()));
-        Err(error(say::api::not_whole(name, most, found)))
+        Err(error(format!("{name}: expected a whole number from 0 to {most}, found {found}")))
     }
 }
 
@@ -99,11 +98,12 @@ impl Dynamo {
         let session = self.page.session();
         let place = match name {
             None => Place::Trunk,
-            Some(name) => session
-                .document
-                .tree
-                .named(&name)
-                .ok_or_else(|| error(say::api::no_branch(format_args!("{name:?}"))))?,
+            Some(name) => session.document.tree.named(&name).ok_or_else(|| {
+                error(format!(
+                    "there is no branch {}; branches() lists them",
+                    format_args!("{name:?}")
+                ))
+            })?,
         };
         self.page.dispatch(Branching::Switch(place));
         Ok(())
@@ -126,7 +126,7 @@ impl Dynamo {
         let most = dynamo_sim::script::MAX_TIME.as_micros() as f64;
         let time = Time(whole(micros, "micros", most)?);
         let after = whole(after.unwrap_or(0.0), "after", f64::from(u32::MAX))?;
-        let after = u32::try_from(after).map_err(|_| error(say::api::AFTER_TOO_LARGE))?;
+        let after = u32::try_from(after).map_err(|_| error("after: too large"))?;
         self.page.replace(self.page.session().paused_at(Moment { time, after }));
         Ok(())
     }

@@ -8,7 +8,6 @@ use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::Session;
 use dynamo_sim::link::MAX_CHARACTERS;
 use dynamo_sim::{Moment, Script, Time};
-use dynamo_words as say;
 
 use crate::platform::controls::{Control, ControlSet};
 
@@ -132,8 +131,11 @@ impl Embedding {
         }
         let beginning = document.activity.staging().map_or(Time::ZERO, |it| it.start);
         let title = session.chapter().map(|it| it.row().heading.into()).or(document.title());
-        let mut run =
-            Self::new(Kind::Run(beginning), fragment, title.as_deref().unwrap_or(say::page::NAME));
+        let mut run = Self::new(
+            Kind::Run(beginning),
+            fragment,
+            title.as_deref().unwrap_or("Dynamo Playground"),
+        );
         run.defaults.start.clear();
         run.defaults.mode = session.selection.topic().name().into();
         if session.offers().controls {

@@ -1,11 +1,12 @@
 //! Runs as files: saved, chosen, dropped onto the page. If a file is not a run, the shown run
 //! stays, and a notice says what is wrong and where.
 
+use std::fmt::Display;
+
 use dynamo_session::files::{MOST_BYTES, opened};
 use dynamo_session::session::{Action, Session};
 use dynamo_session::storage::library::Entry;
 use dynamo_session::storage::workspace::file;
-use dynamo_words as say;
 use gloo_timers::callback::Timeout;
 use js_sys::Uint8Array;
 use wasm_bindgen::prelude::*;
@@ -15,6 +16,7 @@ use web_sys::{Blob, DragEvent, Event, File, HtmlAnchorElement, HtmlInputElement,
 use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
 use crate::state::store::use_dispatch;
+use crate::words::NOT_SAVED;
 
 use crate::state::store::Dispatch;
 use crate::words;
@@ -42,7 +44,10 @@ fn download_notice(name: &str, saved: String, other_way: &str) -> Action {
     if !may_block_downloads() {
         return Action::Say(saved);
     }
-    Action::Say(format!("{} If no file appears, {other_way}.", say::file::perhaps_saved(name)))
+    Action::Say(format!(
+        "The download of {name} may be blocked by the site that embeds this page. If no file \
+         appears, {other_way}."
+    ))
 }
 
 /// Saves the whole document: the run with its branches, or a lesson that exists only as Markdown.
@@ -55,12 +60,15 @@ pub fn save(session: &Session) -> Action {
         None => file_name(session.document.tree.trunk().title().unwrap_or_default(), "txt"),
     };
     let saved = match lesson {
-        Some(_) => say::file::saved(&name),
-        None => say::file::saved_with_branches(&name),
+        Some(_) => file_saved(&name),
+        None => format!("Saved as {name}, with its branches."),
     };
     match text(&file::of_session(session)).and_then(|blob| download(&name, &blob)) {
         Ok(()) => download_notice(&name, saved, "open “Script” and copy the script instead"),
-        Err(_) => Action::Fail(say::file::NOT_SAVED.to_string()),
+        Err(_) => Action::Fail(
+            "The browser could not save the file: open “Script” and copy the script instead."
+                .to_string(),
+        ),
     }
 }
 
@@ -81,7 +89,7 @@ pub fn export(session: &Session, ending: &str, content: &Blob) -> Action {
 pub fn save_text(title: &str, ending: &str, content: &str) -> Action {
     match text(content) {
         Ok(content) => save_as(title, ending, &content),
-        Err(_) => Action::Fail(say::file::NOT_TAKEN.to_string()),
+        Err(_) => Action::Fail(NOT_SAVED.to_string()),
     }
 }
 
@@ -89,8 +97,8 @@ pub fn save_text(title: &str, ending: &str, content: &str) -> Action {
 pub fn save_copyable_text(title: &str, content: &str) -> Action {
     let name = file_name(title, "txt");
     match text(content).and_then(|blob| download(&name, &blob)) {
-        Ok(()) => download_notice(&name, say::file::saved(&name), "use Copy instead"),
-        Err(_) => Action::Fail(say::file::NOT_TAKEN.to_string()),
+        Ok(()) => download_notice(&name, file_saved(&name), "use Copy instead"),
+        Err(_) => Action::Fail(NOT_SAVED.to_string()),
     }
 }
 
@@ -104,10 +112,8 @@ pub fn save_entry(entry: &Entry) -> Action {
 pub fn save_as(title: &str, ending: &str, content: &Blob) -> Action {
     let name = file_name(title, ending);
     match download(&name, content) {
-        Ok(()) => {
-            download_notice(&name, say::file::saved(&name), "open the playground in a new tab")
-        }
-        Err(_) => Action::Fail(say::file::NOT_TAKEN.to_string()),
+        Ok(()) => download_notice(&name, file_saved(&name), "open the playground in a new tab"),
+        Err(_) => Action::Fail(NOT_SAVED.to_string()),
     }
 }
 
@@ -172,10 +178,13 @@ fn read(file: File, dispatch: Dispatch) {
         dispatch.change(&|workspace, session| {
             let next = match &bytes {
                 Ok(bytes) => opened(workspace, session, bytes, file.size() as usize),
-                Err(_) => Err(say::file::UNREADABLE.into()),
+                Err(_) => Err("the browser could not read it".into()),
             };
             next.unwrap_or_else(|why| {
-                session.reduce(Action::Fail(say::file::not_opened(file.name(), why)))
+                session.reduce(Action::Fail(format!(
+                    "{} cannot be opened: {why}. The current run is unchanged.",
+                    file.name()
+                )))
             })
         });
     });
@@ -218,6 +227,10 @@ pub fn use_dropped_files() -> bool {
 pub fn use_no_drops() {
     use_window_event("dragover", Event::prevent_default);
     use_window_event("drop", Event::prevent_default);
+}
+
+fn file_saved(name: impl Display) -> String {
+    format!("Saved as {name}.")
 }
 
 #[cfg(test)]

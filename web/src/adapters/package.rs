@@ -1,7 +1,6 @@
 //! Downloads a lesson together with the page. `web/assets/package.js` builds the files.
 
 use dynamo_session::session::Action;
-use dynamo_words as say;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -46,7 +45,12 @@ impl Package {
             spawn_local(async move {
                 dispatch.dispatch(match self.build(&title, &lesson).await {
                     Ok((ending, file)) => files::save_as(&title, ending, file.unchecked_ref()),
-                    Err(_) => Action::Fail(say::author::NOT_PACKAGED.into()),
+                    Err(_) => Action::Fail(
+                        "The page could not read its own files. Check your \
+                        connection, open the playground in its own tab from a web server, and try \
+                        again."
+                            .into(),
+                    ),
                 });
             });
         })

@@ -3,17 +3,15 @@
 
 use std::rc::Rc;
 
-use dynamo_scene::Pick;
 use dynamo_scene::layout::WIDTH;
-use dynamo_scene::svg;
 use dynamo_scene::svg::Picture;
+use dynamo_scene::{Pick, svg};
 use dynamo_session::selection::tab::Tab;
 use dynamo_session::session::{Action, Session};
 use dynamo_session::shown::health::counts;
 use dynamo_session::shown::sight::{Magnifier, Sight};
 use dynamo_session::shown::{cover, export};
 use dynamo_sim::shiviz::shiviz;
-use dynamo_words as say;
 use wasm_bindgen::prelude::*;
 use web_sys::{Blob, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement};
 
@@ -24,6 +22,9 @@ use crate::platform::frame::text_option;
 use crate::platform::location::is_embedded;
 use crate::platform::stage_room;
 use crate::state::store::Dispatch;
+use crate::words::NOT_SAVED;
+
+const NOT_DRAWN: &str = "The browser could not render the PNG: export the SVG instead.";
 
 /// Dots of a PNG for a unit of the stage.
 const FINENESS: f64 = 2.0;
@@ -47,12 +48,12 @@ pub enum Export {
 
 /// All of them, each with the name of its button.
 pub const EXPORTS: [(Export, &str); 6] = [
-    (Export::Svg, say::file::PICTURE_SVG),
-    (Export::Png, say::file::PICTURE_PNG),
+    (Export::Svg, "Image (SVG)"),
+    (Export::Png, "Image (PNG)"),
     (Export::Poster, "Poster (SVG)"),
     (Export::Animation, "Animation (SVG)"),
-    (Export::Transcript, say::file::TRANSCRIPT),
-    (Export::ShiViz, say::file::LOG_FOR_SHIVIZ),
+    (Export::Transcript, "Transcript"),
+    (Export::ShiViz, "Log for ShiViz"),
 ];
 
 /// The picture of the open view.
@@ -88,7 +89,7 @@ pub fn take_along(
     };
     dispatch.dispatch(match files::text(&text) {
         Ok(content) => files::export(session, ending, &content),
-        Err(_) => Action::Fail(say::file::NOT_TAKEN.to_string()),
+        Err(_) => Action::Fail(NOT_SAVED.to_string()),
     });
 }
 
@@ -151,7 +152,7 @@ fn pair(session: &Session) -> Option<String> {
 fn png(session: Session, diagram: Option<&Picture>, dispatch: Dispatch) {
     let failed = {
         let dispatch = dispatch.clone();
-        move || dispatch.dispatch(Action::Fail(say::file::NOT_DRAWN.to_string()))
+        move || dispatch.dispatch(Action::Fail(NOT_DRAWN.to_string()))
     };
     let Ok(image) = HtmlImageElement::new() else { return failed() };
     let source = js_sys::encode_uri_component(&picture(&session, diagram));
@@ -182,7 +183,7 @@ fn draw(image: &HtmlImageElement, height: f64, session: Session, dispatch: Dispa
     let taken = Closure::once_into_js(move |content: Option<Blob>| {
         dispatch.dispatch(match content {
             Some(content) => files::export(&session, "png", &content),
-            None => Action::Fail(say::file::NOT_DRAWN.to_string()),
+            None => Action::Fail(NOT_DRAWN.to_string()),
         });
     });
     canvas.to_blob(taken.unchecked_ref()).ok()

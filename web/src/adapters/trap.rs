@@ -2,7 +2,6 @@
 //! program. It contains the text of the run, so that the fault can be reported.
 
 use dynamo_session::trace::shared::SharedRun;
-use dynamo_words as say;
 use std::cell::RefCell;
 
 use wasm_bindgen::prelude::*;
@@ -10,6 +9,7 @@ use web_sys::{Document, Element};
 use yew::{hook, use_memo};
 
 use crate::adapters::reload;
+use crate::words::SCRIPT_LABEL;
 
 thread_local! {
     static RUN_TEXT: RefCell<String> = const { RefCell::new(String::new()) };
@@ -49,12 +49,19 @@ fn paint(what: &str, text: &str) -> Result<(), JsValue> {
     let card = element(&document, "section", "trap", "")?;
     card.set_attribute("role", "alertdialog")?;
     card.set_attribute("aria-labelledby", "trap-title")?;
-    let title = element(&document, "h1", "trap-title", say::trap::TITLE)?;
+    let title = element(&document, "h1", "trap-title", "The playground has stopped")?;
     title.set_id("trap-title");
     card.append_child(&title)?;
-    let sentence = element(&document, "p", "", say::trap::SENTENCE)?;
+    let sentence = element(
+        &document,
+        "p",
+        "",
+        "An internal error occurred. What is stored in “Your work” is safe. To keep any other \
+         run, copy the script below before you reload. Please include the script and the error \
+         message in a bug report.",
+    )?;
     card.append_child(&sentence)?;
-    let label = element(&document, "label", "label", say::run_text::TEXT_OF_THE_RUN)?;
+    let label = element(&document, "label", "label", SCRIPT_LABEL)?;
     label.set_attribute("for", "trap-text")?;
     card.append_child(&label)?;
     let area = element(&document, "textarea", "input mono", text)?;
@@ -65,7 +72,7 @@ fn paint(what: &str, text: &str) -> Result<(), JsValue> {
     let fault = element(&document, "p", "mono trap-what", what)?;
     card.append_child(&fault)?;
     // A plain link, because the program can no longer handle a click.
-    let reload = element(&document, "a", "button is-main", say::trap::RELOAD)?;
+    let reload = element(&document, "a", "button is-main", "Reload")?;
     reload.set_attribute("href", "")?;
     card.append_child(&reload)?;
     body.append_child(&card)?;

@@ -1,6 +1,5 @@
 //! Dialogs over the page.
 
-use dynamo_words as say;
 use gloo_utils::document;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlDialogElement, HtmlElement};
@@ -38,7 +37,7 @@ pub fn Dialog(props: &DialogProps) -> Html {
         <dialog ref={node} {id} class="dialog" aria-labelledby={title_id.clone()} onclose={on_close.reform(|_: Event| ())}>
             <div class="dialog-head">
                 <h2 id={title_id}>{ *title }</h2>
-                { tag::button("button", say::common::CLOSE, move |_| close(id)) }
+                { tag::button("button", "Close", move |_| close(id)) }
             </div>
             { children.clone() }
         </dialog>

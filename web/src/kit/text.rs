@@ -2,7 +2,6 @@
 
 use dynamo_core::Duration;
 pub use dynamo_session::words::text;
-use dynamo_words as say;
 use yew::prelude::*;
 
 /// The placeholder of an element in a text. No language uses this character.
@@ -38,7 +37,7 @@ fn weave(text: &str, mut things: Vec<Html>) -> Html {
 
 /// A value, or the word for a deleted one.
 pub fn value(of: Option<&str>) -> String {
-    of.map_or_else(|| say::common::DELETED.to_string(), text)
+    of.map_or_else(|| "(deleted)".to_string(), text)
 }
 
 /// A term and its description, for a `<dl>`.
@@ -58,11 +57,11 @@ pub fn list(items: Vec<Html>) -> Html {
 /// A length of time as people say it: `8 ms`, `0.13 s`, `2 s`.
 pub fn length(of: Duration) -> String {
     match of.as_micros() {
-        micros @ 0..100_000 => say::common::milliseconds((micros + 500) / 1_000),
+        micros @ 0..100_000 => format!("{} ms", (micros + 500) / 1_000),
         micros => {
             let hundredths = (micros + 5_000) / 10_000;
             let text = format!("{}.{:02}", hundredths / 100, hundredths % 100);
-            say::common::seconds(text.trim_end_matches('0').trim_end_matches('.'))
+            format!("{} s", text.trim_end_matches('0').trim_end_matches('.'))
         }
     }
 }

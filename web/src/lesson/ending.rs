@@ -8,7 +8,6 @@ use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::course::task::{Task, TaskKind, letters, selected};
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Select};
-use dynamo_words as say;
 use yew::prelude::*;
 
 use super::hand_in::HAND_IN;
@@ -45,8 +44,8 @@ pub fn ending(
     let title = match (&study.practice, questions.is_empty()) {
         (Some(_), _) => "Results",
         (None, true) if open_step.is_some() => "Not finished yet",
-        (None, true) => say::lesson::DONE_TITLE,
-        (None, false) => say::lesson::QUESTIONS,
+        (None, true) => "Lesson complete.",
+        (None, false) => "Review questions",
     };
     let generation = dispatch.workspace().homework.generation();
     let is_embed = Surface::of(&dispatch.session()).is_embed;
@@ -68,7 +67,7 @@ pub fn ending(
                 <div id={prompt.clone()}><Text blocks={question.prompt()} /></div>
                 if !options.is_empty() { <Options prompt={prompt.clone()} {task} {options} {submitted} is_judged=true is_graded=true is_single_choice={question.is_single_choice()} {has_points} {on_submit} /> }
                 if !question.answer.is_empty() && !is_open {
-                    <details data-say="text" open={is_only_reason}><summary data-say="off" aria-describedby={prompt}>{ say::lesson::ANSWER }{ is_ungraded.then_some(" (not graded)") }</summary><Text blocks={question.answer.clone()} /></details>
+                    <details data-say="text" open={is_only_reason}><summary data-say="off" aria-describedby={prompt}>{ "Answer" }{ is_ungraded.then_some(" (not graded)") }</summary><Text blocks={question.answer.clone()} /></details>
                 }
             </li>
         }
@@ -89,7 +88,7 @@ pub fn ending(
     };
     let buttons = html! {
         <>
-            { tag::button("button", say::lesson::BACK, dispatch.callback::<MouseEvent>(Action::Read(Reader::Turns(study.pages.previous(study.step).unwrap_or(0))))) }
+            { tag::button("button", "Back", dispatch.callback::<MouseEvent>(Action::Read(Reader::Turns(study.pages.previous(study.step).unwrap_or(0))))) }
             { drill_button(dispatch, study).unwrap_or_default() }
             if let Some((name, onclick)) = onward {
                 <button type="button" class={classes!("button", is_onward_next.then_some("is-main"))} data-next={is_onward_next.then_some("")} {onclick}>{ name }</button>
@@ -172,7 +171,9 @@ fn next(dispatch: &Dispatch, study: &Study) -> Option<(String, Callback<MouseEve
         following.map(|entry| Next::Lesson(entry, 0))
     };
     match next {
-        Some(next) => Some((say::watch::next(onward::title(&next)), onward::open(dispatch, next))),
+        Some(next) => {
+            Some((format!("Next: {}", onward::title(&next)), onward::open(dispatch, next)))
+        }
         None if !Surface::of(&dispatch.session()).navigation => None,
         None => {
             Some(("Open the lessons".into(), dispatch.callback(Select::Tool(Some(Tool::Lessons)))))

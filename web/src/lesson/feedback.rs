@@ -7,7 +7,6 @@ use dynamo_session::course::study::Reader;
 use dynamo_session::session::{Action, Session};
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::{Moment, Place, Tree};
-use dynamo_words as say;
 
 use super::text::Text;
 use crate::kit::prelude::*;
@@ -73,7 +72,7 @@ fn Feedback(props: &FeedbackProps) -> Html {
     html! {
         <div {class} data-say={now.map(|_| "text")} data-say-id={moves.to_string()}>
             <div>if let Some(verdict) = dead_end { <b>{ verdict }</b> }<Text {blocks} /></div>
-            { tag::button(button, say::exercise::START_OVER, on_restart.clone()) }
+            { tag::button(button, "Start over", on_restart.clone()) }
         </div>
     }
 }

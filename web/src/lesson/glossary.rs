@@ -2,12 +2,12 @@
 
 use dynamo_session::course::study::Study;
 use dynamo_session::session::Navigate;
-use dynamo_words as say;
 
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::lesson::text::Text;
 use crate::state::store::use_dispatch;
+use crate::words::SEE_AN_EXAMPLE;
 
 /// All terms.
 #[component]
@@ -28,7 +28,7 @@ pub fn Glossary() -> Html {
                     <dt>{ &term.name }</dt>
                     <dd>
                         <Text blocks={term.text.clone()} />
-                        { tag::button("link", say::lesson::SEE, see(index)) }
+                        { tag::button("link", SEE_AN_EXAMPLE, see(index)) }
                     </dd>
                 </div>
             }) }

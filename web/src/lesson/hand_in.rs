@@ -2,7 +2,6 @@
 
 use dynamo_session::course::study::Study;
 use dynamo_session::session::Action;
-use dynamo_words as say;
 use web_sys::HtmlTextAreaElement;
 
 use crate::adapters::files;
@@ -12,6 +11,7 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::{clipboard, location};
 use crate::state::store::{Dispatch, use_dispatch};
+use crate::words::SAVE_AS_A_FILE;
 
 /// The label of the button, and the title of the dialog.
 pub const HAND_IN: &str = "Hand in";
@@ -82,8 +82,8 @@ pub fn HandInDialog(HandInProps { study, on_close }: &HandInProps) -> Html {
                 { name_field }
                 <textarea ref={text_area} class="input" readonly=true rows="14" aria-label="Text to hand in" value={text} />
                 <div class="actions">
-                    { tag::button("button is-main", say::share::COPY, on_copy) }
-                    { tag::button("button", say::share::SAVE_AS_A_FILE, on_save) }
+                    { tag::button("button is-main", "Copy", on_copy) }
+                    { tag::button("button", SAVE_AS_A_FILE, on_save) }
                     <p class="hint" role="status">{ message }</p>
                 </div>
             </div>
@@ -139,7 +139,7 @@ fn copy_handler(text_area: NodeRef, outcome: UseStateSetter<Outcome>) -> Callbac
                 _ = text_area.focus();
                 text_area.select();
             }
-            let message = if is_copied { say::share::COPIED } else { NOT_COPIED };
+            let message = if is_copied { "Copied." } else { NOT_COPIED };
             outcome.set(Outcome::Message(message.into()));
         });
     })

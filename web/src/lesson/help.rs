@@ -7,7 +7,6 @@ use dynamo_lessons::Step;
 use dynamo_session::course::results::Results;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::session::Action;
-use dynamo_words as say;
 use yew::prelude::*;
 
 use super::score;
@@ -20,8 +19,8 @@ use crate::state::store::Dispatch;
 pub fn offer(dispatch: &Dispatch, step: &Step, study: &Study, results: Option<&Results>) -> Html {
     let is_tip = study.hints < step.hints.len();
     let (name, request) = match is_tip {
-        true => (say::lesson::HINT, Reader::AsksForHint),
-        false => (say::lesson::SHOW, Reader::GivesUp),
+        true => ("Give me a tip", Reader::AsksForHint),
+        false => ("Show me", Reader::GivesUp),
     };
     let cost = results.and_then(|results| score::help_cost(study, results, is_tip));
     let onclick = dispatch.callback::<MouseEvent>(Action::Read(request));

@@ -3,7 +3,6 @@
 use dynamo_lessons::Answer;
 use dynamo_session::course::task::{letters, right_options, selected};
 use dynamo_session::storage::homework::Note;
-use dynamo_words as say;
 
 use super::text::{Text, inlines};
 use crate::kit::prelude::*;
@@ -92,8 +91,8 @@ pub fn Options(props: &OptionsProps) -> Html {
             true if is_multiple && !is_chosen => "Missed",
             // Play goes on without a prediction, which is then neither right nor wrong.
             true if chosen.is_empty() => "The answer",
-            true => say::lesson::RIGHT,
-            false => say::lesson::WRONG,
+            true => "Correct",
+            false => "Incorrect",
         };
         let content = html! {
             <><span data-say={(has_feedback && !is_chosen && !chosen.is_empty()).then_some("text")} data-say-as="The answer:">{ inlines(&dispatch, &option.text) }</span>if has_feedback { <b data-say={(is_chosen && !needs_submit).then_some("result")}>{ verdict }</b> }</>
@@ -148,7 +147,7 @@ pub fn Options(props: &OptionsProps) -> Html {
         <div class="lesson-options" role={prompt.as_ref().map(|_| "group")} aria-labelledby={prompt.clone()} data-say="off"
             data-next={(!is_closed && !is_graded).then(|| format!("choose from {} options", options.len()))}>
             if !rule.is_empty() { { tag::hint(rule) } }
-            <ul class="plain lesson-answers" aria-label={if *is_graded { "Options" } else { say::lesson::PREDICT }}>
+            <ul class="plain lesson-answers" aria-label={if *is_graded { "Options" } else { "What do you think?" }}>
                 { for options.iter().enumerate().map(option) }
             </ul>
             if needs_submit {

@@ -10,7 +10,6 @@ use dynamo_lessons::practice::{Input, Part, Problem};
 use dynamo_session::course::study::Reader;
 use dynamo_session::course::task::{Practice, SEPARATOR};
 use dynamo_session::session::Action;
-use dynamo_words as say;
 use itertools::Itertools;
 
 use super::text::Text;
@@ -191,7 +190,7 @@ pub fn result(problem: &Problem, response: &str, is_right: bool, points: Html) -
     html! {
         <>
             <p class={classes!("lesson-reached", "lesson-verdict", (!is_right).then_some("is-wrong"))} role="heading" aria-level="3" tabindex="-1" data-focus="verdict">
-                { if is_right { say::lesson::RIGHT } else if given.is_empty() { "Answer shown" } else { say::lesson::WRONG } }
+                { if is_right { "Correct" } else if given.is_empty() { "Answer shown" } else { "Incorrect" } }
             </p>
             { points }
             <dl class="problem-answers">{ for rows }</dl>

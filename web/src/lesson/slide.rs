@@ -30,7 +30,7 @@ pub fn presented(session: &Session, dispatch: &Dispatch) -> Option<Html> {
     Some(html! {
         <Projected {slide} {title} position={position(session)} {is_wide} {has_caption} {note} place={(study.step, study.question)}>
             { study.problem().map(statement) }
-            if is_solved { <p class="solution">{ dynamo_words::lesson::REACHED }</p> }
+            if is_solved { <p class="solution">{ "Goal reached." }</p> }
         </Projected>
     })
 }

@@ -9,7 +9,6 @@ use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::session::Action;
 use dynamo_session::shown::exercise::has_blind_write;
 use dynamo_session::storage::homework::Keeping;
-use dynamo_words as say;
 
 use super::ending::ending;
 use super::options::Options;
@@ -74,7 +73,7 @@ pub fn LessonStep(props: &StepProps) -> Html {
     let place = AttrValue::from(format!("{} {first}", study.id));
     let drawing = Drawing { props, dispatch, node, place, first, is_over, is_first_lesson, credit };
     if props.is_aside {
-        let label = say::lesson::back_to(study.pages.number(study.step));
+        let label = format!("Back to the lesson, step {}", study.pages.number(study.step));
         return tag::button("link lesson-back", label, drawing.reader(Reader::PlaysFreely(false)));
     }
     let Some(step) = study.lesson.steps.get(study.step) else {
@@ -178,7 +177,7 @@ impl Drawing<'_> {
                 if is_solved && !is_over { <p class="lesson-reached">{ "You have already solved this exercise." }</p> }
                 if is_open { { goal(dispatch, step, study, children.clone(), html! { <>{ help() }{ self.points() }</> }) } }
                 if is_over {
-                    if is_goal { <p class="lesson-reached">{ say::lesson::REACHED }</p>{ self.points() } }
+                    if is_goal { <p class="lesson-reached">{ "Goal reached." }</p>{ self.points() } }
                     <Text blocks={step.after.clone()} />
                 }
             </>
@@ -241,7 +240,7 @@ impl Drawing<'_> {
         html! {
             <>
             <div class="lesson-head" data-say="off">
-                <p class="lesson-place">{ &study.lesson.title }{ " · " }{ say::lesson::place(page, count) }</p>
+                <p class="lesson-place">{ &study.lesson.title }{ " · " }{ format!("{page} of {count}") }</p>
                 <progress max={count.to_string()} value={page.to_string()} aria-hidden="true" />
             </div>
             if study.preview_end.is_some() && !study.is_at_preview_end() {
@@ -293,7 +292,7 @@ impl Drawing<'_> {
     fn back(&self) -> Option<Html> {
         let study = &self.props.study;
         let before = study.pages.previous(study.step)?;
-        Some(tag::button("button", say::lesson::BACK, self.reader(Reader::Turns(before))))
+        Some(tag::button("button", "Back", self.reader(Reader::Turns(before))))
     }
 
     fn exit(&self) -> Html {
@@ -309,7 +308,7 @@ impl Drawing<'_> {
             progress::leave();
             dispatch.dispatch(Action::Read(Reader::Leaves));
         });
-        tag::button("link lesson-free", say::lesson::SKIP, leave)
+        tag::button("link lesson-free", "Skip to free play", leave)
     }
 
     fn reader(&self, reader: Reader) -> Callback<MouseEvent> {
@@ -328,11 +327,11 @@ fn main_button(
     let has_to_predict = !is_over && !step.prediction.is_empty() && study.prediction.is_none();
     let (name, reader) = match &step.act {
         _ if study.is_at_preview_end() => return html! {},
-        _ if is_over => (say::lesson::NEXT, Reader::Continues),
+        _ if is_over => ("Next", Reader::Continues),
         Act::Goal(_) => return html! {},
         // The options take its place.
         _ if has_to_predict => return html! {},
-        _ => (say::lesson::GO_ON, Reader::GoesOn),
+        _ => ("See what happens", Reader::GoesOn),
     };
     // Not `disabled`, which would drop the keyboard focus while the step plays.
     let is_waiting = is_playing && !is_over;

@@ -9,7 +9,6 @@ use dynamo_scene::words::Names;
 use dynamo_session::session::{Select, Session};
 use dynamo_session::shown::written;
 use dynamo_sim::Moment;
-use dynamo_words as say;
 use itertools::Itertools;
 
 use crate::kit::fields::is_within;
@@ -41,7 +40,7 @@ fn block(dispatch: &Dispatch, block: &Block) -> Html {
         |blocks: &[Block]| -> Html { blocks.iter().map(|it| self::block(dispatch, it)).collect() };
     match block.extension() {
         Some(Extension::Details(summary, body)) => {
-            let summary = if summary.is_empty() { say::lesson::ANSWER } else { summary };
+            let summary = if summary.is_empty() { "Answer" } else { summary };
             return html! { <details><summary>{ summary }</summary>{ inner(body) }</details> };
         }
         Some(Extension::Numbered(start, items)) => {

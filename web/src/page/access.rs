@@ -6,7 +6,6 @@ use std::rc::Rc;
 use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
 use dynamo_sim::{Command, EventId, Moment, Record, TraceEvent};
-use dynamo_words as say;
 use gloo_utils::{document, window};
 
 use super::header::FREE_PLAY;
@@ -25,7 +24,7 @@ fn title(session: &Session) -> String {
         (.., Some(chapter)) => format!("Tour: {}", chapter.row().heading),
         _ => session.document.title().unwrap_or_else(|| FREE_PLAY.into()),
     };
-    format!("{subject} · {}", say::page::NAME)
+    format!("{subject} · Dynamo Playground")
 }
 
 /// Reports each render, but during playback only the ends of steps. Returns the hidden narration.

@@ -8,7 +8,6 @@ use dynamo_session::selection::why::Subject;
 use dynamo_session::session::{Action, Select, Session};
 use dynamo_session::shown::Shown;
 use dynamo_sim::Command;
-use dynamo_words as say;
 use wasm_bindgen::JsCast;
 
 use super::regions::{Part, Regions, Wanted};
@@ -89,7 +88,7 @@ fn Card(props: &CardProps) -> Html {
             focus_first(".card-head button");
         }
     });
-    let label = if shown.is_explained() { say::why::WHY } else { say::room::SELECTED };
+    let label = if shown.is_explained() { "Why?" } else { "Selected" };
     let back = props.beneath.map_or("Back".into(), |name| format!("Back to {name}"));
     html! {
         <section class="pane" aria-label={label}><div class="pane-body card-room">

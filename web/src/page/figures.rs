@@ -74,7 +74,7 @@ pub fn of_run(session: &Session) -> Html {
     let figure = |at| html! { <Figure session={Rc::new(session.reduce(Playback::GoTo(at)))} /> };
     html! {
         <article>
-            <h1>{ session.document.title().unwrap_or_else(|| dynamo_words::page::NAME.into()) }</h1>
+            <h1>{ session.document.title().unwrap_or_else(|| "Dynamo Playground".into()) }</h1>
             if count > MOST { <p>{ format!("These are the first {MOST} of {count} steps.") }</p> }
             { for (0..count.clamp(1, MOST)).map(figure) }
         </article>

@@ -7,7 +7,6 @@ use std::rc::Rc;
 
 use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
-use dynamo_words as say;
 use layout::Layout;
 use parts::Drawing;
 
@@ -73,7 +72,7 @@ pub fn Page(PageProps { session, shown, open }: &PageProps) -> Html {
         overlays: html! {
             <>
                 { drawing.footer() }
-                if is_file_held_over { <p class="drop-here">{ say::file::DROP_HERE }</p> }
+                if is_file_held_over { <p class="drop-here">{ "Drop the file to open its run" }</p> }
                 { dialog(session, shown, open.clone(), dispatch) }
             </>
         },

@@ -14,7 +14,6 @@ use dynamo_session::shown::cover;
 use dynamo_session::shown::sight::Sight;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::Run;
-use dynamo_words as say;
 
 use super::figures::Figure;
 use crate::kit::prelude::*;
@@ -90,7 +89,7 @@ pub fn Handout(HandoutProps { study, is_open }: &HandoutProps) -> Html {
             if has_review || !sections.is_empty() {
                 <div class="paper-part">
                     { for sections.into_iter().map(|step| section("h2", step)) }
-                    if has_review { <h2>{ say::lesson::QUESTIONS }</h2>{ questions(false) } }
+                    if has_review { <h2>{ "Review questions" }</h2>{ questions(false) } }
                 </div>
             }
         }
@@ -102,9 +101,9 @@ pub fn Handout(HandoutProps { study, is_open }: &HandoutProps) -> Html {
             { for parts.into_iter().enumerate().map(part) }
             if has_questions || !key.is_empty() {
                 <section class="paper-answers">
-                    <h2>{ say::paper::ANSWERS }</h2>
+                    <h2>{ "Answers" }</h2>
                     { for key.into_iter().map(|it| section("h3", it)) }
-                    if has_questions { { tag::heading(say::lesson::QUESTIONS) }{ questions(true) } }
+                    if has_questions { { tag::heading("Review questions") }{ questions(true) } }
                 </section>
             }
         </article>

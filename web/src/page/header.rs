@@ -3,7 +3,6 @@
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Action, Navigate, Select, Touring};
-use dynamo_words as say;
 use yew::prelude::*;
 
 use super::dialogs::Open;
@@ -84,8 +83,8 @@ pub fn Header(props: &HeaderProps) -> Html {
                 disabled={!is_possible} onclick={dispatch.callback::<MouseEvent>(action)}>{ icon.html() }</button>
         }
     };
-    let (name, rest) = say::page::NAME.split_once(' ').unwrap_or((say::page::NAME, ""));
-    let tools = html! { <><span class="is-wide">{ say::top::TOOLS }</span><span class="is-narrow">{ "Menu" }</span></> };
+    let (name, rest) = "Dynamo Playground".split_once(' ').unwrap_or(("Dynamo Playground", ""));
+    let tools = html! { <><span class="is-wide">{ "Tools" }</span><span class="is-narrow">{ "Menu" }</span></> };
     let share_class = if props.has_finding { "nav-item" } else { "nav-item is-wide" };
     html! {
         <header class="header">
@@ -105,15 +104,15 @@ pub fn Header(props: &HeaderProps) -> Html {
             }
             if *has_controls || *can_undo || *can_redo {
                 <div class="history">
-                    { history(say::top::UNDO, Icon::Undo, say::keyboard::CTRL_Z, Action::Undo, *can_undo) }
-                    { history(say::controls::REDO, Icon::Redo, say::controls::REDO_KEYS, Action::Redo, *can_redo) }
+                    { history("Undo", Icon::Undo, "Ctrl Z", Action::Undo, *can_undo) }
+                    { history("Redo", Icon::Redo, "Ctrl Shift Z", Action::Redo, *can_redo) }
                 </div>
             }
             <nav class={classes!("nav", props.has_finding.then_some("has-finding"))}>
                 <button type="button" class="nav-item is-wide" aria-current={(current_tool.is_none() && *is_tour).then_some("page")} onclick={dispatch.callback::<MouseEvent>(Touring::Return)}>{ "Tour" }</button>
                 <button type="button" class="nav-item is-wide" aria-current={(current_tool.is_none() && *is_own).then_some("page")} onclick={free_play}>{ FREE_PLAY }</button>
-                { opener(say::lesson::LESSONS.into(), Tool::Lessons) }
-                { tag::button(share_class, say::top::SHARE, on_open.reform(|_: MouseEvent| Open::Share)) }
+                { opener("Lessons".into(), Tool::Lessons) }
+                { tag::button(share_class, "Share", on_open.reform(|_: MouseEvent| Open::Share)) }
                 { opener(tools, Tool::All) }
             </nav>
         </header>

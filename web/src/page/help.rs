@@ -1,10 +1,9 @@
 //! The help: what there is to read, the legend and the keys.
 
-use dynamo_scene::badges::{BADGES, Badge};
+use dynamo_scene::badges::{BADGES, Badge, badge_of};
 use dynamo_scene::stage::{SYMBOL, symbol};
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Select;
-use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::dialog::Dialog;
@@ -15,11 +14,10 @@ use crate::platform::{manual, shortcuts};
 use crate::state::store::use_dispatch;
 use crate::words;
 
-/// The symbols of a put or a get, with the most common faults. The others are folded.
-const COMMON: [&str; 9] = {
-    use say::badge::{ANSWERS, CLIENT, CUT, DOWN, HINT, KEY, MESSAGE, NODES, VERSION};
-    [NODES, KEY, VERSION, CLIENT, MESSAGE, ANSWERS, DOWN, HINT, CUT]
-};
+/// The symbols of a put or a get, with the most common faults, by their classes. The others are
+/// folded.
+const COMMON: [&str; 9] =
+    ["node", "walk", "chip", "client", "message", "gather", "cross", "hint-chip", "tear"];
 
 /// The props of [`Help`].
 #[derive(Clone, PartialEq, Properties)]
@@ -69,8 +67,10 @@ pub fn Help(props: &HelpProps) -> Html {
         on_close.emit(());
         dispatch.dispatch(Select::Tool(Some(Tool::Glossary)));
     });
+    let common: Vec<&Badge> = COMMON.into_iter().filter_map(badge_of).collect();
+    let others = BADGES.iter().filter(|badge| !common.contains(badge)).collect();
     html! {
-        <Dialog id="help" title={say::header::HELP} on_close={props.on_close.clone()}>
+        <Dialog id="help" title="Help" on_close={props.on_close.clone()}>
             <div class="actions help-reading">
                 { manual::article("button") }
                 if let Some(href) = manual::address("index.html") {
@@ -80,12 +80,12 @@ pub fn Help(props: &HelpProps) -> Html {
             </div>
             <div class="help">
                 <section>
-                    { tag::heading(say::badge::TITLE) }
-                    { legend(COMMON.iter().filter_map(|what| BADGES.iter().find(|it| it.what == *what)).collect()) }
-                    { tag::fold("More symbols", legend(BADGES.iter().filter(|it| !COMMON.contains(&it.what)).collect())) }
+                    { tag::heading("Legend") }
+                    { legend(common) }
+                    { tag::fold("More symbols", legend(others)) }
                 </section>
                 <section>
-                    { tag::heading(say::header::KEYS) }
+                    { tag::heading("Keyboard shortcuts") }
                     { switch("Single-key shortcuts, such as K and P", shortcuts::are_on(), on_switch) }
                     <dl class="keys">
                         { for words::KEYS.iter().map(|(key, what)| html! {

@@ -5,7 +5,6 @@ use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Notice, Select, Session};
 use dynamo_session::storage::homework::Keeping;
 use dynamo_session::storage::workspace::UNSTORED;
-use dynamo_words as say;
 use gloo_timers::callback::Timeout;
 
 use crate::adapters::files;
@@ -13,6 +12,7 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::storage;
 use crate::state::store::use_dispatch;
+use crate::words::SAVE_AS_A_FILE;
 
 /// How long a notice stays if it reports no failure, in milliseconds.
 const FADES_AFTER: u32 = 5_000;
@@ -54,7 +54,7 @@ pub fn Notices(props: &NoticesProps) -> Html {
     let save = (text == UNSTORED).then(|| {
         let dispatch = dispatch.clone();
         let onclick = Callback::from(move |_| dispatch.dispatch(files::save(&dispatch.session())));
-        tag::button("button is-small is-main", say::tool::SAVE, onclick)
+        tag::button("button is-small is-main", SAVE_AS_A_FILE, onclick)
     });
     let is_unstored = text == UNSTORED || text == UNSTORED_PROGRESS;
     let make_room = (is_unstored && props.tool != Some(Tool::Work)).then(|| {
@@ -68,14 +68,14 @@ pub fn Notices(props: &NoticesProps) -> Html {
         (text.len() > LONG).then_some("is-long"),
     );
     html! {
-        <aside key={number} {class} aria-label={say::page::NOTICE}>
+        <aside key={number} {class} aria-label="Notice">
             <p role={is_error.then_some("alert")} data-say={(!is_error).then_some("notice")} data-say-id={number.to_string()}>{ text }</p>
             if let Some(percent) = percent { <progress max="100" value={percent.to_string()} aria-label="Simulated" /> }
             { save }
             { make_room }
             if !is_brief {
                 <button type="button" class="button is-small"
-                    onclick={dispatch.callback::<MouseEvent>(Action::Quiet(number))}>{ if percent.is_some() { "Stop" } else { say::room::DISMISS } }</button>
+                    onclick={dispatch.callback::<MouseEvent>(Action::Quiet(number))}>{ if percent.is_some() { "Stop" } else { "Dismiss" } }</button>
             }
         </aside>
     }

@@ -3,7 +3,6 @@
 use dynamo_lessons::{Entry, Lesson, Question, named, source, syllabus};
 use dynamo_session::course::study::Study;
 use dynamo_session::session::{Action, Navigate, Session};
-use dynamo_words as say;
 use gloo_timers::callback::Timeout;
 use gloo_utils::{document_element, window};
 use std::rc::Rc;
@@ -43,9 +42,8 @@ pub fn Paper(props: &PaperProps) -> Html {
         let sheet = seed.map(|it| format!("Version {it} · ")).unwrap_or_default();
         // `print.css` puts it at the foot of every page, so that a loose page finds its key.
         let root: HtmlElement = document_element().unchecked_into();
-        let _ = root
-            .style()
-            .set_property("--footer", &format!("'{sheet}{}{product}'", say::page::NAME));
+        let _ =
+            root.style().set_property("--footer", &format!("'{sheet}Dynamo Playground{product}'"));
     });
     let print = |_: MouseEvent| {
         // If this fails, the menu of the browser can still print.
@@ -53,7 +51,7 @@ pub fn Paper(props: &PaperProps) -> Html {
     };
     html! {
         <main class="paper-page">
-            <p class="no-print">{ tag::button("button is-main", say::paper::PRINT, print) }</p>
+            <p class="no-print">{ tag::button("button is-main", "Print", print) }</p>
             if let Some(practice) = study.and_then(|it| it.practice.clone()) {
                 <Sheet {practice} />
             } else if let Some(study) = study {
@@ -93,17 +91,20 @@ pub fn Preview(PreviewProps { text }: &PreviewProps) -> Html {
         Ok(_) => html! {},
         Err(wrong) => html! { <p class="error">{ wrong.to_string() }</p> },
     };
-    html! { <section class="paper-page preview" tabindex="0" aria-label={say::author::PREVIEW}>{ tag::warnings(&unused) }{ body }</section> }
+    html! { <section class="paper-page preview" tabindex="0" aria-label="Preview">{ tag::warnings(&unused) }{ body }</section> }
 }
 
 /// All lessons with their aims, questions and answers, and the line of HTML that embeds one.
 fn teachers(dispatch: &Dispatch) -> Html {
     html! {
         <article>
-            <h1>{ say::paper::TEACHERS }</h1>
+            <h1>{ "Dynamo in an afternoon: for teachers" }</h1>
             { manual::link("teaching.html", "Teacher’s guide: from clicks to a graded embed") }
-            <p>{ say::paper::TEACHERS_ABOUT }</p>
-            <pre class="mono">{ embed_code::iframe(&address::with_fragment(address::Form::Embed, "lesson=NAME"), say::page::NAME) }</pre>
+            <p>{ "Each lesson is self-contained and takes about five minutes. Share its link with \
+                  students, or import its SCORM 1.2 package into Moodle, Canvas or another \
+                  learning platform as a graded activity. To embed a lesson in your own page, \
+                  paste this line with the lesson's name:" }</p>
+            <pre class="mono">{ embed_code::iframe(&address::with_fragment(address::Form::Embed, "lesson=NAME"), "Dynamo Playground") }</pre>
             <p>
                 { "For exam-style problems that differ for each student, choose Lessons, Practice on the page, or open " }
                 <a href="./#practice=all">{ "one problem of each kind" }</a>{ " and click Share." }
@@ -128,13 +129,13 @@ fn taught(dispatch: &Dispatch, entry: Entry) -> Html {
     html! {
         <section key={name.clone()}>
             { tag::heading(title) }
-            <p>{ say::paper::aim(aim) }</p>
+            <p>{ format!("Objective: {aim}") }</p>
             <ul>{ for questions.iter().map(question) }</ul>
             <p class="hint">
                 <code>{ &name }</code>{ " · " }
-                <a href={format!("./#lesson={name}")}>{ say::paper::PLAY }</a>{ " · " }
-                <a href={format!("./?print#lesson={name}")} target="_blank" rel="noopener">{ say::paper::HANDOUT }</a>{ " · " }
-                { tag::button("link", say::paper::PACKAGE, package) }
+                <a href={format!("./#lesson={name}")}>{ "Play" }</a>{ " · " }
+                <a href={format!("./?print#lesson={name}")} target="_blank" rel="noopener">{ "Handout" }</a>{ " · " }
+                { tag::button("link", "Package", package) }
             </p>
         </section>
     }

@@ -11,7 +11,6 @@ use dynamo_session::selection::Mode;
 use dynamo_session::session::{Action, Branching, Select, Session};
 use dynamo_session::shown::{Shown, trees};
 use dynamo_sim::{Command, Time};
-use dynamo_words as say;
 
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
 use crate::kit::prelude::*;
@@ -74,7 +73,7 @@ pub fn RingArea(props: &RingProps) -> Html {
         shown.open_chart().is_some().then_some("is-brief"),
     );
     html! {
-        <section {class} aria-label={say::room::STAGE}>
+        <section {class} aria-label="Cluster">
             { entrance }
             { ring(props, is_still, dispatch.clone()) }
             { answered }
@@ -142,7 +141,7 @@ fn aside(session: &Session, surface: Surface, dispatch: &Dispatch) -> Html {
     // A small window compares in the chart alone, so the exit does not belong to the second ring.
     if surface.tools && session.document.comparison.is_some() {
         let stop = dispatch.callback::<MouseEvent>(Branching::Part);
-        return html! { <p class="aside twin-exit">{ tag::button("link", say::compare::PART, stop) }</p> };
+        return html! { <p class="aside twin-exit">{ tag::button("link", "Stop comparing", stop) }</p> };
     }
     if surface.commands
         && session.notice.is_none()

@@ -45,7 +45,7 @@ pub fn shell(regions: &Regions, parts: Parts, class: Classes, node: NodeRef) -> 
             { region((!is_modal).then_some("head"), parts.header) }
             <main>
                 // The header, which has the page's heading, is hidden then.
-                if is_modal { <h1 class="hidden">{ dynamo_words::page::NAME }</h1> }
+                if is_modal { <h1 class="hidden">{ "Dynamo Playground" }</h1> }
                 { place(|it| matches!(it, Part::Desk(_)), html! { <div class="desk" tabindex="-1">{ parts.desk }</div> }) }
                 { place(|it| matches!(it, Part::Ring | Part::Caption | Part::Figure), parts.ring) }
                 { place(|it| it == Part::Merge, parts.merge) }

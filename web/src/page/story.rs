@@ -5,7 +5,6 @@ use dynamo_session::session::Navigate;
 use dynamo_session::shown::Shown;
 use dynamo_session::tour::famous::Famous;
 use dynamo_sim::Place;
-use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::tag;
@@ -26,12 +25,12 @@ pub fn story(shown: &Shown, title: &str, is_over: bool, dispatch: &Dispatch) -> 
         <section class="story" data-say="text">
             <h2>{ title }</h2>
             if !about.is_empty() {
-                if is_over { { tag::heading(say::watch::SEEN) } }
+                if is_over { { tag::heading("Summary") } }
                 <p>{ about }</p>
             }
             { for alternatives.iter().map(|(label, run)| button(label, *run)) }
             if let Some(next) = next.filter(|_| is_over) {
-                { button(&say::watch::next(next.title()), next) }
+                { button(&format!("Next: {}", next.title()), next) }
             }
         </section>
     }

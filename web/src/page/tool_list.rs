@@ -4,7 +4,6 @@ use dynamo_session::selection::Mode;
 use dynamo_session::selection::tab::Tab;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Select, Touring};
-use dynamo_words as say;
 
 use super::dialogs::Open;
 use super::header::{FREE_PLAY, use_free_play};
@@ -50,13 +49,13 @@ pub fn ToolList(props: &ToolListProps) -> Html {
     if *has_branches {
         inspecting.push(tool(Tool::Branches));
     }
-    let mut files = vec![dialog(say::toolbox::SCRIPT, Open::Text)];
+    let mut files = vec![dialog("Script and files", Open::Text)];
     if surface.stores {
         files.push(tool(Tool::Work));
     }
-    files.push(dialog(say::tool::HELP, Open::Help));
+    files.push(dialog("Help and shortcuts", Open::Help));
     let groups =
-        [(say::tool::CHANGE, changing), (say::tool::LOOK, inspecting), (say::tool::RUN, files)];
+        [("Change the cluster", changing), ("Inspect", inspecting), ("Files and help", files)];
     // A narrow header has room only for Lessons, and an embed has no header.
     let has_full_header = use_media(FULL_HEADER) && !surface.is_embed;
     let free_play = use_free_play();
@@ -68,7 +67,7 @@ pub fn ToolList(props: &ToolListProps) -> Html {
         } else {
             tool(Tool::Lessons)
         });
-        overflow.push(dialog(say::top::SHARE, Open::Share));
+        overflow.push(dialog("Share", Open::Share));
         let dispatch = dispatch.clone();
         overflow.push(("Present", Callback::from(move |_| present(&dispatch))));
     }
@@ -106,7 +105,7 @@ pub fn ToolList(props: &ToolListProps) -> Html {
                 </section>
             }) }
             <label class="theme">
-                <span>{ say::header::THEME }</span>
+                <span>{ "Theme" }</span>
                 <select class="input" onchange={on_theme_change}>
                     { for Theme::ALL.iter().map(|it| html! {
                         <option value={it.name()} selected={*it == **theme}>{ it.label() }</option>

@@ -4,7 +4,6 @@ use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Select, Session};
 use dynamo_session::shown::Shown;
 use dynamo_sim::Moment;
-use dynamo_words as say;
 
 use super::dialogs::Open;
 use super::gallery::{Lessons, YourWork};
@@ -16,8 +15,7 @@ use crate::kit::tag;
 use crate::lesson::glossary::Glossary;
 use crate::lesson::practice::PracticeForm;
 use crate::panels::selected::selection_bar;
-use crate::panels::{compare, faults, findings, laboratory, log};
-use crate::panels::{risks, settings};
+use crate::panels::{compare, faults, findings, laboratory, log, risks, settings};
 use crate::parts::enlarge::{Size, size_button};
 use crate::platform::theme::Theme;
 use crate::state::store::use_dispatch;
@@ -103,14 +101,14 @@ pub fn Tools(props: &ToolsProps) -> Html {
         <section {class} hidden={!is_open} aria-label={tool.name()}>
             <div class="tool-head" tabindex="-1" role={selected.map(|_| "group")} aria-label={selected.map(|_| tool.name())} data-focus={selected.map(|_| "tabs")}>
                 if !matches!(tool, Tool::All | Tool::Steps) && !tool.is_full_width() {
-                    <button type="button" class="link" onclick={to(Some(Tool::All))}>{ "‹ " }{ say::tool::BACK }</button>
+                    <button type="button" class="link" onclick={to(Some(Tool::All))}>{ "‹ " }{ "Tools" }</button>
                 }
                 <h2 id="tool-name" class={selected.map(|_| "hidden")} tabindex="-1" data-focus={(is_open && selected.is_none()).then(|| tool.name())}>{ tool.name() }</h2>
                 if let Some(selected) = selected {
-                    { tab_row(say::toolbox::SECTIONS, PANEL, named.collect(), selected, on_select) }
+                    { tab_row("Sections", PANEL, named.collect(), selected, on_select) }
                 }
                 if let Some(size) = size { { size_button(&dispatch, size) } }
-                { tag::button("button is-small is-quiet", say::common::CLOSE, to(None)) }
+                { tag::button("button is-small is-quiet", "Close", to(None)) }
             </div>
             if is_open && tool == Tool::All {
                 <ToolList mode={shown.mode} has_branches={!shown.tree.branches().is_empty()} theme={theme.clone()} on_open={on_open.clone()} />

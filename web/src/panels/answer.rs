@@ -6,17 +6,15 @@ use dynamo_check::audit::{Anomaly, Concurrent, Flag, Unseen};
 use dynamo_core::collections::sorted;
 use dynamo_core::{ClientId, NodeId, Refusal, RequestId};
 use dynamo_scene::steps::explanation::delay;
-use dynamo_scene::words::{Tone, ended_after, instant, tone};
+use dynamo_scene::words::{Tone, WAITING, ended_after, instant, tone};
 use dynamo_session::shown::Shown;
 use dynamo_session::sort::InOrder;
 use dynamo_session::trace::flags;
-use dynamo_sim::EventId;
 use dynamo_sim::account::{Account, Failure, Words};
 use dynamo_sim::explain::Question;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
-use dynamo_words as say;
-use dynamo_words::result_card;
+use dynamo_sim::{EventId, english};
 
 use crate::kit::prelude::*;
 use crate::kit::tag;
@@ -161,11 +159,11 @@ pub(crate) fn card(
     }
     html! {
         <>
-        <div {class} role="group" aria-label={say::play::ANSWER}
+        <div {class} role="group" aria-label="Response"
             data-say={last.ended.as_ref().map(|_| "result")} data-say-id={request.to_string()}>
             { for parts }
         </div>
-        if has_moved_on { <p class="hint answered">{ result_card::earlier(request.client, instant(last.at)) }</p> }
+        if has_moved_on { <p class="hint answered">{ format!("Result of {}'s request at {}", request.client, instant(last.at)) }</p> }
         </>
     }
 }
@@ -190,7 +188,7 @@ fn answer(
 ) -> Html {
     let (request, key) = (asked.started.request, &asked.started.key);
     let Some((at, ended, event)) = &asked.ended else {
-        return html! { <p class="ending is-open">{ say::play::WAITING }</p> };
+        return html! { <p class="ending is-open">{ WAITING }</p> };
     };
     let Some(account) = &Account::of(shown.run.get().trace(), &shown.view, request) else {
         return html! {};
@@ -327,7 +325,7 @@ fn losses(shown: &Shown, control: Controls<'_>, own: RequestId, lost: &[&Flag]) 
         // The value of the card's own put is in its result.
         let draw = if flag.write == own { version } else { chip };
         let write = draw(shown, &flag.key, flag.write);
-        let about = result_card::loss_of(flag.write);
+        let about = format!("loss of {}", flag.write);
         let sentence = match discards.iter().rfind(|it| it.write == flag.write) {
             Some(discard) => {
                 woven([write, version(shown, &flag.key, discard.winner)], |[write, winner]| {
@@ -336,15 +334,20 @@ fn losses(shown: &Shown, control: Controls<'_>, own: RequestId, lost: &[&Flag]) 
                     )
                 })
             }
-            None => woven([write], |[write]| result_card::lost(write, instant(flag.time))),
+            None => woven([write], |[write]| {
+                format!(
+                    "{write} was acknowledged, but since {} no node has it.",
+                    instant(flag.time)
+                )
+            }),
         };
         html! { <p>{ sentence }{ " " }{ control(Control::Why(flag.event, about)) }</p> }
     };
     html! {
         <>
-            if !lost.is_empty() { <p class="flag-title">{ result_card::LOST_WRITE }</p> }
+            if !lost.is_empty() { <p class="flag-title">{ "Write lost" }</p> }
             { for lost.iter().take(MOST_LOST).map(loss) }
-            if lost.len() > MOST_LOST { <p>{ result_card::more_lost(lost.len() - MOST_LOST) }</p> }
+            if lost.len() > MOST_LOST { <p>{ english::counted_as(lost.len() - MOST_LOST, "more write was lost.", "more writes were lost.") }</p> }
         </>
     }
 }
@@ -418,7 +421,7 @@ fn concurrent(shown: &Shown, put: &RequestView) -> Option<Html> {
         html! { <>{ for stale }{ version(shown, &put.started.key, other.with) }</> }
     };
     Some(woven([list(others.iter().map(named).collect())], |[versions]| match reason {
-        Some(reason) => result_card::concurrent_with(versions, reason) + " ",
+        Some(reason) => format!("Concurrent with {versions}: {reason}.") + " ",
         None => format!("Concurrent with {versions}. "),
     }))
 }

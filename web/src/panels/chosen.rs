@@ -3,7 +3,6 @@
 use dynamo_core::Key;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::shown::Shown;
-use dynamo_words as say;
 
 use super::cluster::breaking::{self, Traffic};
 use super::cluster::offer::Offer;
@@ -14,6 +13,7 @@ use super::modes::{Place, members, merkle};
 use crate::kit::prelude::*;
 use crate::platform::controls::{Control, ControlSet};
 use crate::state::store::{Dispatch, use_dispatch};
+use crate::words::{CREATE_A_CONFLICT, N_LABEL, R_LABEL, W_LABEL};
 
 /// The props of [`ChosenControls`].
 #[derive(PartialEq, Properties)]
@@ -49,9 +49,9 @@ pub fn ChosenControls(ChosenProps { shown, controls }: &ChosenProps) -> Html {
 fn fixed_setting(control: Control, shown: &Shown) -> Option<Html> {
     let quorum = shown.view.quorum();
     let (value, about) = match control {
-        Control::N => (quorum.n(), say::controls::N),
-        Control::R => (quorum.r(), say::controls::R),
-        Control::W => (quorum.w(), say::controls::W),
+        Control::N => (quorum.n(), N_LABEL),
+        Control::R => (quorum.r(), R_LABEL),
+        Control::W => (quorum.w(), W_LABEL),
         _ => return None,
     };
     let text = format!("{} = {value}", control.label());
@@ -77,13 +77,13 @@ fn parts(
             <>{ button(breaking::crash(shown, key)) }{ breaking::restart(shown).html(dispatch) }</>
         },
         Control::Partition => button(breaking::partition(shown, key)),
-        Control::Conflict => preset(say::controls::CONFLICT, Preset::Conflict),
+        Control::Conflict => preset(CREATE_A_CONFLICT, Preset::Conflict),
         Control::N => Replicas::of(shown, key).html(dispatch),
         Control::R => settings().r(dispatch),
         Control::W => settings().w(dispatch),
         Control::Sloppy => settings().sloppy(dispatch),
         Control::AddKeys => button(members::add_keys()),
-        Control::AddNode => preset(say::controls::ADD_NODE, Preset::AddNode),
+        Control::AddNode => preset("Add node", Preset::AddNode),
         Control::Tokens => token_choice(shown, key, dispatch),
         Control::Weight => html! { <Weight shown={shown.clone()} focus={key.clone()} /> },
         Control::Merkle => merkle::steps(shown, key, dispatch, Place::Bar),

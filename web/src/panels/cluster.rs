@@ -11,7 +11,6 @@ use dynamo_session::commands::premise;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
-use dynamo_words as say;
 use settings::Settings;
 
 use crate::kit::prelude::*;
@@ -96,13 +95,13 @@ fn Controls(Groups { settings, offer, breaking, part }: &Groups) -> Html {
     let offer = offer.as_ref().map(|offer| replay::offer(offer, &dispatch)).unwrap_or_default();
     match part {
         Part::All | Part::Rest => html! {
-            <section class="cluster" aria-label={say::controls::NAME}>
+            <section class="cluster" aria-label="Main controls">
                 if let Some(settings) = settings { { settings.html(&dispatch, offer) } }
                 { breaking.html(&dispatch) }
             </section>
         },
         Part::Faults => {
-            html! { <div class="quick-faults" role="group" aria-label={say::toolbox::FAULTS}>{ breaking.buttons(&dispatch) }</div> }
+            html! { <div class="quick-faults" role="group" aria-label="Faults">{ breaking.buttons(&dispatch) }</div> }
         }
     }
 }

@@ -2,10 +2,10 @@
 
 use crate::kit::prelude::*;
 use crate::state::store::use_dispatch;
+use dynamo_scene::badges::Origin;
 use dynamo_scene::words::command_help;
 use dynamo_session::session::{Action, Session};
 use dynamo_sim::script::{COMMANDS, CommandSpec};
-use dynamo_words as say;
 
 use crate::kit::fields::{Field, on_choose, on_submit, on_type};
 use crate::kit::text::text;
@@ -31,8 +31,9 @@ pub fn AnyCommand() -> Html {
                 dispatch.dispatch(Action::in_turn(command));
             }
             Err(wrong) => {
-                let found = if wrong.found.is_empty() { say::menu::THE_END } else { &wrong.found };
-                let expected = || say::menu::expected_found(&wrong.expected, text(found));
+                let found =
+                    if wrong.found.is_empty() { "the end of the input" } else { &wrong.found };
+                let expected = || format!("Expected {}, found {}.", wrong.expected, text(found));
                 error.set(Some(wrong.suggestion().unwrap_or_else(expected)));
             }
         }
@@ -49,16 +50,15 @@ pub fn AnyCommand() -> Html {
         move |text| typed.set(text)
     });
     let section = match spec.section {
-        "" => say::badge::OUR_CHOICE.to_string(),
-        section => say::badge::paper(section),
+        "" => Origin::Ours.words(),
+        section => format!("paper {section}"),
     };
     let hint = format!("{} ({section})", command_help(spec.help));
-    let kind =
-        Field { id: "any-command", label: say::menu::COMMAND, hint: &hint, ..Field::default() };
-    let follows = say::menu::syntax(spec.args);
+    let kind = Field { id: "any-command", label: "Command", hint: &hint, ..Field::default() };
+    let follows = format!("Script syntax: {}", spec.args);
     let rest = Field {
         id: "any-command-rest",
-        label: say::menu::WHAT_FOLLOWS,
+        label: "Arguments",
         error: error.as_deref(),
         hint: &follows,
         ..Field::default()
@@ -76,7 +76,7 @@ pub fn AnyCommand() -> Html {
                 <input id="any-command-rest" class="input" autocomplete="off" spellcheck="false" autocapitalize="none" autocorrect="off"
                     aria-describedby="any-command-rest-more" value={(*typed).clone()} {oninput} />
             }) }
-            <div class="actions"><button type="submit" class="button is-main">{ say::menu::DO_IT }</button></div>
+            <div class="actions"><button type="submit" class="button is-main">{ "Execute" }</button></div>
         </form>
     }
 }

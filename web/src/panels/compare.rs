@@ -6,7 +6,6 @@ use dynamo_scene::words::tally::counter;
 use dynamo_session::session::Playback;
 use dynamo_session::shown::pair::{Beside, Count};
 use dynamo_session::shown::{Shown, sides};
-use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::tag;
@@ -28,16 +27,16 @@ pub fn compare(shown: &Shown, dispatch: &Dispatch) -> Html {
         <div class="twins">
             { own_acts(shown, beside) }
             <table class="table twin-counts">
-                <caption>{ say::compare::COUNTED }</caption>
-                { head(say::compare::COUNTER, &names, true) }
+                <caption>{ "Totals so far" }</caption>
+                { head("Metric", &names, true) }
                 <tbody>{ for beside.counts.iter().map(|row| count_row(row, beside.is_first, dispatch)) }</tbody>
             </table>
             <table class="table twin-differences">
-                <caption>{ say::compare::DIFFERS }</caption>
+                <caption>{ "Current differences" }</caption>
                 if beside.differences.is_empty() {
-                    <tbody><tr><td>{ say::compare::ALIKE }</td></tr></tbody>
+                    <tbody><tr><td>{ "Both runs are in the same state." }</td></tr></tbody>
                 } else {
-                    { head(say::compare::WHAT, &names, false) }
+                    { head("Item", &names, false) }
                     <tbody>{ for beside.differences.iter().take(MOST).map(|aspect| aspect_row(aspect, shown, beside, dispatch)) }</tbody>
                 }
             </table>
@@ -69,7 +68,7 @@ fn head(first: &'static str, names: &[String; 2], has_difference: bool) -> Html 
             <th scope="col">{ first }</th>
             { for names.iter().map(|name| html! { <th scope="col"><span class="twin-run" title={name.clone()}>{ name }</span></th> }) }
             if has_difference {
-                <th scope="col"><span aria-hidden="true">{ "≠" }</span><span class="hidden">{ say::compare::DIFFERENCE }</span></th>
+                <th scope="col"><span aria-hidden="true">{ "≠" }</span><span class="hidden">{ "Difference" }</span></th>
             }
         </tr></thead>
     }

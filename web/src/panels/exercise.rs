@@ -9,7 +9,6 @@ use dynamo_session::shown::Shown;
 use dynamo_session::shown::exercise::{self, Control, Entries};
 use dynamo_session::storage::homework::Note;
 use dynamo_sim::Place;
-use dynamo_words as say;
 use itertools::Itertools;
 
 use super::answer::Answer;
@@ -78,17 +77,17 @@ fn Exercise(ExerciseProps { lesson, step, is_homework, shown }: &ExerciseProps) 
             _ => None,
         })
     };
-    let (put, get) = (action_of(say::play::PUT), action_of(say::play::GET));
+    let (put, get) = (action_of("Put"), action_of("Get"));
     let client = match put.as_ref().filter(|put| put.is_ok()).or(get.as_ref()) {
         Some(Ok(Action::InTurn(Input::Request(it)))) => Some(it.request.client),
         _ => None,
     };
-    let main = if put.is_some() { say::play::PUT } else { say::play::GET };
+    let main = if put.is_some() { "Put" } else { "Get" };
     let can_merge = controls.iter().any(|(_, control)| {
         matches!(control, Control::Merge(client) if merge::offer(shown, &dispatch, *client, Callback::noop()).is_some())
     });
-    let has_value = controls.iter().any(|(label, _)| label == say::play::VALUE);
-    let on_client = |it: ClientId| (say::play::CLIENT.to_string(), it.to_string());
+    let has_value = controls.iter().any(|(label, _)| label == "Value");
+    let on_client = |it: ClientId| ("Client".to_string(), it.to_string());
     let control = |(label, control): (String, Control)| {
         let name = label.clone();
         let remember = enter.reform(move |text: String| vec![(name.clone(), text)]);
@@ -117,10 +116,10 @@ fn Exercise(ExerciseProps { lesson, step, is_homework, shown }: &ExerciseProps) 
                 }
             }
             Control::Switch(is_on, Some(action)) => {
-                switch(say::controls::SLOPPY, is_on, dispatch.callback(action))
+                switch("Sloppy quorum", is_on, dispatch.callback(action))
             }
             Control::Switch(is_on, None) => {
-                switch(say::client::BLIND_WRITE, is_on, remember.reform(|it: bool| it.to_string()))
+                switch("Blind write", is_on, remember.reform(|it: bool| it.to_string()))
             }
             Control::Button(action) => {
                 let obstacle = action.as_ref().err().cloned();
@@ -136,11 +135,11 @@ fn Exercise(ExerciseProps { lesson, step, is_homework, shown }: &ExerciseProps) 
             }
         };
         // Crash becomes Restart, and must keep the focus.
-        let key = if label == say::faults::RESTART { say::faults::CRASH.into() } else { label };
+        let key = if label == "Restart" { "Crash".into() } else { label };
         html! { <key={key}>{ html }</> }
     };
     let on_edit = has_value.then(|| {
-        enter.reform(move |(client, text)| vec![on_client(client), (say::play::VALUE.into(), text)])
+        enter.reform(move |(client, text)| vec![on_client(client), ("Value".into(), text)])
     });
     let has_acted = shown.place != Place::Trunk && dispatch.session().player.request().is_some();
     html! {

@@ -17,7 +17,6 @@ use dynamo_session::trace::flags;
 use dynamo_session::trace::walkthrough::Walkthrough;
 use dynamo_sim::EventId;
 use dynamo_sim::explain::Question;
-use dynamo_words as say;
 use gloo_timers::callback::Timeout;
 
 use crate::kit::dialog::focus;
@@ -57,7 +56,7 @@ pub fn Explanation(PanelProps { shown }: &PanelProps) -> Html {
     let current = asked.and_then(|asked| asked.step).filter(|_| shown.reason().is_some());
     html! {
         <div class="explanation">
-            <h2 id={HEADING} tabindex="-1">{ format!("{} {}", say::why::WHY, subject(&answer)).trim_end() }</h2>
+            <h2 id={HEADING} tabindex="-1">{ format!("Why? {}", subject(&answer)).trim_end() }</h2>
             <p class="opening">{ opening(shown, &answer) }{ " " }{ story }</p>
             { steps::list(dispatch, answer.steps(), current) }
             if let Some(question) = question { <WhatIf shown={shown.clone()} {question} faults={answer.faults().to_vec()} is_draft={is_draft(asked)} /> }

@@ -5,16 +5,15 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::parts::{act_button, node};
 use crate::state::shown::PanelProps;
-use crate::state::store::Dispatch;
-use crate::state::store::use_dispatch;
+use crate::state::store::{Dispatch, use_dispatch};
 use dynamo_core::Endpoint;
 use dynamo_scene::{NoCut, Stops, cut_off};
 use dynamo_session::commands::offers::zone_has;
 use dynamo_session::session::{Action, Select};
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::index::clients;
-use dynamo_sim::Command;
-use dynamo_words as say;
+use dynamo_session::words::{crash_zone, restart_zone};
+use dynamo_sim::{Command, english};
 
 use crate::panels::commands::AnyCommand;
 use crate::panels::link::LinkForm;
@@ -33,7 +32,7 @@ pub fn faults(shown: &Shown, dispatch: &Dispatch) -> Html {
             { zones(shown, dispatch) }
             <LinkForm shown={shown.clone()} ends={endpoints(shown)} />
             <section>
-                { tag::heading(say::menu::EVERY_COMMAND) }
+                { tag::heading("All commands") }
                 <AnyCommand />
             </section>
         </>
@@ -49,8 +48,8 @@ fn zones(shown: &Shown, dispatch: &Dispatch) -> Html {
                 buttons.push(act_button(dispatch, &name, name.clone(), command));
             }
         };
-        offer(true, say::faults::crash_zone(&zone), Command::CrashZone(zone.clone()));
-        offer(false, say::faults::restart_zone(&zone), Command::RestartZone(zone.clone()));
+        offer(true, crash_zone(&zone), Command::CrashZone(zone.clone()));
+        offer(false, restart_zone(&zone), Command::RestartZone(zone.clone()));
     }
     html! { if !buttons.is_empty() { <section>{ tag::heading("Zones") }<div class="actions">{ buttons }</div></section> } }
 }
@@ -80,17 +79,17 @@ fn CutForm(props: &PanelProps) -> Html {
     let links = shown.view.links.cuts.iter().count();
     let way_field = Field {
         id: "cut-way",
-        label: say::faults::WHICH_MESSAGES_STOP,
+        label: "Messages to block",
         error: *error,
-        hint: say::faults::CUT_ABOUT,
+        hint: "Unselected clients can still reach all nodes.",
         ..Field::default()
     };
     html! {
         <section>
-            { tag::heading(say::faults::NETWORK) }
+            { tag::heading("Network") }
             <form class="form" onsubmit={on_submit(cut)}>
                 <fieldset class="choices">
-                    <legend>{ say::faults::WHOM_TO_CUT }</legend>
+                    <legend>{ "Isolate from the other nodes" }</legend>
                     { for endpoints(shown).into_iter().map(|endpoint| {
                         let chosen = chosen.clone();
                         let is_chosen = chosen.contains(&endpoint);
@@ -112,17 +111,17 @@ fn CutForm(props: &PanelProps) -> Html {
                 { way_field.around(html! {
                     <select id="cut-way" class="input" aria-describedby="cut-way-more"
                         onchange={ { let way = way.clone(); on_choose(move |name| way.set(name)) } }>
-                        <option value="both" selected={*way == "both"}>{ say::faults::BOTH_WAYS }</option>
-                        <option value="from" selected={*way == "from"}>{ say::faults::ONLY_SENT }</option>
-                        <option value="to" selected={*way == "to"}>{ say::faults::ONLY_RECEIVED }</option>
+                        <option value="both" selected={*way == "both"}>{ "both directions" }</option>
+                        <option value="from" selected={*way == "from"}>{ "outgoing only" }</option>
+                        <option value="to" selected={*way == "to"}>{ "incoming only" }</option>
                     </select>
                 }) }
                 <div class="actions">
-                    <button type="submit" class="button is-main">{ say::faults::CUT }</button>
-                    { tag::button("button", say::hand::BY_HAND, dispatch.callback::<MouseEvent>(Select::Cutting(true))) }
-                    if links > 0 || !shown.view.links.clogs.is_empty() { { tag::button("button", say::faults::HEAL_ALL, heal) } }
-                    { tag::hint(if links == 0 { say::faults::NOTHING_CUT.to_string() }
-                          else { say::faults::links_cut(say::number::one_way_links(links)) }) }
+                    <button type="submit" class="button is-main">{ "Partition" }</button>
+                    { tag::button("button", "Draw a partition", dispatch.callback::<MouseEvent>(Select::Cutting(true))) }
+                    if links > 0 || !shown.view.links.clogs.is_empty() { { tag::button("button", "Heal all", heal) } }
+                    { tag::hint(if links == 0 { "No network partition.".to_string() }
+                          else { format!("{} blocked.", english::counted(links, "one-way link")) }) }
                 </div>
             </form>
         </section>
@@ -143,7 +142,7 @@ fn cut(shown: &Shown, chosen: &[Endpoint], way: &str) -> Result<Command, &'stati
         _ => Stops::Both,
     };
     cut_off(&shown.view, &these, stops).map_err(|why| match why {
-        NoCut::Nobody => say::faults::NOBODY_CHOSEN,
-        NoCut::Everybody => say::faults::ALL_CHOSEN,
+        NoCut::Nobody => "Select at least one node or client to isolate.",
+        NoCut::Everybody => "All nodes are selected: leave at least one out.",
     })
 }

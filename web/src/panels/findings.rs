@@ -9,15 +9,13 @@ use dynamo_sim::EventId;
 use dynamo_sim::explain::Question;
 use dynamo_sim::script::stopped_clocks;
 use dynamo_sim::trace::timeouts::Warnings;
-use dynamo_words as say;
 
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::woven;
 use crate::parts::{time, why};
 use crate::state::shown::PanelProps;
-use crate::state::store::Dispatch;
-use crate::state::store::use_dispatch;
+use crate::state::store::{Dispatch, use_dispatch};
 use gloo_timers::callback::Interval;
 
 /// Milliseconds between the replays for two results.
@@ -75,7 +73,7 @@ pub fn Checks(props: &PanelProps) -> Html {
             if let Some(Verdict { status, title, detail }) = rows.as_deref().map(Verdict::of) {
                 <p class="checks-verdict" data-status={status}><b>{ title }</b>{ " " }{ detail }</p>
             } else {
-                <p class="checks-verdict" data-late="">{ say::finding::READING }</p>
+                <p class="checks-verdict" data-late="">{ "Checking the run …" }</p>
             }
             { for warnings.iter().map(|text| html! { <p class="error">{ text }</p> }) }
             { list(&FindingRow::needs_attention) }
@@ -100,7 +98,7 @@ fn finding(shown: &Shown, dispatch: &Dispatch, row: &FindingRow) -> Html {
             if !row.guilty.is_empty() {
                 { tag::hint(woven(
                     [row.guilty.iter().map(|id| guilty(shown, dispatch, *id)).collect()],
-                    |[events]| say::finding::broken_at(events),
+                    |[events]| format!("Seen at {events}"),
                 )) }
             }
             if row.status != "ok" { { tag::fold(name, details) } }

@@ -15,20 +15,23 @@ use std::rc::Rc;
 
 use dynamo_core::collections::Set;
 use dynamo_lab::cluster::cluster;
-use dynamo_lab::picture::picture;
+use dynamo_lab::picture::{
+    GETS_FAILED, MOVED, NO_SAMPLES, PUTS_FAILED, RESURRECTED, SIBLINGS, picture,
+};
 use dynamo_lab::questions::{Published, question};
 use dynamo_lab::study::Study;
 use dynamo_lab::{Axis, Experiment, Measure, QUESTIONS, Question, Shows, csv};
 use dynamo_session::shown::Shown;
 use dynamo_sim::Script;
 use dynamo_sim::script::half_width;
-use dynamo_words as say;
 
 use crate::adapters::files;
 use crate::kit::fields::{Choice, Field, on_submit, on_type, switch};
 use crate::kit::hooks::use_size;
 use crate::kit::prelude::*;
 use crate::kit::tag;
+use crate::panels::laboratory::export::ABOUT_THE_BAND;
+use crate::panels::laboratory::phase::USE_CLUSTER;
 use crate::state::shown::PanelProps;
 use crate::state::store::use_dispatch;
 use chart::{Frame, chart};
@@ -37,6 +40,9 @@ use numbers::{numbers, published};
 use phase::Phase;
 use runner::use_runner;
 use tune::Tune;
+
+const ABOUT: &str = "Each experiment repeats a simulation with many random seeds. Select a data \
+    point to open one of its runs.";
 
 /// Runs of each combination when somebody asks about the shown run.
 const SEEDS: u64 = 200;
@@ -51,18 +57,18 @@ const VARY_R: &str = "r=1..3";
 
 /// What can be drawn of any run.
 const DRAWN: [(&str, &str, Shows); 12] = [
-    ("stale", say::lab::DRAW_STALE, Shows::Staleness),
-    ("gets", say::lab::DRAW_GETS, Shows::Percentiles(Measure::Get)),
-    ("puts", say::lab::DRAW_PUTS, Shows::Percentiles(Measure::Put)),
-    ("gets-failed", say::lab::GETS_FAILED, Shows::Failed(Measure::Get)),
-    ("puts-failed", say::lab::PUTS_FAILED, Shows::Failed(Measure::Put)),
-    ("lost", say::lab::DRAW_LOST, Shows::Lost),
-    ("hints", say::lab::DRAW_HINTS, Shows::UpTo(Measure::Hint)),
-    ("spread", say::lab::DRAW_SPREAD, Shows::UpTo(Measure::Spread)),
-    ("balance", say::lab::DRAW_BALANCE, Shows::Balance),
-    ("siblings", say::lab::SIBLINGS, Shows::Mean(Measure::Siblings)),
-    ("resurrected", say::lab::RESURRECTED, Shows::Mean(Measure::Resurrected)),
-    ("moved", say::lab::MOVED, Shows::Mean(Measure::Moved)),
+    ("stale", "Stale reads", Shows::Staleness),
+    ("gets", "Read latency", Shows::Percentiles(Measure::Get)),
+    ("puts", "Write latency", Shows::Percentiles(Measure::Put)),
+    ("gets-failed", GETS_FAILED, Shows::Failed(Measure::Get)),
+    ("puts-failed", PUTS_FAILED, Shows::Failed(Measure::Put)),
+    ("lost", "Lost writes", Shows::Lost),
+    ("hints", "Hint delivery time", Shows::UpTo(Measure::Hint)),
+    ("spread", "Replication lag", Shows::UpTo(Measure::Spread)),
+    ("balance", "Load distribution", Shows::Balance),
+    ("siblings", SIBLINGS, Shows::Mean(Measure::Siblings)),
+    ("resurrected", RESURRECTED, Shows::Mean(Measure::Resurrected)),
+    ("moved", MOVED, Shows::Mean(Measure::Moved)),
 ];
 
 /// What is asked.
@@ -134,8 +140,8 @@ pub fn Laboratory(props: &PanelProps) -> Html {
         ((*form).clone(), Form { own_cluster: !form.own_cluster, ..(*form).clone() });
     let choose = ask.reform(move |question| Form { question, ..now.clone() });
     let titles = QUESTIONS.iter().map(|question| (question.name, question.title()));
-    let of = [(TUNE, say::tune::TITLE)].into_iter().chain(titles);
-    let of = of.chain([(THIS_RUN, say::lab::THIS_RUN)]).collect::<Vec<_>>();
+    let of = [(TUNE, "Choose N, R and W")].into_iter().chain(titles);
+    let of = of.chain([(THIS_RUN, "Experiment on the current run")]).collect::<Vec<_>>();
     // Fitting a question to a cluster is too slow for every event of a playing run.
     let Shown { run, view, .. } = &props.shown;
     let inputs = ((*form).clone(), run.clone(), view.settings.clone(), view.age);
@@ -161,7 +167,7 @@ pub fn Laboratory(props: &PanelProps) -> Html {
         Seen::Wrong(wrong) => Some(wrong.as_str()),
         _ => None,
     };
-    let field = Field { id: "lab-question", label: say::lab::QUESTION, ..Field::default() };
+    let field = Field { id: "lab-question", label: "Question", ..Field::default() };
     let phase = match (&now, &work) {
         (Seen::Going, Some((study, seeds))) => Phase::Going(study, *seeds),
         (Seen::Stopped, Some((study, seeds))) => Phase::Stopped(study, *seeds),
@@ -177,7 +183,7 @@ pub fn Laboratory(props: &PanelProps) -> Html {
             <form class="form" hidden={is_tuning} onsubmit={on_submit(press)}>
                 if !is_tuning {
                     if question(&form.question).is_some_and(Question::fits_any_cluster) {
-                        { switch(say::tune::USE_CLUSTER, form.own_cluster, ask.reform(move |_| toggled.clone())) }
+                        { switch(USE_CLUSTER, form.own_cluster, ask.reform(move |_| toggled.clone())) }
                     }
                     if let Ok((script, axes)) = asked {
                         // What is still being typed does not vary yet.
@@ -188,14 +194,14 @@ pub fn Laboratory(props: &PanelProps) -> Html {
                     } else if let Some(error) = error {
                         <p class="error" role="alert">{ error }</p>
                     }
-                    <div class="actions" hidden={missing.is_some() && now != Seen::Going}>{ phase.button(say::lab::START) }{ phase.progress("") }</div>
+                    <div class="actions" hidden={missing.is_some() && now != Seen::Going}>{ phase.button("Run experiment") }{ phase.progress("") }</div>
                 }
             </form>
             <div class="lab-results" hidden={is_tuning} ref={room}>
                 if let Some(running) = &*running.borrow() {
                     { results(running, shows(&form), &frame) }
                 } else if !is_tuning {
-                    { tag::hint(say::lab::ABOUT) }
+                    { tag::hint(ABOUT) }
                 }
             </div>
         </div>
@@ -206,13 +212,13 @@ pub fn Laboratory(props: &PanelProps) -> Html {
 fn own(form: &UseStateHandle<Form>, error: Option<&str>, missing: Option<&str>) -> Html {
     let vary = Field {
         id: "lab-vary",
-        label: say::lab::VARY,
+        label: "Parameters to vary",
         error,
-        hint: say::lab::VARY_HINT,
+        hint: "Setup fields, settings or workload fields, separated by spaces. Examples: r=1..3, \
+               loss=0,1%,5% or latency=constant-5ms,exponential-5ms.",
         ..Field::default()
     };
-    let drawn =
-        Field { id: "lab-drawn", label: say::lab::DRAW, error: missing, ..Field::default() };
+    let drawn = Field { id: "lab-drawn", label: "Metric", error: missing, ..Field::default() };
     let oninput = on_type({
         let form = form.clone();
         move |vary| form.set(Form { vary, ..(*form).clone() })
@@ -265,8 +271,8 @@ fn results(running: &Running, shows: Shows, frame: &Frame) -> Html {
     {
         let reason = match (shows, &picture.failed) {
             (Shows::Mean(_), Some(reason)) => reason.clone(),
-            (_, Some(failed)) => format!("{} {failed}", say::lab::NO_SAMPLES),
-            (_, None) => say::lab::NO_SAMPLES.into(),
+            (_, Some(failed)) => format!("{} {failed}", NO_SAMPLES),
+            (_, None) => NO_SAMPLES.into(),
         };
         return tag::hint(reason);
     }
@@ -285,18 +291,18 @@ fn results(running: &Running, shows: Shows, frame: &Frame) -> Html {
         let (picture, results) = (picture.clone(), results.to_vec());
         move || csv::points(shows, &picture, &results)
     };
-    let method = [running.about, Some(say::lab::BAND)].into_iter().flatten().map(tag::hint);
+    let method = [running.about, Some(ABOUT_THE_BAND)].into_iter().flatten().map(tag::hint);
     html! {
         <>
             { chart(frame, &picture, &runs, &running.title) }
             <div>
                 if let Some(failed) = &picture.failed { <p>{ failed }</p> }
-                { tag::hint(say::lab::ABOUT) }
+                { tag::hint(ABOUT) }
             </div>
             { published(results, theirs) }
-            <div class="actions" role="group" aria-label={say::lab::DOWNLOAD}>
-                { download(say::lab::SAVE_SVG, "svg", Box::new(svg)) }
-                { download(say::lab::SAVE_CSV, "csv", Box::new(csv)) }
+            <div class="actions" role="group" aria-label="Download">
+                { download("Chart (SVG)", "svg", Box::new(svg)) }
+                { download("Data (CSV)", "csv", Box::new(csv)) }
             </div>
             { tag::fold("Method and data table", method.chain([numbers(&picture)]).collect()) }
         </>
@@ -357,7 +363,7 @@ fn read(axes: &str) -> Result<Vec<Axis>, String> {
 fn prepare(shown: &Shown, form: &Form) -> Result<Running, String> {
     let asked = asked(shown, form)?;
     let study = Study::new(Experiment::new(&asked.0, &read(&asked.1)?)?);
-    let title = asked.0.title().unwrap_or(say::lab::NAME).to_string();
+    let title = asked.0.title().unwrap_or("Laboratory").to_string();
     let question = question(&form.question);
     let seeds = question.map_or(SEEDS, |question| question.seeds);
     let about = question.and_then(Question::about);

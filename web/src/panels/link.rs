@@ -8,9 +8,7 @@ use dynamo_core::Endpoint;
 use dynamo_session::session::Action;
 use dynamo_session::shown::Shown;
 use dynamo_sim::Command;
-use dynamo_sim::script::half_width;
-use dynamo_sim::script::{Cut, LinkCommand, ParseError};
-use dynamo_words as say;
+use dynamo_sim::script::{Cut, LinkCommand, ParseError, half_width};
 
 use crate::words::hand as words;
 
@@ -67,11 +65,11 @@ pub fn LinkForm(props: &LinkFormProps) -> Html {
     let one_way = || Cut::OneWay(Vec::from([from]), Vec::from([to]));
     html! {
         <section>
-            { tag::heading(say::one_link::TITLE) }
+            { tag::heading("Single link (one direction)") }
             <form class="form" onsubmit={on_submit(change)}>
                 <div class="grid">
-                    { end(shown, "link-from", say::one_link::FROM, ends, from, &form, |form, end| form.from = Some(end)) }
-                    { end(shown, "link-to", say::one_link::TO, ends, to, &form, |form, end| form.to = Some(end)) }
+                    { end(shown, "link-from", "From", ends, from, &form, |form, end| form.from = Some(end)) }
+                    { end(shown, "link-to", "To", ends, to, &form, |form, end| form.to = Some(end)) }
                 </div>
                 { for words::LINK_FIELDS.iter().enumerate().map(|(index, (name, label, hint))| {
                     let id = format!("link-{name}");
@@ -92,11 +90,11 @@ pub fn LinkForm(props: &LinkFormProps) -> Html {
                 }) }
                 <p class="hint" data-say="text">{ state(shown, from, to) }</p>
                 <div class="actions">
-                    <button type="submit" class="button is-main">{ say::one_link::CHANGE }</button>
+                    <button type="submit" class="button is-main">{ "Change this link" }</button>
                     if from != to {
-                        { button(say::one_link::CUT, Command::Cut(one_way())) }
-                        { button(say::one_link::HEAL, Command::HealLinks(one_way())) }
-                        { button(say::one_link::AS_ALL, Command::Link(LinkCommand::usual(from, to))) }
+                        { button("Block link", Command::Cut(one_way())) }
+                        { button("Heal link", Command::HealLinks(one_way())) }
+                        { button("Reset link", Command::Link(LinkCommand::usual(from, to))) }
                     }
                 </div>
             </form>
@@ -135,14 +133,14 @@ fn end(
 fn command(from: Endpoint, to: Endpoint, values: &[String; 3]) -> Result<Command, Wrong> {
     let mut text = format!("link {from} to {to}");
     if from == to {
-        return Err((words::LINK_FIELDS[0].0, say::one_link::TWO_ENDS.to_string()));
+        return Err((words::LINK_FIELDS[0].0, "Choose two different endpoints.".to_string()));
     }
     let mut read = Ok(Command::Link(LinkCommand::usual(from, to)));
     for ((name, ..), value) in words::LINK_FIELDS.iter().zip(values) {
         let value = half_width(value.trim());
         if !value.is_empty() {
             text += &format!(" {name}={value}");
-            let expected = |wrong: ParseError| say::form::expected(&wrong.expected);
+            let expected = |wrong: ParseError| format!("Expected {}.", wrong.expected);
             read = text.parse().map_err(|wrong| (*name, expected(wrong)));
         }
         if read.is_err() {

@@ -13,7 +13,6 @@ use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::explain::Question;
 use dynamo_sim::transcript::millis;
 use dynamo_sim::{EventId, Moment};
-use dynamo_words as say;
 use web_sys::Element;
 
 use crate::kit::fields::is_within;
@@ -21,8 +20,7 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::{text, woven};
 use crate::parts::{phrase, step_number, why};
-use crate::state::store::Dispatch;
-use crate::state::store::use_dispatch;
+use crate::state::store::{Dispatch, use_dispatch};
 use crate::words::who;
 use hold::Hold;
 
@@ -104,22 +102,22 @@ pub fn Log(props: &LogProps) -> Html {
                 if let Some(focus) = &shown.focus {
                     <label class="check">
                         <input type="checkbox" checked={*only_focus} onchange={toggle} />
-                        <span>{ woven([html! { <b>{ text(focus.as_str()) }</b> }], |[key]| say::log::only(key)) }</span>
+                        <span>{ woven([html! { <b>{ text(focus.as_str()) }</b> }], |[key]| format!("Only {key}")) }</span>
                     </label>
                 }
                 <span class="hint">{ "Times in ms" }</span>
                 <span class="log-pages">
                     if rows.more_before {
-                        { tag::button("button is-small", say::log::EARLIER, page(1)) }
+                        { tag::button("button is-small", "Earlier", page(1)) }
                     }
                     if *earlier > 0 {
-                        { tag::button("button is-small", say::log::LATER, page(-1)) }
+                        { tag::button("button is-small", "Later", page(-1)) }
                     } else if is_behind {
-                        { tag::button("button is-small", say::log::LATER, catch_up) }
+                        { tag::button("button is-small", "Later", catch_up) }
                     }
                 </span>
             </div>
-            <div class="log-rows" ref={list} tabindex="0" role="region" aria-label={say::log::ROWS}
+            <div class="log-rows" ref={list} tabindex="0" role="region" aria-label="Events up to the current time, newest last"
                 onpointermove={hold::on(&hold, |hold, _| hold.is_pointed_at = true)}
                 onpointerdown={hold::on(&hold, |hold, _| hold.is_pointed_at = true)}
                 onpointerleave={hold::on(&hold, |hold, _| hold.is_pointed_at = false)}
@@ -130,7 +128,7 @@ pub fn Log(props: &LogProps) -> Html {
                     { for rows.rows.into_iter().map(|row| row_html(shown, dispatch, row)) }
                 </ol>
             </div>
-            if is_empty { <p class="nothing">{ say::log::EMPTY }</p> }
+            if is_empty { <p class="nothing">{ "Nothing has happened yet. Press Play." }</p> }
         </div>
     }
 }

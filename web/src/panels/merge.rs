@@ -15,7 +15,6 @@ use dynamo_core::{ClientId, Key, Sibling};
 use dynamo_session::merge::unmerged;
 use dynamo_session::session::{Action, Merge};
 use dynamo_session::shown::Shown;
-use dynamo_words as say;
 pub use form::{Brief, MergeTable};
 use yew::prelude::*;
 
@@ -40,7 +39,7 @@ pub fn offer(
     let open = dispatch.callback::<()>(Action::Merge(Merge::Open(read)));
     let onclick = open.reform(move |_: MouseEvent| on_open.emit(read.client));
     Some(
-        html! { <button type="button" id="merge-open" class="button is-main" data-next="" aria-label={say::merge::NAME} {onclick}><span>{ "Merge" }<span>{ " siblings" }</span></span></button> },
+        html! { <button type="button" id="merge-open" class="button is-main" data-next="" aria-label="Merge siblings" {onclick}><span>{ "Merge" }<span>{ " siblings" }</span></span></button> },
     )
 }
 

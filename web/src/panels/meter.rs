@@ -5,7 +5,6 @@ use dynamo_scene::cost::{self, Wait};
 use dynamo_scene::shape::number;
 use dynamo_session::shown::Shown;
 use dynamo_sim::view::RequestView;
-use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::tag;
@@ -20,19 +19,19 @@ pub fn cost_of(shown: &Shown, view: &RequestView) -> Html {
     let whole = cost::length(view).map(|(_, length)| length);
     html! {
         <section class="cost-meter">
-            { tag::heading(say::meter::COST) }
+            { tag::heading("Cost") }
             <dl class="facts">
-                { fact(say::meter::MESSAGES, html! { inspect::messages(&spent) }) }
-                { fact(say::meter::BYTES, html! { spent.bytes }) }
+                { fact("Messages", html! { inspect::messages(&spent) }) }
+                { fact("Bytes", html! { spent.bytes }) }
                 if let Some(whole) = whole {
-                    { fact(say::meter::TOOK, html! { inspect::took(whole) }) }
+                    { fact("Latency", html! { inspect::took(whole) }) }
                     if let Some(longest) = cost::longest(&waits) {
-                        { fact(say::meter::LONGEST_WAIT, html! { inspect::awaited(longest) }) }
+                        { fact("Longest wait", html! { inspect::awaited(longest) }) }
                     }
                 }
             </dl>
             if let Some(whole) = whole {
-                <h4>{ say::meter::WAITS }</h4>
+                <h4>{ "Latency breakdown" }</h4>
                 { bar(&waits, whole) }
                 <ol class="plain waits">
                     { for waits.iter().enumerate().map(|(index, wait)| html! {

@@ -47,7 +47,7 @@ pub fn Risks(PanelProps { shown }: &PanelProps) -> Html {
         <div class="risks">
             if has_answers { { answers(shown, &dispatch, &last) } }
             <details class="fold" open={!has_answers} {ontoggle}>
-                <summary>{ dynamo_words::tool::SEARCH }</summary>
+                <summary>{ "Find a counterexample" }</summary>
                 <FindCounterexample shown={shown.clone()} />
             </details>
         </div>

@@ -7,6 +7,7 @@ use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::state::store::{Dispatch, use_dispatch};
 use crate::state::surface::Surface;
+use crate::words::{OPEN_A_FILE, SAVE_AS_A_FILE, SCRIPT_LABEL};
 use dynamo_session::course::outdated;
 use dynamo_session::files::{Unreadable, applying};
 use dynamo_session::selection::tool::Tool;
@@ -14,7 +15,7 @@ use dynamo_session::session::{Action, Navigate, Select, Session};
 use dynamo_session::storage::library::Entry;
 use dynamo_session::storage::workspace::{UNSTORED, Workspace};
 use dynamo_sim::ParseError;
-use dynamo_words as say;
+use dynamo_sim::script::END_OF_LINE;
 use web_sys::HtmlTextAreaElement;
 
 const STALE: &str = "You typed this draft for another run, or for an earlier state of this one. \
@@ -94,8 +95,17 @@ pub fn RunText(props: &RunTextProps) -> Html {
     };
     let preview = dynamo_lessons::is_lesson(&text).then(|| props.preview.emit(text.clone()));
     let (title, about, label) = match preview {
-        Some(_) => (say::author::EDIT, say::author::ABOUT, say::author::SOURCE),
-        None => (say::header::RUN_TEXT, say::run_text::ABOUT, say::run_text::TEXT_OF_THE_RUN),
+        Some(_) => (
+            "Edit lesson",
+            "A lesson is Markdown with a script. Apply plays it, and Share then publishes it.",
+            "Lesson in Markdown",
+        ),
+        None => (
+            "Script",
+            "The same script always produces the same run. To write your own, begin with the line \
+             “setup textbook”, which is the cluster of free play.",
+            SCRIPT_LABEL,
+        ),
     };
     html! {
         <Dialog id="run-text" {title} on_close={props.on_close.clone()}>
@@ -115,15 +125,15 @@ pub fn RunText(props: &RunTextProps) -> Html {
                     </div>
                 }
                 <div class="actions">
-                    <button type="submit" class="button is-main">{ if is_stale { "Apply as a new document" } else { say::run_text::APPLY } }</button>
+                    <button type="submit" class="button is-main">{ if is_stale { "Apply as a new document" } else { "Apply" } }</button>
                     if is_stale {
                         { leave("Show the current text", Workspace::close_draft) }
                     } else if draft.is_some() {
-                        { leave(say::run_text::BACK_TO_THE_RUN_SHOWN, Workspace::discard_draft) }
+                        { leave("Discard edits", Workspace::discard_draft) }
                     }
                     <span class="actions file-actions">
-                        { file_button(say::tool::OPEN, files::choose) }
-                        if draft.is_some() || preview.is_none() { { file_button(say::tool::SAVE, save) } }
+                        { file_button(OPEN_A_FILE, files::choose) }
+                        if draft.is_some() || preview.is_none() { { file_button(SAVE_AS_A_FILE, save) } }
                     </span>
                 </div>
             </form>
@@ -176,7 +186,7 @@ fn told(wrong: &Unreadable) -> Html {
     };
     html! {
         <>
-            <b>{ say::run_text::line_column(wrong.line, wrong.column) }</b>
+            <b>{ format!("Line {}, column {}: ", wrong.line, wrong.column) }</b>
             { mistake(wrong) }
             if let Some(example) = wrong.example() { { " Example: " }<code>{ example }</code> }
         </>
@@ -185,8 +195,8 @@ fn told(wrong: &Unreadable) -> Html {
 
 /// What is wrong in a script, with its parts in backquotes as code.
 fn mistake(wrong: &ParseError) -> Html {
-    let found = if wrong.found.is_empty() { say::script::END_OF_LINE } else { &wrong.found };
-    let expected = || say::run_text::expected_found(wrong.expectation(), found);
+    let found = if wrong.found.is_empty() { END_OF_LINE } else { &wrong.found };
+    let expected = || format!("expected {}, found {found}.", wrong.expectation());
     let message = wrong.suggestion().unwrap_or_else(expected);
     // The parser may put the whole word in backquotes. Any other backquote was typed, and stays.
     let word = found.strip_prefix('`').and_then(|rest| rest.strip_suffix('`')).unwrap_or(found);

@@ -12,15 +12,13 @@ use dynamo_sim::explain::Question;
 use dynamo_sim::script::half_width;
 use dynamo_sim::swarm::FaultKind;
 use dynamo_sim::{Bookmark, PickName, Saved};
-use dynamo_words as say;
 use gloo_timers::callback::Timeout;
 
 use crate::kit::fields::{Field, on_submit, on_type};
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::state::shown::PanelProps;
-use crate::state::store::Dispatch;
-use crate::state::store::use_dispatch;
+use crate::state::store::{Dispatch, use_dispatch};
 use crate::words::search as words;
 
 /// How many events a slice plays. That takes a few milliseconds.
@@ -92,11 +90,7 @@ pub fn FindCounterexample(props: &PanelProps) -> Html {
         move || seen.set(begin(&shown, &form, &running))
     };
     // One button for both, so that it keeps the keyboard focus.
-    let (kind, name) = if slices.is_some() {
-        ("button", say::run_until::STOP)
-    } else {
-        ("submit", say::search::START)
-    };
+    let (kind, name) = if slices.is_some() { ("button", "Stop") } else { ("submit", "Search") };
     let stop = {
         let (seen, running, dispatch) = (seen.clone(), running.clone(), dispatch.clone());
         Callback::from(move |event: MouseEvent| {
@@ -114,9 +108,9 @@ pub fn FindCounterexample(props: &PanelProps) -> Html {
     };
     let bound = Field {
         id: "search-bound",
-        label: say::search::BOUND,
+        label: "Maximum runs",
         error,
-        hint: say::search::BOUND_HINT,
+        hint: "From 1 to 100,000.",
         ..Field::default()
     };
     let oninput = on_type({
@@ -125,7 +119,8 @@ pub fn FindCounterexample(props: &PanelProps) -> Html {
     });
     html! {
         <form class="form" onsubmit={on_submit(start)}>
-            { tag::hint(say::search::ABOUT) }
+            { tag::hint("Choose an anomaly. The search simulates random runs with your settings \
+                         until it occurs, then minimizes that script and opens it at the anomaly.") }
             { goals(&form) }
             <details open={error.is_some()}>
                 <summary>{ words::means(&form.troubles, &form.bound) }</summary>
@@ -146,7 +141,7 @@ pub fn FindCounterexample(props: &PanelProps) -> Html {
 fn goals(form: &UseStateHandle<Form>) -> Html {
     html! {
         <fieldset class="cards">
-            <legend>{ say::search::GOALS }</legend>
+            <legend>{ "Goal" }</legend>
             { for Goal::ALL.iter().map(|goal| {
                 let (goal, is_chosen) = (*goal, *goal == form.goal);
                 let (title, sentence) = words::goal(goal);
@@ -169,7 +164,7 @@ fn goals(form: &UseStateHandle<Form>) -> Html {
 fn troubles(form: &UseStateHandle<Form>) -> Html {
     html! {
         <fieldset class="troubles">
-            <legend>{ say::search::TROUBLES }</legend>
+            <legend>{ "Faults to inject" }</legend>
             { for FaultKind::ALL.iter().map(|trouble| {
                 let (title, sentence) = words::trouble(*trouble);
                 let is_chosen = form.troubles.contains(trouble);
@@ -203,8 +198,8 @@ fn progress(seen: &Seen) -> Html {
         <>
             if let Seen::Going { tried, bound, rate, is_found, .. } = seen {
                 <div class="search">
-                    <progress max={bound.to_string()} value={tried.to_string()} aria-label={say::search::PROGRESS} />
-                    { tag::hint(if *is_found { say::search::SHRINKING.to_string() } else { words::progress(*tried, *bound, *rate) }) }
+                    <progress max={bound.to_string()} value={tried.to_string()} aria-label="Runs tried" />
+                    { tag::hint(if *is_found { "Found. Minimizing the script.".to_string() } else { words::progress(*tried, *bound, *rate) }) }
                 </div>
             }
             <p role="status">{ over }</p>
@@ -219,7 +214,9 @@ fn begin(shown: &Shown, form: &Form, running: &Running) -> Seen {
         .parse()
         .ok()
         .filter(|bound| (1..=words::MOST).contains(bound));
-    let Some(bound) = bound else { return Seen::Wrong(say::search::BAD_BOUND.into()) };
+    let Some(bound) = bound else {
+        return Seen::Wrong("Expected a whole number from 1 to 100000.".into());
+    };
     let goal = form.goal;
     if goal.is_void_in(&setup) {
         return Seen::Over(words::void(setup.quorum));

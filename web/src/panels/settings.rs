@@ -13,7 +13,6 @@ use dynamo_sim::Command;
 use dynamo_sim::script::{
     Line, SETTINGS, Script, SettingGroup, SettingSpec, standard_term, unused_settings,
 };
-use dynamo_words as say;
 
 use crate::kit::fields::{Choice, Field, on_submit, on_type};
 use crate::kit::pane::pane;
@@ -23,6 +22,9 @@ use crate::kit::text::length;
 use crate::state::store::{Dispatch, use_dispatch};
 use draft::{Draft, use_draft};
 use row::{in_words, row};
+
+const NEW_RUN_PRESET: &str = "N, R, W preset";
+const PRESET_ABOUT: &str = "Configurations from section 6 of the paper.";
 
 const APPLY: &str = "Apply";
 const ABOUT: &str = "Apply changes the running cluster from now on. Replay shows your steps with \
@@ -37,9 +39,9 @@ const COMMON: [&str; 7] = ["nodes", "n", "r", "w", "mode", "latency", "loss"];
 /// Values of N, R and W that the paper names (6): label, then the three. `N` is the number in the
 /// field for N.
 const PRESETS: [(&str, [&str; 3]); 3] = [
-    (say::new_run::USUAL, ["3", "2", "2"]),
-    (say::new_run::READ_ENGINE, ["N", "1", "N"]),
-    (say::new_run::NEVER_REFUSE, ["N", "N", "1"]),
+    ("3, 2, 2: default", ["3", "2", "2"]),
+    ("R = 1, W = N: fast reads", ["N", "1", "N"]),
+    ("W = 1: highest write availability", ["N", "N", "1"]),
 ];
 
 /// The settings as they are at the current moment.
@@ -151,7 +153,7 @@ fn Form(FormProps { initial, current, members, has_steps }: &FormProps) -> Html 
         }
     };
     let common: Vec<_> = COMMON.into_iter().filter_map(SettingSpec::find).collect();
-    let has_presets = say::new_run::PRESET.contains(&query.trim().to_ascii_lowercase());
+    let has_presets = NEW_RUN_PRESET.contains(&query.trim().to_ascii_lowercase());
     let is_none_found = !has_presets && !SETTINGS.iter().any(is_found);
     let body = html! {
         <form id="settings" {onsubmit}>
@@ -162,7 +164,7 @@ fn Form(FormProps { initial, current, members, has_steps }: &FormProps) -> Html 
         </form>
     };
     let errors = draft.errors.iter().filter_map(|(name, error)| {
-        let text = say::form::labelled(SettingSpec::find(name)?.label(), error);
+        let text = format!("{}: {error}", SettingSpec::find(name)?.label());
         Some(html! { <p class="error">{ text }</p> })
     });
     let footer = html! {
@@ -172,7 +174,7 @@ fn Form(FormProps { initial, current, members, has_steps }: &FormProps) -> Html 
             { timeout_warning(&draft).unwrap_or_default() }
             { unused_warning(&draft).unwrap_or_default() }
             { help_box(&draft, *focused) }
-            <div class="actions">{ button(APPLY, Use::Apply) }if can_replay { { button("Replay", Use::Replay) } }{ button(say::new_run::START, Use::Start) }</div>
+            <div class="actions">{ button(APPLY, Use::Apply) }if can_replay { { button("Replay", Use::Replay) } }{ button("Start new run", Use::Start) }</div>
         </>
     };
     let search = query.setter();
@@ -218,7 +220,7 @@ fn help_box(draft: &Draft, focused: Option<&'static str>) -> Html {
             };
             format!("`{}` {began}{}", standard_term(spec.name), help(spec, &initial))
         }
-        None if focused == Some(PRESET) => say::new_run::PRESET_ABOUT.into(),
+        None if focused == Some(PRESET) => PRESET_ABOUT.into(),
         None => ABOUT.into(),
     };
     html! {
@@ -275,13 +277,9 @@ fn presets(draft: &Draft) -> Html {
             }
         }
     };
-    let field = Field {
-        id: "set-preset",
-        label: say::new_run::PRESET,
-        hint: say::new_run::PRESET_ABOUT,
-        ..Field::default()
-    };
-    let (mut of, mut now) = (vec![("", say::new_run::AS_BELOW)], "");
+    let field =
+        Field { id: "set-preset", label: NEW_RUN_PRESET, hint: PRESET_ABOUT, ..Field::default() };
+    let (mut of, mut now) = (vec![("", "custom")], "");
     for (label, values) in PRESETS {
         of.push((label, label));
         if preset(draft, values).iter().all(|(name, value)| draft.value(name) == *value) {

@@ -19,7 +19,6 @@ use dynamo_session::course::predicted::Predicted;
 use dynamo_session::selection::tab::Tab;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Session;
-use dynamo_words as say;
 
 use crate::adapters::pictures::{Diagrams, Figure};
 use crate::kit::dialog::Dialog;
@@ -110,7 +109,7 @@ pub fn Share(props: &ShareProps) -> Html {
     let graded = subject.graded_lesson().filter(|_| link.fragment.is_ok());
     let is_run = session.document.study().is_none() && session.chapter().is_none();
     html! {
-        <Dialog id="share" title={say::header::SHARE} on_close={props.on_close.clone()}>
+        <Dialog id="share" title="Share" on_close={props.on_close.clone()}>
         { teaching::slide_copy(session, props.on_share_document.clone()) }
         { tag::warnings(&warnings) }
         <div class="share" aria-busy={site.is_pending.to_string()} onclick={on_share.reform(MouseEvent::into)} oncopy={on_share}>

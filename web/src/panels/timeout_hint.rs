@@ -4,7 +4,6 @@ use dynamo_session::shown::Shown;
 use dynamo_sim::EventId;
 use dynamo_sim::script::{SettingSpec, setting_name};
 use dynamo_sim::trace::timeouts::Advice;
-use dynamo_words as say;
 use itertools::Itertools;
 
 use crate::kit::prelude::*;
@@ -28,11 +27,7 @@ pub fn TimeoutHint(TimeoutHintProps { shown, started }: &TimeoutHintProps) -> Ht
     });
     let Some(advice) = &*advice else { return Html::default() };
     let mut labels = advice.estimate.iter().filter_map(|(name, _)| {
-        Some(say::mismatch::labelled(SettingSpec::find(setting_name(name)?)?.label(), name))
+        Some(format!("“{}” ({name})", SettingSpec::find(setting_name(name)?)?.label()))
     });
-    tag::hint(format!(
-        "{} {}",
-        advice.sentence(None),
-        say::mismatch::in_settings(labels.join(", "))
-    ))
+    tag::hint(format!("{} See Tools › Settings: {}.", advice.sentence(None), labels.join(", ")))
 }

@@ -13,7 +13,6 @@ use dynamo_session::session::{Action, Branching};
 use dynamo_session::shown::health::{ADDED, Report, WHY_LATEST};
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::{EventId, Time, TraceEvent};
-use dynamo_words::health as say;
 
 use crate::adapters::files;
 use crate::kit::fields::use_select;
@@ -59,7 +58,11 @@ pub fn Totals(TotalsProps { report, has_latency }: &TotalsProps) -> Html {
     let save = |name: &'static str, ending: &'static str, text: fn(&Report, &str) -> String| {
         let (dispatch, report) = (dispatch.clone(), report.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
-            let title = dispatch.session().document.title().map_or(say::NAME.into(), say::of);
+            let title = dispatch
+                .session()
+                .document
+                .title()
+                .map_or("Health".into(), |title| format!("Health: {title}"));
             let report = report.exported(&dispatch.session());
             dispatch.dispatch(files::save_text(&title, ending, &text(&report, &title)));
         });
@@ -73,15 +76,15 @@ pub fn Totals(TotalsProps { report, has_latency }: &TotalsProps) -> Html {
         Callback::from(move |_: MouseEvent| is_open.set(!*is_open))
     };
     html! {
-        <section class="totals" aria-label={say::TOTALS}>
+        <section class="totals" aria-label="Totals">
             { totals(report, *has_latency || report.runs.len() > 1, &dispatch) }
             if report.is_added {
                 { tag::hint(ADDED) }
             } else if Surface::of(&session).other_runs {
                 <label class="labelled">
-                    { say::SAME_RUN_WITH }
+                    { "Same run with…" }
                     <select ref={select} class="input" {onchange}>
-                        <option value="">{ say::NO_COMPARISON }</option>
+                        <option value="">{ "nothing changed" }</option>
                         { for report.variants.iter().map(|it| html! { <option value={it.name()}>{ it.name() }</option> }) }
                     </select>
                 </label>
@@ -90,11 +93,12 @@ pub fn Totals(TotalsProps { report, has_latency }: &TotalsProps) -> Html {
             <div class="totals-more">
                 <button type="button" class="fold-button" aria-expanded={is_open.to_string()} onclick={toggle}>{ "More about the chart" }</button>
                 if *is_open {
-                    if !report.is_added { { tag::hint(say::SELECT) } }
+                    if !report.is_added { { tag::hint("Select a spike in the chart to open one of \
+                        its requests with \"Why?\".") } }
                     { tag::hint("Stale reads are counted among the successful gets of keys that had been written.") }
                     <div class="actions">
-                        { save(say::SVG, "svg", |report, title| chart::svg(&report.runs, title, &theme::colour)) }
-                        { save(say::CSV, "csv", |report, _| as_csv(report)) }
+                        { save("Save SVG", "svg", |report, title| chart::svg(&report.runs, title, &theme::colour)) }
+                        { save("Save CSV", "csv", |report, _| as_csv(report)) }
                     </div>
                     { for (0..report.runs.len()).map(|run| intervals(report, run, &dispatch)) }
                 }
@@ -165,28 +169,28 @@ fn totals(report: &Report, has_latency: bool, dispatch: &Dispatch) -> Html {
     };
     let latency = |run: &Timeline, thousandths| {
         let micros = run.total.percentile(thousandths);
-        (micros.map_or(say::TOO_FEW.into(), |it| time(it as f64).into()), None)
+        (micros.map_or("too few".into(), |it| time(it as f64).into()), None)
     };
     let has_samples =
         |it: &(u64, &str)| report.runs.iter().all(|(_, run)| run.total.percentile(it.0).is_some());
     let (tail, tail_name) = TAILS.into_iter().find(has_samples).unwrap_or(TAILS[2]);
     html! {
         <table class={classes!("totals-table", if report.runs.len() > 1 { "table" } else { "is-single" })}>
-            <caption>{ say::totals(if report.until() == Time::ZERO { "0 s".into() } else { length(report.until().since(Time::ZERO)) }) }</caption>
+            <caption>{ format!("What clients saw, from 0 to {}", if report.until() == Time::ZERO { "0 s".into() } else { length(report.until().since(Time::ZERO)) }) }</caption>
             if report.runs.len() > 1 {
                 <thead><tr><td />{ for report.runs.iter().map(|(name, _)| html! { <th scope="col">{ name }</th> }) }</tr></thead>
             }
             <tbody>
                 { setbacks(report, Outcome::Failed, dispatch) }
                 { setbacks(report, Outcome::Stale, dispatch) }
-                { row(say::LOST_WRITES, &|run| match run.lost_writes {
-                    0 => (say::NONE.into(), None),
+                { row("Lost writes", &|run| match run.lost_writes {
+                    0 => ("none".into(), None),
                     count => (count.to_string().into(), Some("is-failed")),
                 }) }
-                { row(say::TOTAL_REQUESTS, &|run| (run.total.requests().to_string().into(), None)) }
+                { row("Requests", &|run| (run.total.requests().to_string().into(), None)) }
                 if has_latency {
-                    { row(say::MEDIAN_LATENCY, &|run| latency(run, 500)) }
-                    { row(&say::percentile(tail_name), &|run| latency(run, tail)) }
+                    { row("Median latency", &|run| latency(run, 500)) }
+                    { row(&format!("{tail_name} latency"), &|run| latency(run, tail)) }
                 }
             </tbody>
         </table>
@@ -196,13 +200,13 @@ fn totals(report: &Report, has_latency: bool, dispatch: &Dispatch) -> Html {
 /// The row of the failed requests or of the stale reads. A count opens "Why?" for the latest one.
 fn setbacks(report: &Report, outcome: Outcome, dispatch: &Dispatch) -> Html {
     let (name, class) = match outcome {
-        Outcome::Failed => (say::FAILED_REQUESTS, "is-failed"),
-        _ => (say::STALE_READS, "is-stale"),
+        Outcome::Failed => ("Failed requests", "is-failed"),
+        _ => ("Stale reads", "is-stale"),
     };
     let cell = |(index, (_, run)): (usize, &(String, Timeline))| {
         let count = run.total.counts[outcome as usize];
         if count == 0 {
-            return html! { <td>{ say::NONE }</td> };
+            return html! { <td>{ "none" }</td> };
         }
         let (share, of) = match outcome {
             Outcome::Failed => (run.total.failed_share(), run.total.requests()),
@@ -226,7 +230,7 @@ fn intervals(report: &Report, run: usize, dispatch: &Dispatch) -> Html {
             .filter(|_| !report.is_added)
         {
             Some(id) => html! {
-                <td><button type="button" class="link" aria-label={say::why(&text, what, instant(it.start))}
+                <td><button type="button" class="link" aria-label={format!("{text} {what} from {}: why?", instant(it.start))}
                     onclick={dispatch.callback::<MouseEvent>(report.why(run, id))}>{ text }</button></td>
             },
             None => html! { <td>{ text }</td> },
@@ -237,34 +241,25 @@ fn intervals(report: &Report, run: usize, dispatch: &Dispatch) -> Html {
             <tr>
                 <th scope="row">{ instant(it.start) }</th>
                 { plain(it.counts[0].to_string()) }
-                { cell(it.counts[1].to_string(), say::STALE, it.examples[0]) }
-                { cell(it.counts[2].to_string(), say::FAILED, it.examples[1]) }
+                { cell(it.counts[1].to_string(), "stale", it.examples[0]) }
+                { cell(it.counts[2].to_string(), "failed", it.examples[1]) }
                 { plain(millis(it.percentile(500))) }
-                { cell(millis(it.slowest.map(|it| it.0.as_micros())), say::SLOWEST, it.slowest.map(|it| it.1)) }
+                { cell(millis(it.slowest.map(|it| it.0.as_micros())), "slowest", it.slowest.map(|it| it.1)) }
                 { plain(it.stale_replicas.to_string()) }
                 { plain(it.hints.to_string()) }
             </tr>
         }
     };
-    let columns = [
-        say::FROM,
-        say::OK,
-        say::STALE,
-        say::FAILED,
-        say::MEDIAN,
-        say::SLOWEST,
-        say::STALE_REPLICAS,
-        say::HINTS,
-    ];
+    let columns = ["From", "ok", "stale", "failed", "median", "slowest", "stale replicas", "hints"];
     html! {
         <>
             if run == 0 && !timeline.bands.is_empty() {
-                <ul class="plain" aria-label={say::FAULTS}>
+                <ul class="plain" aria-label="Faults and changes">
                     { for timeline.bands.iter().map(|it| html! { <li>{ describe(it) }</li> }) }
                 </ul>
             }
             <table class="table totals-intervals">
-                <caption>{ if report.runs.len() > 1 { name } else { say::NAME } }</caption>
+                <caption>{ if report.runs.len() > 1 { name } else { "Health" } }</caption>
                 <thead><tr>{ for columns.map(|it| html! { <th scope="col">{ it }</th> }) }</tr></thead>
                 <tbody>{ for timeline.intervals.iter().map(row) }</tbody>
             </table>

@@ -12,7 +12,6 @@ mod value;
 use dynamo_session::commands::forms::{OperationForm, Verb};
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::shown::Shown;
-use dynamo_words as say;
 use options::{Options, node_labels};
 use request::{Request, has_long_fields};
 use result::{hidden_put, losses, result, result_line};
@@ -123,7 +122,7 @@ pub fn Write(props: &WriteProps) -> Html {
         (Some(row), None) => row.place.emit((drawing.action_row(row), drawing.more_panel(row))),
         (None, _) => drawing.column(is_unfolded, &shows_fields),
     };
-    html! { <section {class} aria-label={say::play::WRITE_AND_READ}>{ body }</section> }
+    html! { <section {class} aria-label="Write and read">{ body }</section> }
 }
 
 /// What the form's parts are drawn from.

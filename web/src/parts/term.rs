@@ -1,12 +1,12 @@
 //! A term of the glossary, in a lesson or in the tour.
 
 use dynamo_lessons::{Block, Inline, plain};
-use dynamo_words as say;
 use web_sys::Element;
 
 use crate::kit::pane::hidden_below;
 use crate::kit::prelude::*;
 use crate::words;
+use crate::words::SEE_AN_EXAMPLE;
 
 /// The props of [`Term`].
 #[derive(Clone, PartialEq, Properties)]
@@ -46,7 +46,7 @@ pub fn Term(TermProps { name, render }: &TermProps) -> Html {
                 <span ref={definition} class="term-text" role="note">
                     { for term.text.iter().map(paragraph) }
                     { " " }
-                    <a href={format!("./#term={}", words::slug(&term.name))} target="_blank" rel="noopener">{ say::lesson::SEE }</a>
+                    <a href={format!("./#term={}", words::slug(&term.name))} target="_blank" rel="noopener">{ SEE_AN_EXAMPLE }</a>
                 </span>
             }
         </span>

@@ -5,7 +5,6 @@ use dynamo_scene::excerpt;
 use dynamo_scene::letters::is_own_label;
 use dynamo_session::shown::written;
 use dynamo_sim::View;
-use dynamo_words as say;
 
 use super::abridged::Abridged;
 use crate::kit::dialog::Dialog;
@@ -16,6 +15,7 @@ use crate::kit::text::value;
 use crate::platform::clipboard;
 use crate::state::dialogs::Open;
 use crate::state::store::use_dispatch;
+use crate::words::NOT_COPIED;
 
 /// The number of characters that are shown in place.
 const SHORT: usize = 48;
@@ -101,7 +101,7 @@ fn ShowAll(ShowAllProps { text, is_icon }: &ShowAllProps) -> Html {
     let text = text.clone();
     let onclick =
         Callback::from(move |_: MouseEvent| dispatch.open_dialog(Open::FullValue(text.clone())));
-    let name = say::merge::SHOW_ALL;
+    let name = "Show all";
     html! {
         if *is_icon {
             <button type="button" class="link value-all" aria-label={name} title={name} {onclick}>{ Icon::Enlarge.html() }</button>
@@ -130,16 +130,16 @@ pub fn FullValue(FullValueProps { text, on_close }: &FullValueProps) -> Html {
         Callback::from(move |_: MouseEvent| {
             let status = status.clone();
             clipboard::copy(&text, move |is_done| {
-                status.set(if is_done { say::share::COPIED } else { say::share::NOT_COPIED });
+                status.set(if is_done { "Copied." } else { NOT_COPIED });
             });
         })
     };
     html! {
-        <Dialog id="full-value" title={say::merge::FULL_VALUE} {on_close}>
+        <Dialog id="full-value" title="Full value" {on_close}>
             <div class="form">
-                <textarea class="input mono" readonly=true rows="12" aria-label={say::play::VALUE} value={text.clone()} />
+                <textarea class="input mono" readonly=true rows="12" aria-label="Value" value={text.clone()} />
                 <div class="actions">
-                    { tag::button("button", say::share::COPY, copy) }
+                    { tag::button("button", "Copy", copy) }
                     <span class="hint" role="status">{ *status }</span>
                 </div>
             </div>

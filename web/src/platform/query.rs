@@ -1,9 +1,9 @@
 //! The options in the query of the page's address. `docs/embedding.md` says what each means.
 
 use std::cell::Cell;
+use std::fmt::Display;
 
 use dynamo_session::document::route::Route;
-use dynamo_words as say;
 
 use crate::platform::controls::Controls;
 use crate::platform::location::{Form, hash, packaged_lesson, parameters};
@@ -89,10 +89,17 @@ impl Query {
                     query.controls = controls.or(query.controls);
                     warnings.extend(unknown);
                 }
-                _ if value.is_empty() => warnings.push(say::frame::no_option(name)),
-                _ => warnings.push(say::frame::no_option(format!("{name}={value}"))),
+                _ if value.is_empty() => warnings.push(no_option(name)),
+                _ => warnings.push(no_option(format!("{name}={value}"))),
             }
         }
         (query, warnings)
     }
+}
+
+fn no_option(option: impl Display) -> String {
+    format!(
+        "Dynamo Playground: “{option}” is not an embed option. Valid options: embed, theme=light, \
+         theme=dark, controls=all, controls=time, controls=none."
+    )
 }

@@ -1,10 +1,7 @@
 //! The colours of the page: light, dark, or as the system has them.
 
-use dynamo_words as say;
-
 use crate::kit::prelude::*;
-use crate::platform::location;
-use crate::platform::storage;
+use crate::platform::{location, storage};
 
 /// A colour theme.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,9 +37,9 @@ impl Theme {
     /// Its label in the list of themes.
     pub fn label(self) -> &'static str {
         match self {
-            Theme::System => say::header::SYSTEM,
-            Theme::Light => say::header::LIGHT,
-            Theme::Dark => say::header::DARK,
+            Theme::System => "system",
+            Theme::Light => "light",
+            Theme::Dark => "dark",
         }
     }
 

@@ -7,12 +7,10 @@ use dynamo_core::Endpoint;
 use dynamo_scene::layout::Size;
 use dynamo_scene::shape::Point;
 use dynamo_scene::stage::{knife, lasso, marks};
-use dynamo_scene::{Item, Shape};
-use dynamo_scene::{Knife, Lasso, NoCut, Pick, Stops, Touch, cut_off};
+use dynamo_scene::{Item, Knife, Lasso, NoCut, Pick, Shape, Stops, Touch, cut_off};
 use dynamo_session::shown::sight::Sight;
 use dynamo_sim::script::Cut;
 use dynamo_sim::{Command, View};
-use dynamo_words as say;
 
 use crate::kit::fields::Choice;
 use crate::kit::prelude::*;
@@ -147,8 +145,10 @@ impl Hand {
                 self.on_command.emit(command);
                 self.put_away();
             }
-            Err(NoCut::Nobody) => self.explain(say::hand::NOBODY),
-            Err(NoCut::Everybody) => self.explain(say::hand::EVERYBODY),
+            Err(NoCut::Nobody) => {
+                self.explain("No node is inside: draw around the nodes to isolate.")
+            }
+            Err(NoCut::Everybody) => self.explain("All nodes are inside: leave one out."),
         }
     }
 
@@ -195,15 +195,15 @@ pub fn hand_bar(view: &Rc<View>, hand: &Hand) -> Html {
     html! {
         <div class="hand">
             <p class="hand-said" data-say="text">
-                if hand.said.is_empty() { { say::hand::ABOUT } } else { { (*hand.said).clone() } }
+                if hand.said.is_empty() { { "Draw a line across the ring, or around nodes." } } else { { (*hand.said).clone() } }
             </p>
-            <Choice id="hand-stops" label={say::hand::WHICH} now={name(*hand.stops).to_string()} {on_choose}
+            <Choice id="hand-stops" label="Direction to block" now={name(*hand.stops).to_string()} {on_choose}
                 of={words::STOPS.iter().map(|(_, name)| (*name, *name)).collect::<Vec<_>>()} />
             // Shown even without marks, so that the ring does not move at the first one.
             <button type="button" class="button is-main" disabled={hand.marked.is_empty()} onclick={cut}>
-                { if hand.marked.is_empty() { say::faults::CUT.to_string() } else { words::cut_off(view, &hand.marked) } }
+                { if hand.marked.is_empty() { "Partition".to_string() } else { words::cut_off(view, &hand.marked) } }
             </button>
-            { tag::button("button", say::common::CLOSE, close) }
+            { tag::button("button", "Close", close) }
         </div>
     }
 }

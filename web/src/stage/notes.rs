@@ -2,7 +2,6 @@
 
 use dynamo_session::session::Select;
 use dynamo_session::shown::Shown;
-use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::tag;
@@ -15,10 +14,11 @@ pub fn note(shown: &Shown, dispatch: &Dispatch) -> Html {
         if let Some(node) = shown.eyes {
             <p class="eyes-said" data-say="text">
                 { inspect::eyes(&shown.view, shown.focus.as_ref(), node) }{ " " }
-                { tag::button("link", say::eyes::SEE_ALL, dispatch.callback::<MouseEvent>(Select::Eyes(None))) }
+                { tag::button("link", "Show the actual state", dispatch.callback::<MouseEvent>(Select::Eyes(None))) }
             </p>
         } else if let Some(variant) = dispatch.session().pictured_variant() {
-            <p class="eyes-said" data-say="text">{ say::health::shows_other(variant.name()) }</p>
+            <p class="eyes-said" data-say="text">{ format!("The ring shows the run with {} until \
+                you close the explanation.", variant.name()) }</p>
         }
     }
 }

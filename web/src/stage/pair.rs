@@ -8,12 +8,10 @@ use dynamo_check::audit::health::Outcome;
 use dynamo_scene::Pick;
 use dynamo_scene::words::overview::counted;
 use dynamo_session::session::Branching;
-use dynamo_session::shown::Shown;
 use dynamo_session::shown::health::{WHY_LATEST, counts};
 use dynamo_session::shown::pair::Beside;
-use dynamo_session::shown::{Side, sides};
+use dynamo_session::shown::{Shown, Side, sides};
 use dynamo_sim::Command;
-use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
@@ -109,8 +107,7 @@ pub fn Rings(props: &RingsProps) -> Html {
             </div>
         }
     };
-    let label =
-        if is_variant { "The same run with two settings" } else { say::compare::ACTS_GO_TO };
+    let label = if is_variant { "The same run with two settings" } else { "Apply actions to" };
     html! {
         <div class={classes!("twin-rings", is_variant.then_some("is-variant"))} role="group" aria-label={label}>
             { for sides(shown, beside).into_iter().enumerate().map(side) }

@@ -6,7 +6,6 @@ use dynamo_session::selection::Mode;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Session;
 use dynamo_sim::Time;
-use dynamo_words as say;
 
 use super::axis::Axis;
 use super::incidents::Incidents;
@@ -51,7 +50,7 @@ pub fn TimeBar(TimeBarProps { session, surface, chart_end }: &TimeBarProps) -> H
     // Each keeps its slot, or Yew would mount the bar again and lose its width.
     html! {
         <>
-            <section class={classes!("timebar", class)} aria-label={say::time::TIME}>
+            <section class={classes!("timebar", class)} aria-label="Time">
                 <Transport playing={session.player.is_playing()} {is_first} is_main={is_play_main(session, *surface)} can_present={surface.present} />
                 if surface.speed { <SpeedChoice speed={session.speed()} /> }
                 { scrubber }
@@ -113,7 +112,7 @@ fn use_scrubber(session: &Session, scale: Scale, dispatch: &Dispatch) -> Html {
             }
             { track(&axis, position) }
             <input type="range" class="range" min="0" max={max.to_string()} step="any"
-                value={value.to_string()} aria-label={say::time::PLACE_IN_TIME}
+                value={value.to_string()} aria-label="Simulation time"
                 aria-valuetext={spoken(session, &labels, current, known)}
                 oninput={slider.on(Slider::input)}
                 onpointerdown={slider.on(Slider::pointer_down)}

@@ -4,7 +4,6 @@ use dynamo_session::session::Branching;
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::problems::{does_not_apply, refusals};
 use dynamo_sim::Place;
-use dynamo_words as say;
 
 use crate::kit::fields::{on_submit, on_type};
 use crate::kit::prelude::*;
@@ -20,7 +19,7 @@ use crate::words;
 pub fn branches(shown: &Shown, dispatch: &Dispatch) -> Html {
     html! {
         <div class="branches">
-            { tag::heading(say::runs::BRANCHES_ABOUT) }
+            { tag::heading("This run and its branches") }
             <Tracks tree={shown.tree.clone()} place={shown.place} comparison={shown.comparison.as_ref().filter(|it| !it.is_variant).map(|it| it.place)}
                 now={shown.view.moment.time} end={span(&shown.run, false, shown.view.moment.time)} dispatch={dispatch.clone()} />
             <ul class="plain">
@@ -51,11 +50,11 @@ fn row(shown: &Shown, dispatch: &Dispatch, place: Place, depth: usize) -> Html {
                     { name.clone() }
                 </button>
                 if let Some(branch) = branch {
-                    <span class="hint">{ woven([time(branch.at().time)], |[time]| say::runs::from(time)) }</span>
+                    <span class="hint">{ woven([time(branch.at().time)], |[time]| format!("from {time}")) }</span>
                 }
                 if !is_shown {
-                    <button type="button" class="link" aria-label={say::runs::with(say::compare::COMPARE, &name)} onclick={compare}>
-                        { say::compare::COMPARE }
+                    <button type="button" class="link" aria-label={format!("Compare with “{name}”")} onclick={compare}>
+                        { "Compare" }
                     </button>
                 }
             </div>
@@ -107,16 +106,16 @@ fn Edit(props: &EditProps) -> Html {
         Callback::from(move |_: MouseEvent| dispatch.dispatch(Branching::Drop(index)))
     };
     let oninput = on_type(move |text| typed.set(Some(text)));
-    let whose = format!("{} “{name}”", say::runs::BRANCH_NAME);
+    let whose = format!("Branch name “{name}”");
     let form = html! {
         <form class="with-button branch-edit" onsubmit={on_submit(rename)}>
             <input id={format!("branch-name-{index}")} class="input" autocomplete="off" aria-label={whose} {value} {oninput} />
-            <button type="submit" class="button is-small">{ say::runs::RENAME }</button>
-            { tag::button("button is-small", say::runs::DROP, drop) }
+            <button type="submit" class="button is-small">{ "Rename" }</button>
+            { tag::button("button is-small", "Delete branch", drop) }
         </form>
     };
     if *is_open {
         return form;
     }
-    html! { <details class="branch-more"><summary class="link">{ say::runs::BRANCH_EDIT }</summary>{ form }</details> }
+    html! { <details class="branch-more"><summary class="link">{ "Rename or delete" }</summary>{ form }</details> }
 }

@@ -6,7 +6,6 @@ use dynamo_lab::health::chart::HealthChart;
 use dynamo_scene::shape::{Point, number};
 use dynamo_session::shown::health::Report;
 use dynamo_sim::Time;
-use dynamo_words::health as say;
 use web_sys::Element;
 
 use crate::kit::hooks::{WIDE, find, use_media, use_size};
@@ -61,7 +60,7 @@ pub fn HealthPanel(HealthProps { report, now }: &HealthProps) -> Html {
         }
     });
     html! {
-        <section class="health" aria-label={say::NAME} ref={node}>
+        <section class="health" aria-label="Health" ref={node}>
             <div class="health-now" ref={line} />
             <Plot report={report.clone()} {left} {width} {lane} />
         </section>

@@ -7,8 +7,7 @@ use dynamo_check::audit::{Anomaly, Flag};
 use dynamo_scene::words::instant;
 use dynamo_session::trace::flags;
 use dynamo_session::trace::shared::SharedRun;
-use dynamo_sim::{Moment, Time};
-use dynamo_words::result_card as say;
+use dynamo_sim::{Moment, Time, english};
 use yew::prelude::*;
 
 use super::axis::Axis;
@@ -105,12 +104,24 @@ fn flag(run: &SharedRun, group: &[Flag], x: f64) -> Html {
     let Some(flag) = group.iter().min_by_key(|it| it.anomaly) else { return html! {} };
     let version = flags::subject(run, flag);
     let what = match flag.anomaly {
-        Anomaly::LostWrite => say::version_lost(&version),
+        Anomaly::LostWrite => format!("write {version} lost"),
         _ => flags::label(run, flag),
     };
-    let mut label = say::flag_at(instant(flag.time), flag.request.client, flag.key.as_str(), what);
+    let mut label = format!(
+        "At {time}, {client}, {key} ({what}).",
+        time = instant(flag.time),
+        client = flag.request.client,
+        key = flag.key.as_str()
+    );
     if group.len() > 1 {
-        label = format!("{label} {}", say::more_flags(group.len() - 1));
+        label = format!(
+            "{label} {}",
+            english::counted_as(
+                group.len() - 1,
+                "more result is flagged.",
+                "more results are flagged."
+            )
+        );
     }
     html! {
         <svg class={classes!("time-flag", flags::severity(flag.anomaly))} role="img"

@@ -2,7 +2,6 @@
 
 use dynamo_session::document::player::Speed;
 use dynamo_session::session::Playback;
-use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::fields::use_select;
@@ -28,7 +27,7 @@ pub fn SpeedChoice(&SpeedProps { speed }: &SpeedProps) -> Html {
         // The list is transparent, so that the control is only as wide as the selected speed.
         <span class="speed-choice">
             <span aria-hidden="true">{ label(speed) }</span>
-            <select ref={node} class="speed" aria-label={say::time::SPEED} title={say::time::SPEED} {onchange}>
+            <select ref={node} class="speed" aria-label="Speed" title="Speed" {onchange}>
                 { for Speed::ALL.map(|it| html! {
                     <option value={it.name()} selected={it == speed}>{ label(it) }</option>
                 }) }
@@ -39,8 +38,8 @@ pub fn SpeedChoice(&SpeedProps { speed }: &SpeedProps) -> Html {
 
 fn label(speed: Speed) -> String {
     match speed {
-        Speed::Automatic => say::toolbox::AUTOMATIC_SPEED.into(),
-        Speed::Fixed(simulated, real) if simulated < real => say::toolbox::slower(real / simulated),
-        Speed::Fixed(simulated, real) => say::toolbox::faster(simulated / real),
+        Speed::Automatic => "Auto".into(),
+        Speed::Fixed(simulated, real) if simulated < real => format!("1/{}×", real / simulated),
+        Speed::Fixed(simulated, real) => format!("{}×", simulated / real),
     }
 }

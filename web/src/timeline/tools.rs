@@ -4,7 +4,6 @@ use dynamo_session::session::{Action, Playback};
 use dynamo_session::shown::Shown;
 use dynamo_session::trace::order::Way;
 use dynamo_sim::transcript::millis;
-use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::tag;
@@ -23,13 +22,13 @@ pub fn time_tools(shown: &Shown, dispatch: &Dispatch) -> Html {
     let controls = html! {
         <>
             <div class="actions">
-                { button(say::time::TO_START, say::keyboard::HOME, Action::Playback(Playback::Rewind)) }
-                { button(say::time::EVENT_BACK, "←", Action::Playback(Playback::Step(Way::Back))) }
-                { button(say::time::EVENT_ON, "→", Action::Playback(Playback::Step(Way::Forward))) }
-                <p class="exact">{ say::time::exactly(millis(session.playhead().time)) }</p>
+                { button("Go to start", "Home", Action::Playback(Playback::Rewind)) }
+                { button("Previous event", "←", Action::Playback(Playback::Step(Way::Back))) }
+                { button("Next event", "→", Action::Playback(Playback::Step(Way::Forward))) }
+                <p class="exact">{ format!("{} ms after the start", millis(session.playhead().time)) }</p>
             </div>
             <RunUntil nodes={shown.nodes()} {search} />
         </>
     };
-    html! { <div class="stepping">{ tag::fold(say::toolbox::STEPPING, controls) }</div> }
+    html! { <div class="stepping">{ tag::fold("Step and run until", controls) }</div> }
 }

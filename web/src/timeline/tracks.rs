@@ -7,7 +7,6 @@ use std::rc::Rc;
 use dynamo_session::session::Branching;
 use dynamo_sim::script::Trigger;
 use dynamo_sim::{Moment, Place, Time, Tree};
-use dynamo_words as say;
 use web_sys::Element;
 
 use super::press::Press;
@@ -56,7 +55,7 @@ pub fn Tracks(props: &TracksProps) -> Html {
     let height = tracks.len() * HEIGHT;
     let now = per_cent(props.at(Moment::at(props.now)));
     html! {
-        <div class="tracks" role="group" aria-label={say::runs::BRANCHES}>
+        <div class="tracks" role="group" aria-label="Branches">
             <ul class="plain track-names">
                 { for tracks.iter().map(|track| html! {
                     <li key={format!("{:?}", track.place)}>

@@ -2,7 +2,6 @@
 
 use dynamo_session::session::{Playback, Presenting};
 use dynamo_session::trace::order::Way;
-use dynamo_words as say;
 
 use crate::kit::icons::Icon;
 use crate::kit::prelude::*;
@@ -44,8 +43,8 @@ pub fn Transport(props: &TransportProps) -> Html {
         move |_| exit(&dispatch)
     };
     html! {
-        <div class={classes!("transport", props.is_first.then_some("is-first"))} role="group" aria-label={say::time::TRANSPORT}>
-            <button type="button" class={classes!("button", props.is_main.then_some("is-main"), "is-play")} title={say::keyboard::SPACE}
+        <div class={classes!("transport", props.is_first.then_some("is-first"))} role="group" aria-label="Playback controls">
+            <button type="button" class={classes!("button", props.is_main.then_some("is-main"), "is-play")} title="Space"
                 onclick={dispatch.callback::<MouseEvent>(Playback::Toggle)}>
                 { icon }<span>{ name }</span>
             </button>
@@ -62,8 +61,8 @@ pub fn Transport(props: &TransportProps) -> Html {
 /// The icon and the name of the button that starts or pauses playback.
 pub fn play_or_pause(is_playing: bool) -> (Html, &'static str) {
     match is_playing {
-        true => (icon_html(PAUSE), say::time::PAUSE),
-        false => (icon_html(PLAY), say::time::PLAY),
+        true => (icon_html(PAUSE), "Pause"),
+        false => (icon_html(PLAY), "Play"),
     }
 }
 

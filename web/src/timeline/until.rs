@@ -6,7 +6,6 @@ use dynamo_session::session::Playback;
 use dynamo_session::trace::search::Search;
 use dynamo_sim::Time;
 use dynamo_sim::until::{Condition, names};
-use dynamo_words as say;
 
 use crate::kit::fields::{on_choose, on_submit};
 use crate::kit::prelude::*;
@@ -56,28 +55,28 @@ pub fn RunUntil(props: &RunUntilProps) -> Html {
         Callback::from(move |_: MouseEvent| dispatch.dispatch(Playback::Pause))
     };
     html! {
-        <form id="until" class="until" onsubmit={run} aria-label={say::run_until::RUN_UNTIL}>
+        <form id="until" class="until" onsubmit={run} aria-label="Run until">
             <span aria-hidden="true">{ "Until" }</span>
-            <select class="input until-what" aria-label={say::run_until::WHAT} onchange={choose}>
+            <select class="input until-what" aria-label="Event" onchange={choose}>
                 { for Group::ALL.into_iter().map(|group| html! {
                     <optgroup key={group.title()} label={group.title()}>{ options(group, *name) }</optgroup>
                 }) }
             </select>
-            <select class="input until-node" aria-label={say::run_until::WHOSE} onchange={choose_node}>
-                <option value="" selected={node.is_none()}>{ say::run_until::ANY_NODE }</option>
+            <select class="input until-node" aria-label="Node" onchange={choose_node}>
+                <option value="" selected={node.is_none()}>{ "at any node" }</option>
                 { for props.nodes.iter().map(|it| html! {
                     <option key={it.0} value={it.to_string()} selected={*node == Some(*it)}>{ said::with_node(node_name(&dispatch, *it)) }</option>
                 }) }
             </select>
             if let Some((search, known)) = &props.search {
-                <button key="stop" type="button" class="button" onclick={stop}>{ say::run_until::STOP }</button>
+                <button key="stop" type="button" class="button" onclick={stop}>{ "Stop" }</button>
                 <span class="until-far">
-                    <progress aria-label={say::run_until::RUN_UNTIL} max={search.bound.since(search.from).as_micros().to_string()}
+                    <progress aria-label="Run until" max={search.bound.since(search.from).as_micros().to_string()}
                         value={known.since(search.from).as_micros().to_string()} />
                     { said::searching(*known, search.bound) }
                 </span>
             } else {
-                <button key="run" type="submit" class="button">{ say::run_until::RUN }</button>
+                <button key="run" type="submit" class="button">{ "Run" }</button>
             }
         </form>
     }

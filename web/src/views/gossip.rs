@@ -9,7 +9,6 @@ use dynamo_scene::steps::obstacles::{EVERY_MEMBER, waits};
 use dynamo_scene::words::length;
 use dynamo_scene::words::overview::news;
 use dynamo_session::shown::Shown;
-use dynamo_words as say;
 use yew::prelude::*;
 
 use super::summary::{nothing, summary};
@@ -37,7 +36,12 @@ pub fn gossip(shown: &Shown, dispatch: &Dispatch) -> Html {
     // In a lesson or the tour, an explanation could answer the open question.
     let explains = dispatch.session().offers().controls;
     let (title, head, lines, note): (String, Html, Html, _) = match rumour {
-        Rumour::Nothing => return nothing(say::views::NO_CHANGE),
+        Rumour::Nothing => {
+            return nothing(
+                "Membership has not changed. When a node joins or leaves, gossip spreads the \
+                 update.",
+            );
+        }
         Rumour::Change(spread, tellings, _) => {
             let told = |telling: &Telling| {
                 let source = match telling.from {
@@ -56,10 +60,10 @@ pub fn gossip(shown: &Shown, dispatch: &Dispatch) -> Html {
             let waiting = spread.uninformed.iter().map(|it| line(*it, "does not know yet".into()));
             let phase = match spread.phase {
                 Phase::Spreading if explains && !spread.uninformed.is_empty() => EVERY_MEMBER,
-                Phase::Spreading => say::views::SPREADING,
-                Phase::Transferring => say::views::TRANSFERRING,
-                Phase::Switching => say::views::SWITCHING,
-                Phase::Complete => say::views::COMPLETE,
+                Phase::Spreading => "Gossip is spreading it.",
+                Phase::Transferring => "Keys are being transferred.",
+                Phase::Switching => "Nodes are switching to the new ring.",
+                Phase::Complete => "It is in effect.",
             };
             let phase = match Stall::of(view).filter(|_| explains && spread.uninformed.is_empty()) {
                 Some(stall) if !spread.is_in_effect() => waits(view, &spread.change, &stall),
@@ -82,7 +86,13 @@ pub fn gossip(shown: &Shown, dispatch: &Dispatch) -> Html {
             let head = html! {
                 if explains { { tag::hint("Gossip carries membership changes, but no suspicions.") } }
             };
-            (title, head, beliefs.iter().map(belief).collect(), say::views::SUSPICION.into())
+            (
+                title,
+                head,
+                beliefs.iter().map(belief).collect(),
+                "Failure detection is local: a node suspects a peer that does not respond to it."
+                    .into(),
+            )
         }
     };
     html! {

@@ -1,13 +1,12 @@
 //! Every hint in the cluster, by the node that stores it and the node that it is for.
 
-use dynamo_words as say;
-
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::{list, woven};
 use crate::parts::{key, node};
 use crate::state::shown::PanelProps;
 use crate::state::store::use_dispatch;
+use crate::words::more_keys;
 
 /// How many keys of each pair of nodes are listed at first.
 const FIRST: usize = 12;
@@ -27,10 +26,10 @@ pub fn Hints(PanelProps { shown }: &PanelProps) -> Html {
             lines.push(html! {
                 <li>
                     { woven([node(&dispatch, *holder), node(&dispatch, owner), keys], |[holder, owner, keys]| {
-                        say::narration::hints_for(holder, owner, keys)
+                        format!("{holder} for {owner}: {keys}")
                     }) }
                     if left > 0 {
-                        { " " }{ tag::button("link", say::views::more_keys(left), move |_| most.set(*most * 4)) }
+                        { " " }{ tag::button("link", more_keys(left), move |_| most.set(*most * 4)) }
                     }
                 </li>
             });
@@ -38,7 +37,7 @@ pub fn Hints(PanelProps { shown }: &PanelProps) -> Html {
     }
     html! {
         if !lines.is_empty() {
-            { tag::heading(say::narration::ALL_HINTS) }
+            { tag::heading("Hints for all keys") }
             <ul class="plain all-hints">{ for lines }</ul>
         }
     }

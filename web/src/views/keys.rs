@@ -5,7 +5,7 @@ use dynamo_scene::condition::Copies;
 use dynamo_scene::overview::Damage;
 use dynamo_scene::replicas::{Role, Row, Status, statuses};
 use dynamo_session::session::Select;
-use dynamo_words as say;
+use dynamo_sim::english;
 
 use super::summary::{nothing, summary};
 use crate::kit::prelude::*;
@@ -14,6 +14,7 @@ use crate::kit::text::text;
 use crate::parts::{self, down};
 use crate::state::shown::PanelProps;
 use crate::state::store::use_dispatch;
+use crate::words::more_keys;
 
 /// How many keys are listed at first.
 const FIRST: usize = 25;
@@ -57,7 +58,7 @@ fn symbol(status: Option<Status>) -> Html {
 pub fn AllKeys(PanelProps { shown }: &PanelProps) -> Html {
     let (dispatch, most, view) = (use_dispatch(), use_state_eq(|| FIRST), &shown.view);
     if view.minted.is_empty() {
-        return nothing(say::views::NO_KEYS);
+        return nothing("No key has been written yet.");
     }
     let placement = shown.run.placement(view, shown.client);
     let is_available = |node| placement.outage.as_ref().is_none_or(|it| it.reaches(node));
@@ -82,14 +83,15 @@ pub fn AllKeys(PanelProps { shown }: &PanelProps) -> Html {
     let left = view.minted.len().saturating_sub(*most);
     html! {
         <>
-            { summary(format!("{}. Replicas: {stale} stale, {missing} missing. Hints: {hints}. Keys with siblings: {conflicts}.", say::number::keys(view.minted.len()))) }
+            { summary(format!("{}. Replicas: {stale} stale, {missing} missing. Hints: {hints}. \
+                Keys with siblings: {conflicts}.", english::counted(view.minted.len(), "key"))) }
             <p class="key-legend hint" aria-hidden="true">
                 { for STATUSES.into_iter().map(Some).chain([None]).map(|status| html! { <span>{ symbol(status) }{ " " }{ word(status) }</span> }) }
             </p>
             <div class="scroll-x">
-                <table class="table all-keys" aria-label={say::views::KEYS_BY_NODES}>
+                <table class="table all-keys" aria-label="Keys by nodes">
                     <thead><tr>
-                        <th scope="col">{ say::common::KEY }</th>
+                        <th scope="col">{ "Key" }</th>
                         { for view.nodes.iter().map(|(id, node)| html! {
                             <th scope="col">{ parts::node(&dispatch, *id) }{ down(node.is_up()) }</th>
                         }) }
@@ -98,7 +100,7 @@ pub fn AllKeys(PanelProps { shown }: &PanelProps) -> Html {
                 </table>
             </div>
             if left > 0 {
-                { tag::button("button", say::views::more_keys(left), move |_| most.set(*most * 4)) }
+                { tag::button("button", more_keys(left), move |_| most.set(*most * 4)) }
             }
         </>
     }

@@ -8,7 +8,7 @@ use dynamo_scene::chart::Scale;
 use dynamo_scene::chart::axes::{Axes, add, rectangle, write};
 use dynamo_scene::shape::{Anchor, Point, Shape, number};
 use dynamo_session::shown::health::Report;
-use dynamo_words as say;
+use dynamo_sim::english;
 use yew::prelude::*;
 
 use super::summary::{ID, nothing};
@@ -92,7 +92,7 @@ fn histogram(report: &Report, width: f64, is_brief: bool) -> Html {
     let mean = latencies.iter().sum::<u64>() as f64 / latencies.len() as f64;
     html! {
         <>
-            <h2>{ "Latency of " }{ say::amount::requests(latencies.len()) }</h2>
+            <h2>{ "Latency of " }{ english::counted_or_no(latencies.len(), "request") }</h2>
             <svg class="histogram" width="100%" height={number(floor + ROW + 2.0)} role="img"
                 aria-label={format!("Histogram of the latency. {}", label.join(", "))}>
                 { for items.iter().map(element) }

@@ -6,8 +6,7 @@ use dynamo_scene::overview::shares::automatic_scale;
 use dynamo_scene::overview::{Forecast, Placement, share};
 use dynamo_scene::words::overview::{counted, unit};
 use dynamo_session::shown::{Shown, rings};
-use dynamo_sim::View;
-use dynamo_words::number;
+use dynamo_sim::{View, english};
 
 use super::bar::bar;
 use super::outage::outage;
@@ -43,7 +42,7 @@ pub fn Load(LoadProps { shown, is_free }: &LoadProps) -> Html {
     let moves = match (resized, *forecast) {
         (Some(it), _) => {
             let flow = |(&(from, to), &count): (&(NodeId, NodeId), &u32)| {
-                html! { <li>{ format!("{} → {}: {}", view.name(from), view.name(to), number::keys(count)) }</li> }
+                html! { <li>{ format!("{} → {}: {}", view.name(from), view.name(to), english::counted(count, "key")) }</li> }
             };
             let more = it.flows.len().saturating_sub(MOST_FLOWS) as u32;
             let (which, when) =
@@ -87,7 +86,8 @@ pub fn Load(LoadProps { shown, is_free }: &LoadProps) -> Html {
 
 /// For how many keys requests work during a fault, or else the spread of the load.
 fn sentences(view: &View, placement: &Placement) -> String {
-    let (inventory, keys) = (&placement.inventory, number::keys(placement.inventory.spokes.len()));
+    let (inventory, keys) =
+        (&placement.inventory, english::counted(placement.inventory.spokes.len(), "key"));
     if let Some(all) = placement.outage.as_ref().map(|it| it.availability(view, inventory)) {
         let works = |at: usize| {
             format!(
@@ -126,7 +126,7 @@ fn counts(view: &View, placement: &Placement, dispatch: &Dispatch) -> Html {
     let copies = if n > 1 { ", and the next nodes also store copies" } else { "" };
     html! {
         <div class="key-counts">
-            <p><b>{ format!("{} × {}, and shares", number::keys(keys), counted(n.into(), "replica")) }</b></p>
+            <p><b>{ format!("{} × {}, and shares", english::counted(keys, "key"), counted(n.into(), "replica")) }</b></p>
             <ul class="plain">{ for view.nodes.keys().filter_map(count) }</ul>
             if keys > 0 { { tag::hint(format!("Counts differ from shares: the sample is small{copies}.")) } }
         </div>

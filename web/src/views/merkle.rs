@@ -10,7 +10,6 @@ use dynamo_session::commands::merkle::too_many_tokens;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::sight::Sight;
 use dynamo_session::shown::trees::{Scope, past_repairs};
-use dynamo_words as say;
 
 use super::bar::bar;
 use super::figure::{button, figure, sight, use_figure};
@@ -36,7 +35,7 @@ pub fn merkle(shown: &Shown, key: String, is_free: bool) -> Html {
     };
     match shown.focus.as_ref().is_some_and(|key| shown.view.primaries(key).len() > 1) {
         true => html! { <Trees {key} shown={shown.clone()} {scope} /> },
-        false => nothing(say::views::ONE_REPLICA),
+        false => nothing("With N = 1 there is no second replica to compare with."),
     }
 }
 

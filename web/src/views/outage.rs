@@ -4,8 +4,7 @@ use dynamo_core::{Key, RequestId, Strictness};
 use dynamo_scene::overview::{Inventory, Outage, Placement, Prediction, Predictions, Risk};
 use dynamo_session::session::{Action, Input, Select};
 use dynamo_sim::script::{OperationCommand, OperationKind, Setting};
-use dynamo_sim::{Command, View};
-use dynamo_words::{self as say, number};
+use dynamo_sim::{Command, View, english};
 use yew::prelude::*;
 
 use super::bar::bar;
@@ -13,6 +12,7 @@ use crate::kit::fields::{NumberChoice, switch};
 use crate::kit::hooks::focus_first;
 use crate::kit::tag;
 use crate::state::store::Dispatch;
+use crate::words::{R_LABEL, W_LABEL};
 
 const MODES: [Strictness; 2] = [Strictness::Sloppy, Strictness::Strict];
 
@@ -123,7 +123,7 @@ fn working(view: &View, inventory: &Inventory, outage: &Outage, dispatch: &Dispa
     // The button follows the last sentence.
     for (problem, words) in PROBLEMS.into_iter().rev() {
         if let Some(key) = find(&all.gets[column], problem) {
-            let keys = number::keys(all.gets[column].count(problem));
+            let keys = english::counted(all.gets[column].count(problem), "key");
             notes += &format!("For {keys}, a {} get {words}. ", MODES[column]);
             example = Some(key);
         }
@@ -156,8 +156,8 @@ fn working(view: &View, inventory: &Inventory, outage: &Outage, dispatch: &Dispa
                 </tbody>
             </table>
             <div class="outage-controls" hidden={!is_free}>
-                <div class="quorum-numbers">{ choice("R", say::controls::R, r, Setting::R) }{ choice("W", say::controls::W, w, Setting::W) }</div>
-                { switch(say::controls::SLOPPY, column == 0, set.reform(|on: bool| Setting::Mode(MODES[usize::from(!on)]))) }
+                <div class="quorum-numbers">{ choice("R", R_LABEL, r, Setting::R) }{ choice("W", W_LABEL, w, Setting::W) }</div>
+                { switch("Sloppy quorum", column == 0, set.reform(|on: bool| Setting::Mode(MODES[usize::from(!on)]))) }
             </div>
             { tag::hint(notes) }
             <div class="outage-controls" hidden={!is_free}>{ get.unwrap_or_default() }</div>

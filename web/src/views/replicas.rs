@@ -9,9 +9,8 @@ use dynamo_scene::words::Names;
 use dynamo_session::selection::Mode;
 use dynamo_session::session::Explain;
 use dynamo_session::shown::Shown;
-use dynamo_sim::View;
 use dynamo_sim::explain::Question;
-use dynamo_words as say;
+use dynamo_sim::{View, english};
 
 use super::hints::Hints;
 use super::keys::{AllKeys, hidden_lack, status_class};
@@ -22,6 +21,7 @@ use crate::kit::tag;
 use crate::kit::text::text;
 use crate::parts::{Chip, down, hint, node};
 use crate::state::store::use_dispatch;
+use crate::words::not_written;
 
 /// How many versions of a node are listed at first. Only a workload makes more.
 const FIRST: usize = 12;
@@ -43,17 +43,17 @@ pub fn replicas(shown: &Shown) -> Html {
     let notation = Notation::of(shown.run.get().trace(), &shown.view, key);
     let summary = match shown.view.minted.contains_key(key) {
         true => summary(&rows),
-        false => say::views::not_written(text(key.as_str())),
+        false => not_written(text(key.as_str())),
     };
     html! {
         <>
-            <h2 id="replicas-title">{ say::views::replicas_of(text(key.as_str())) }</h2>
+            <h2 id="replicas-title">{ format!("Replicas of {}", text(key.as_str())) }</h2>
             { skipped_tokens(&shown.view, key, &shown.view.primaries(key)) }
             <table class="table replicas" aria-labelledby="replicas-title">
                 <thead><tr>
-                    <th scope="col">{ say::views::NODE }</th>
-                    <th scope="col">{ say::views::VERSIONS }</th>
-                    <th scope="col">{ say::views::STATUS }</th>
+                    <th scope="col">{ "Node" }</th>
+                    <th scope="col">{ "Versions" }</th>
+                    <th scope="col">{ "Status" }</th>
                 </tr></thead>
                 <tbody>{ for rows.into_iter().map(|row| {
                     let (node, role) = (row.node, row.role.words(&shown.view));
@@ -73,12 +73,15 @@ fn summary(rows: &[Row]) -> String {
     let primaries = || rows.iter().filter(|row| matches!(row.role, Role::Primary { .. }));
     let current = primaries().filter(|row| row.status == Status::Current).count();
     let state = match rows.iter().any(|row| row.status == Status::Sibling) {
-        true => say::views::CONCURRENT.to_string(),
-        false => say::views::current(current, primaries().count()),
+        true => "The key has concurrent versions (siblings).".to_string(),
+        false => format!("Up to date: {current} of {} replicas.", primaries().count()),
     };
     match rows.iter().filter(|row| row.versions.iter().any(|it| it.hint_for.is_some())).count() {
         0 => state,
-        hints => format!("{state} {}", say::views::hints(hints)),
+        hints => format!(
+            "{state} {}",
+            english::counted_as(hints, "node stores a hint.", "nodes store hints.")
+        ),
     }
 }
 
@@ -101,7 +104,7 @@ fn details(
     let stored = view.nodes.get(&node).and_then(|it| it.disk.get(&slot));
     // The clock is that of the first dot, if two coordinators stored the put.
     let clock = stored.and_then(|it| Some(notation.text(it, &it.dot_of(version.put)?)));
-    let hint = version.hint_for.map(|owner| say::narration::hint_for(view.name(owner)));
+    let hint = version.hint_for.map(|owner| format!("hint for {}", view.name(owner)));
     let name = Names::of(view).version(version.put, version.number);
     let chip = Chip { name, hue: Some(version.hue()), is_hollow: version.is_superseded };
     Details {
@@ -162,12 +165,12 @@ fn Replica(props: &ReplicaProps) -> Html {
             <th scope="row">
                 { node(&dispatch, row.node) }
                 <span class="hint">{ role }</span>
-                if row.is_coordinator { <span class="hint">{ say::views::COORDINATOR }</span> }
+                if row.is_coordinator { <span class="hint">{ "coordinator" }</span> }
             </th>
             <td>
                 if row.versions.is_empty() { { "–" } }
                 if hidden > 0 {
-                    { tag::button("link", say::views::show_more(hidden), move |_| shows_all.set(true)) }
+                    { tag::button("link", format!("Show {hidden} more"), move |_| shows_all.set(true)) }
                 }
                 { stored(row.versions.iter().zip(details).skip(hidden)) }
             </td>
@@ -175,7 +178,7 @@ fn Replica(props: &ReplicaProps) -> Html {
                 { down(row.is_up) }
                 <span class={classes!("state", if row.is_up { status_class(row.status) } else { "is-open" })}>{ row.status.word() }</span>
                 if let Some(lack) = lack { <span class="state is-stale">{ lack }</span> }
-                <button type="button" class="link why" aria-label={say::why::about(format!("{name}, {of}"))} onclick={ask}>{ say::why::WHY }</button>
+                <button type="button" class="link why" aria-label={format!("Why? {name}, {of}")} onclick={ask}>{ "Why?" }</button>
             </div></td>
         </tr>
     }

@@ -5,7 +5,7 @@ use dynamo_scene::node_class;
 use dynamo_scene::overview::share;
 use dynamo_scene::overview::shares::{alternatives, heaviest, name, spread};
 use dynamo_session::session::{Action, Input};
-use dynamo_words::number;
+use dynamo_sim::english;
 
 use crate::kit::prelude::*;
 use crate::kit::tag;
@@ -44,7 +44,8 @@ pub fn Shares(SharesProps { ring, earlier, can_rehash }: &SharesProps) -> Html {
     let has_resized = rows.iter().any(|other| other.members().len() != ring.members().len());
     let row = |other: &Ring| {
         let is_current = is_current(other);
-        let size = has_resized.then(|| format!(", {}", number::nodes(other.members().len())));
+        let size =
+            has_resized.then(|| format!(", {}", english::counted(other.members().len(), "node")));
         let result = match heaviest(ring).filter(|member| other.member(member.node).is_some()) {
             Some(member) => {
                 format!("{}: {}%", ring.layout().name(member.node), share(other, member.node))

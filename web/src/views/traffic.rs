@@ -9,7 +9,6 @@ use dynamo_lab::histogram::TOO_FEW_SAMPLES;
 use dynamo_scene::cost::TARGET;
 use dynamo_session::selection::Mode;
 use dynamo_session::shown::Shown;
-use dynamo_words as say;
 
 use super::durations::durations;
 use super::latency::Latency;
@@ -44,7 +43,11 @@ pub fn Traffic(TrafficProps { shown, totals }: &TrafficProps) -> Html {
         Some(report) if report.runs.len() > 1 => Html::default(),
         Some(report) => html! { <Latency {report} is_brief=true /> },
         None if has_requests => durations(shown),
-        None => remark(say::load::ABOUT.into()),
+        None => remark(
+            "Clients send random gets, puts and deletes, starting at the current time. \
+            Their latencies appear here."
+                .into(),
+        ),
     };
     html! {
         <div class="traffic">
@@ -72,13 +75,13 @@ fn percentiles(shown: &Shown) -> Html {
     let percentile = |thousandths| {
         both(&|requests| match requests.percentile(thousandths) {
             Some(micros) => length(Duration::micros(micros)),
-            None => say::health::TOO_FEW.into(),
+            None => "too few".into(),
         })
     };
     let target = length(TARGET);
     html! {
         <>
-            <table class="table" aria-label={say::meter::TITLE}>
+            <table class="table" aria-label="Request latency in this run">
                 <thead><tr><td /><th scope="col">{ "Gets" }</th><th scope="col">{ "Puts" }</th></tr></thead>
                 <tbody>
                     { row("Median", percentile(500)) }

@@ -14,9 +14,8 @@ use dynamo_scene::replicas::{Notation, merged};
 use dynamo_scene::steps::versions;
 use dynamo_session::selection::step_view::Scheme;
 use dynamo_session::shown::Shown;
-use dynamo_sim::View;
 use dynamo_sim::trace::Ended;
-use dynamo_words as say;
+use dynamo_sim::{View, english};
 use itertools::Itertools;
 
 use super::summary::{nothing, summary};
@@ -26,6 +25,7 @@ use crate::kit::tag;
 use crate::kit::text::text;
 use crate::state::shown::PanelProps;
 use crate::state::store::use_dispatch;
+use crate::words::not_written;
 use graph::Graph;
 
 /// How many versions are shown at first.
@@ -57,7 +57,8 @@ pub fn Versions(PanelProps { shown }: &PanelProps) -> Html {
 
 /// How many versions a key has, and which of them no other has replaced.
 pub(crate) fn sentence(view: &View, key: &Key) -> Option<String> {
-    let (count, latest) = (say::number::versions(view.minted.get(key)?.len()), merged(view, key));
+    let (count, latest) =
+        (english::counted(view.minted.get(key)?.len(), "version"), merged(view, key));
     let names = versions(view, key, &mut latest.siblings().map(|(_, it)| it.request));
     // A put that two coordinators stored is one version.
     let state = if latest.siblings().map(|(_, it)| it.request).all_equal() {
@@ -123,7 +124,7 @@ fn KeyHistory(HistoryProps { shown }: &HistoryProps) -> Html {
         _ => Vec::new(),
     };
     if history.versions.is_empty() {
-        return nothing(&say::views::not_written(text(key.as_str())));
+        return nothing(&not_written(text(key.as_str())));
     }
     let (older, more) = (history.older, *most * 3);
     let mut graph = Graph::new(
@@ -156,7 +157,7 @@ fn KeyHistory(HistoryProps { shown }: &HistoryProps) -> Html {
     let newest = newest.filter(|_| has_clocks && shown.step_view.clocks.is_none());
     html! {
         <div class="key-history">
-            <h2 class="hidden">{ say::views::versions_of(text(key.as_str())) }</h2>
+            <h2 class="hidden">{ format!("Versions of {}", text(key.as_str())) }</h2>
             <div class="history-graph" ref={drawing}>
                 if older > 0 {
                     { tag::button("link", format!("Show {} more", older.min(more)), move |_| most.set(*most + more)) }

@@ -1,20 +1,18 @@
 //! Texts for the comparison of two runs.
 
-use dynamo_words as say;
-
 /// The heading of the commands that only one run has.
 pub fn only(name: &str) -> String {
-    say::compare::only(name)
+    format!("Only in “{name}”")
 }
 
 /// Says how many differences are not listed.
 pub fn more(left_out: usize) -> String {
-    say::compare::more(left_out)
+    format!("and {left_out} more")
 }
 
 /// The label of a button that goes to the moment since which a counter differs.
 pub fn since(difference: &str, moment: &str) -> String {
-    say::compare::since(difference, moment)
+    format!("{difference}: go to {moment}, where the runs diverge")
 }
 
 /// The difference of two counters.

@@ -1,13 +1,13 @@
 //! Texts of forms.
 
-use dynamo_words as say;
+use dynamo_lab::picture::{RATE_LABEL, SKEW_LABEL};
 
 /// The fields of a workload, in the order of a script: name, label, hint.
 pub const LOAD_FIELDS: [(&str, &str, &str); 6] = [
-    ("clients", say::load::CLIENTS, say::load::CLIENTS_ABOUT),
-    ("rate", say::load::RATE, say::load::RATE_ABOUT),
-    ("reads", say::load::READS, say::load::READS_ABOUT),
-    ("keys", say::load::KEYS, say::load::KEYS_ABOUT),
-    ("skew", say::load::SKEW, say::load::SKEW_ABOUT),
-    ("length", say::load::LENGTH, say::load::LENGTH_ABOUT),
+    ("clients", "Clients", "c1, c2, ... take turns; at most 64."),
+    ("rate", RATE_LABEL, "Mean rate across all clients."),
+    ("reads", "Read fraction", "From 0 to 1."),
+    ("keys", "Keys", "k1, k2, ...; at most 1000."),
+    ("skew", SKEW_LABEL, "Zipf exponent. 0: uniform. 1: k1 is used twice as often as k2."),
+    ("length", "Duration", "“unlimited”, or a duration such as 10s with at most 5000 operations."),
 ];

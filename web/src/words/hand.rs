@@ -5,14 +5,15 @@ use dynamo_scene::Stops;
 use dynamo_scene::words::Names;
 use dynamo_sim::View;
 use dynamo_sim::script::LinkCommand;
-use dynamo_words as say;
 use itertools::Itertools;
+
+const SHARE_ABOUT: &str = "From 0 to 0.9. Leave empty to use the network setting.";
 
 /// The directions in which messages can be stopped.
 pub const STOPS: [(Stops, &str); 3] = [
-    (Stops::Both, say::faults::BOTH_WAYS),
-    (Stops::Sent, say::hand::ONLY_WHAT_THEY_SEND),
-    (Stops::Received, say::hand::ONLY_WHAT_IS_SENT),
+    (Stops::Both, "both directions"),
+    (Stops::Sent, "outgoing only"),
+    (Stops::Received, "incoming only"),
 ];
 
 fn names(view: &View, these: &[Endpoint]) -> String {
@@ -22,8 +23,8 @@ fn names(view: &View, these: &[Endpoint]) -> String {
 /// Says which nodes and clients are marked.
 pub fn marked(view: &View, these: &[Endpoint]) -> String {
     match these {
-        [] => say::hand::NOBODY_MARKED.to_string(),
-        these => say::hand::marked(names(view, these)),
+        [] => "No node is marked: press X on a node, or draw around some nodes.".to_string(),
+        these => format!("Marked: {}.", names(view, these)),
     }
 }
 
@@ -31,8 +32,8 @@ pub fn marked(view: &View, these: &[Endpoint]) -> String {
 pub fn cut_off(view: &View, these: &[Endpoint]) -> String {
     const MOST: usize = 4;
     match these.len() {
-        ..=MOST => say::hand::cut_off(names(view, these)),
-        count => say::hand::cut_off_many(count),
+        ..=MOST => format!("Isolate {}", names(view, these)),
+        count => format!("Isolate all {count}"),
     }
 }
 
@@ -40,23 +41,27 @@ pub fn cut_off(view: &View, these: &[Endpoint]) -> String {
 
 /// The fields of a link, in the order of a script: name, label, hint.
 pub const LINK_FIELDS: [(&str, &str, &str); 3] = [
-    ("latency", say::one_link::LATENCY, say::one_link::LATENCY_ABOUT),
-    ("loss", say::one_link::LOSS, say::one_link::SHARE_ABOUT),
-    ("copies", say::one_link::COPIES, say::one_link::SHARE_ABOUT),
+    (
+        "latency",
+        "Link latency",
+        "For example, constant-50ms. Leave empty to use the network setting.",
+    ),
+    ("loss", "Link loss rate", SHARE_ABOUT),
+    ("copies", "Link duplication rate", SHARE_ABOUT),
 ];
 
 /// The state of a link.
 pub fn link(from: Endpoint, to: Endpoint, is_cut: bool, rule: Option<&LinkCommand>) -> String {
-    let cut = if is_cut { say::one_link::IS_CUT } else { "" };
+    let cut = if is_cut { " It is blocked." } else { "" };
     match rule {
-        None => say::one_link::is_as_all(from, to, cut),
+        None => format!("{from} to {to} uses the network settings.{cut}"),
         Some(rule) => {
             let overrides = [
-                rule.latency.map(say::toolbox::link_latency),
-                rule.loss.map(say::toolbox::link_loss),
-                rule.copies.map(say::toolbox::link_duplication),
+                rule.latency.map(|latency| format!("latency {latency}")),
+                rule.loss.map(|rate| format!("loss rate {rate}")),
+                rule.copies.map(|rate| format!("duplication rate {rate}")),
             ];
-            say::toolbox::link_overrides(from, to, overrides.iter().flatten().join(", "), cut)
+            format!("{from} to {to} has {}.{cut}", overrides.iter().flatten().join(", "))
         }
     }
 }

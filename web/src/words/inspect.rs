@@ -6,18 +6,17 @@ use dynamo_scene::eyes;
 use dynamo_scene::history::Holder;
 use dynamo_scene::letters::Letters;
 use dynamo_scene::words::Names;
-use dynamo_sim::transcript;
-use dynamo_sim::{Time, View};
-use dynamo_words as say;
+use dynamo_sim::{Time, View, transcript};
 
 /// How a node holds a version, as the end of `n3 ...`.
 pub fn holder(view: &View, holder: &Holder) -> String {
-    let mut text = holder.owner.map(|it| say::graph::as_hint(view.name(it))).unwrap_or_default();
+    let mut text =
+        holder.owner.map(|it| format!(" (hint for {})", view.name(it))).unwrap_or_default();
     if !holder.is_durable {
-        text.push_str(say::graph::BUFFERED);
+        text.push_str(" (not flushed)");
     }
     if !holder.is_up {
-        text.push_str(say::graph::DOWN);
+        text.push_str(" (down)");
     }
     text
 }
@@ -38,43 +37,44 @@ fn differences(view: &View, focus: Option<&Key>, node: NodeId) -> Vec<String> {
 pub fn eyes(view: &View, focus: Option<&Key>, node: NodeId) -> String {
     let all = differences(view, focus, node);
     match all.as_slice() {
-        [] => say::eyes::sees_all(view.name(node)),
+        [] => format!("{}'s local view is up to date.", view.name(node)),
         [only] => only.clone(),
-        [first, rest @ ..] => say::eyes::and_more(first, rest.len()),
+        [first, rest @ ..] => format!("{first} ({} more)", rest.len()),
     }
 }
 
 /// A length of time in milliseconds.
 pub fn millis(length: Duration) -> String {
-    say::meter::millis(transcript::millis(Time(length.as_micros())))
+    format!("{} ms", transcript::millis(Time(length.as_micros())))
 }
 
 /// How many messages an operation sent, and how many of them after its end.
 pub fn messages(cost: &Cost) -> String {
     match cost.afterwards {
         0 => cost.messages.to_string(),
-        after => say::meter::messages_after(cost.messages, after),
+        after => format!("{}, {after} of them after the response", cost.messages),
     }
 }
 
 /// How long an operation took, and whether that is within the target.
 pub fn took(length: Duration) -> String {
     let is_over = length > dynamo_scene::cost::TARGET;
-    say::meter::against_target(
+    format!(
+        "{}, {} the paper’s 300 ms SLA",
         millis(length),
-        if is_over { say::meter::OVER } else { say::meter::WITHIN },
+        if is_over { "over" } else { "within" }
     )
 }
 
 /// What an operation waited for.
 pub fn awaited(wait: &Wait) -> String {
     match &wait.what {
-        Awaited::Message(kind, from, to) => say::meter::waits_for_message(kind, from, to),
-        Awaited::Disk(node) => say::meter::waits_for_disk(node),
-        Awaited::Timer(node, Timer::Silence(_)) => say::meter::waits_for_silent(node),
-        Awaited::Timer(node, Timer::Deadline(_)) => say::meter::waits_for_deadline(node),
-        Awaited::Timer(node, _) => say::meter::waits_for_timer(node),
-        Awaited::Patience(client) => say::meter::waits_for_answer(client),
+        Awaited::Message(kind, from, to) => format!("{kind} in flight from {from} to {to}"),
+        Awaited::Disk(node) => format!("disk I/O on {node}"),
+        Awaited::Timer(node, Timer::Silence(_)) => format!("replica timeout on {node}"),
+        Awaited::Timer(node, Timer::Deadline(_)) => format!("quorum timeout on {node}"),
+        Awaited::Timer(node, _) => format!("a timer on {node}"),
+        Awaited::Patience(client) => format!("client timeout on {client}"),
     }
 }
 

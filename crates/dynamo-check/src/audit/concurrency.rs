@@ -1,5 +1,7 @@
 //! Which existing versions a put is concurrent with, and why its client had not seen them.
 
+use std::fmt::Display;
+
 use dynamo_sim::{EventId, View};
 
 use dynamo_core::collections::{Map, Set, sorted};
@@ -7,7 +9,6 @@ use dynamo_core::{Endpoint, NodeId, RequestId, Versioning};
 use dynamo_sim::links::Cuts;
 use dynamo_sim::script::ContextChoice;
 use dynamo_sim::trace::{Access, Started};
-use dynamo_words::result_card as say;
 
 use crate::oracle::Oracle;
 
@@ -40,12 +41,14 @@ impl Unseen {
     /// The reason as a clause about a put, such as "c2 had not read the key".
     pub fn describe(self, put: RequestId) -> String {
         match self {
-            Unseen::BlindWrite => say::blind_write(put.client),
-            Unseen::Partitioned => say::partitioned(put.client),
-            Unseen::Overlapping => say::OVERLAPPING.into(),
-            Unseen::NeverRead => say::never_read(put.client),
-            Unseen::OlderContext => say::older_context(put.client),
-            Unseen::MissedByRead => say::missed_by_read(put.client),
+            Unseen::BlindWrite => format!("{} wrote blind, without a context", put.client),
+            Unseen::Partitioned => {
+                format!("{} had not read the write across the partition", put.client)
+            }
+            Unseen::Overlapping => "neither context had the other’s write".into(),
+            Unseen::NeverRead => format!("{} had not read the key", put.client),
+            Unseen::OlderContext => format!("{} wrote with an outdated context", put.client),
+            Unseen::MissedByRead => missed_by_read(put.client),
             Unseen::ContextReplaced => format!("a stale get had replaced {}’s context", put.client),
         }
     }
@@ -60,7 +63,7 @@ impl Unseen {
             Unseen::BlindWrite => format!("{} wrote blindly", put.client),
             Unseen::OlderContext => format!("{} had not read that version", put.client),
             Unseen::Overlapping => "both puts were in flight at the same time".into(),
-            Unseen::ContextReplaced => say::missed_by_read(put.client),
+            Unseen::ContextReplaced => missed_by_read(put.client),
             Unseen::Partitioned | Unseen::NeverRead | Unseen::MissedByRead => self.describe(put),
         }
     }
@@ -180,4 +183,8 @@ pub(super) fn of(
     relevant
         .map(|with| Concurrent { with, reason: reason(with), replaced_by: successor(with) })
         .collect()
+}
+
+fn missed_by_read(client: impl Display) -> String {
+    format!("{client}'s last read had missed it")
 }

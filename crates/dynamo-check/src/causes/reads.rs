@@ -8,11 +8,15 @@ use dynamo_core::collections::Set;
 use dynamo_core::{RequestId, Strictness};
 use dynamo_sim::EventId;
 use dynamo_sim::trace::Started;
-use dynamo_words::cause;
 
 use super::replicas::removal;
 use super::{Evidence, Known, Overruled, Reason, Source, ring_change};
+use crate::detail::Detail;
 use crate::model::Round;
+
+static OUTLIVED_TOMBSTONE: Detail =
+    Detail::fixed("an older value outlived the tombstone", "see the resurrection result");
+static WRITE_LOST: Detail = Detail::fixed("that write had been lost", "see the durability result");
 
 /// Why two quorums need not share a replica.
 #[derive(Clone, Copy, Debug)]
@@ -196,7 +200,7 @@ impl Evidence {
                 return Some(Evidence::named(Reason::Collected));
             }
             let revived = deleted.find_map(|it| Evidence::undeleted(it, put, known));
-            return revived.map(|it| it.consequence(&cause::COLLECTED));
+            return revived.map(|it| it.consequence(&OUTLIVED_TOMBSTONE));
         }
         let missed = Evidence::missed(put, get, known);
         if !known.oracle.nodes_with(put, &get.key).is_empty() {
@@ -206,7 +210,7 @@ impl Evidence {
             .or_else(|| Evidence::unrecovered(put, EventId(0), known));
         match lost {
             Some(it) if matches!(it.reason, Reason::Overruled(_)) => lost,
-            Some(it) => Some(it.consequence(&cause::WRITE_LOST)),
+            Some(it) => Some(it.consequence(&WRITE_LOST)),
             None => missed,
         }
     }

@@ -11,13 +11,18 @@ use dynamo_core::collections::Set;
 use dynamo_core::{Key, RequestId};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Finding, Status, Time, TraceEvent, Wait};
-use dynamo_words as say;
 
 use crate::causes::Evidence;
 use crate::check::property::{Property, Step, Verdict};
 use crate::clients::Rule;
+use crate::detail::Detail;
 use crate::known::Known;
 use crate::oracle::Cause;
+
+pub(crate) const STRANDED: Detail = Detail::fixed(
+    "the write survives only on nodes that are no longer members",
+    "keep one of them up until it has handed the write off",
+);
 
 /// The name in run texts and links.
 pub const NAME: &str = "durability";
@@ -74,7 +79,7 @@ impl Property for Durability {
                     request: Some(put),
                     key: Some(key.clone()),
                     node,
-                    detail: Some(say::cause::STRANDED.statement.into()),
+                    detail: Some(STRANDED.statement.into()),
                     ..Finding::plain(NAME, Status::Violated)
                 };
                 if is_lost {
@@ -83,7 +88,7 @@ impl Property for Durability {
                         None => breach.into(),
                     });
                 }
-                let detail = Some(format!("{}", say::cause::STRANDED));
+                let detail = Some(format!("{}", STRANDED));
                 found = Some(
                     Finding { status: Status::NotYetDue(Wait::Mending), detail, ..breach }.into(),
                 );

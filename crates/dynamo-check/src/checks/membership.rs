@@ -21,13 +21,13 @@ mod stages;
 mod transfers;
 mod waiting;
 
+use std::fmt::Display;
 use std::mem::{Discriminant, discriminant};
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{BadChange, Change, Fact, Membership, NodeId, Stage, Stamp};
 use dynamo_sim::trace::Refused;
 use dynamo_sim::{Command, EventId, Finding, Status, Time, TraceEvent, Wait};
-use dynamo_words::{self as say, operation};
 
 use crate::causes::Evidence;
 use crate::check::property::{Property, Step, Verdict};
@@ -90,7 +90,10 @@ impl MembershipCheck {
             let breach = self.blame_order(change, step.breach());
             let evidence = Evidence::impossible_change(stamp, membership, step.known)
                 .filter(|_| self.was_overtaken(stamp, membership));
-            let detail = Some(operation::not_in_ring(step.known.cluster.setup().name(node)));
+            let detail = Some(format!(
+                "the change is in effect on {} but missing from its ring",
+                step.known.cluster.setup().name(node)
+            ));
             step.report(evidence, Finding { detail, ..breach });
         }
     }
@@ -143,7 +146,7 @@ impl MembershipCheck {
     /// The node that got the last order of a change, by name.
     fn told(&self, change: &Change, known: &Known) -> String {
         let node = self.orders.get(change).and_then(|(_, via)| *via);
-        node.map_or_else(|| operation::A_NODE.into(), |node| known.cluster.setup().name(node))
+        node.map_or_else(|| "a node".into(), |node| known.cluster.setup().name(node))
     }
 }
 
@@ -225,8 +228,12 @@ impl Property for MembershipCheck {
             } if !is_refused_rightly(change, *why, known)
                 || self.overlooks_a_join(change, *why, *via) =>
             {
-                let (change, detail) =
-                    (Some(change.clone()), Some(operation::wrongly_rejected(why)));
+                let (change, detail) = (
+                    Some(change.clone()),
+                    Some(format!(
+                        "the change was rejected for a reason that no node's ring supports: {why}"
+                    )),
+                );
                 step.violate(Finding { change, detail, ..step.breach() });
             }
             TraceEvent::CommandRefused {
@@ -279,24 +286,34 @@ impl Property for MembershipCheck {
             Finding { node, detail, ..Finding::plain(NAME, status) }
         };
         if let Some(change) = self.unheard.first() {
-            let finding = stuck(None, operation::ignored(self.told(change, known)));
+            let finding = stuck(None, ignored(self.told(change, known)));
             return Some(self.blame_order(change, finding).into());
         }
         let (change, holder) = self.unspread(known)?;
         let finding = match holder {
-            Some(node) if cluster.reaches_a_seed(node) => {
-                stuck(holder, operation::NOT_SPREAD.into())
-            }
+            Some(node) if cluster.reaches_a_seed(node) => stuck(
+                holder,
+                "the change did not spread from the node that stored it although a seed is up"
+                    .into(),
+            ),
             Some(node) => {
-                let detail = say::reason::only_known_to(cluster.setup().name(node));
+                let detail = format!(
+                    "only {} knows of the change, and it is down or can reach no seed; restart it \
+                     or a seed, or issue the change at a member",
+                    cluster.setup().name(node)
+                );
                 with(Status::NotYetDue(Wait::Mending), detail)
             }
             None if let Some(evidence) = self.why_lost(change, known) => {
                 let breach = self.blame_order(change, Finding::plain(NAME, Status::Violated));
                 return Some(Verdict::exempt(evidence, 1, breach, known));
             }
-            None => stuck(None, operation::ignored(self.told(change, known))),
+            None => stuck(None, ignored(self.told(change, known))),
         };
         Some(self.blame_order(change, finding).into())
     }
+}
+
+fn ignored(node: impl Display) -> String {
+    format!("{node} neither recorded nor rejected the change")
 }

@@ -21,7 +21,6 @@ use dynamo_core::{
 };
 use dynamo_sim::disk::DiskFault;
 use dynamo_sim::{EventId, Finding, Setup, TraceEvent};
-use dynamo_words::mechanism;
 
 use crate::check::property::{Property, Step};
 
@@ -173,7 +172,10 @@ impl Merkle {
             && !self.was_on
             && step.known.activity.repairs == 0
         {
-            step.violate(Finding { node: Some(from), ..step.broken(mechanism::ANTI_ENTROPY_OFF) });
+            step.violate(Finding {
+                node: Some(from),
+                ..step.broken("anti-entropy ran although it is off and no repair was requested")
+            });
         }
         match message {
             Message::Compare(Compare { scope, at, .. }) if *scope != self.scope => {

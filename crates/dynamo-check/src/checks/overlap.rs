@@ -24,15 +24,21 @@ use dynamo_core::collections::Set;
 use dynamo_core::{NodeId, Replica, RequestId, Store};
 use dynamo_sim::trace::{Ended, Started};
 use dynamo_sim::{EventId, Finding, Time, TraceEvent};
-use dynamo_words::missed as say;
 
 use crate::causes::{Evidence, gap};
 use crate::check::Named;
 use crate::check::property::{Note, Property, Step, Verdict};
 use crate::clients::Rule;
+use crate::detail::Detail;
 use crate::known::Known;
 use crate::model::{Reply, Round};
 use crate::oracle::writers;
+
+pub(crate) const REMOVAL: Detail = Detail::fixed(
+    "a removal or a lower N gave up replicas of the write",
+    "run `repair` before such a change, or use `leave`",
+);
+pub(crate) const MUST_OVERLAP: &str = "although their quorums must overlap";
 
 /// The name in run texts and links.
 pub const NAME: &str = "overlap";
@@ -108,7 +114,10 @@ impl Overlap {
         let (promised, skipped): (Vec<_>, Vec<_>) = missed.into_iter().partition(is_promised);
         let breach = |put, why: &str, step: &Step| Finding {
             missed_by: Some(get.request),
-            detail: Some(say::write(get.request, put, &get.key, why)),
+            detail: Some(format!(
+                "{} missed the acknowledged write {put} of {} {why}",
+                get.request, get.key
+            )),
             ..step.breach_of(put)
         };
         if let Some(put) = skipped.last().copied() {
@@ -117,7 +126,7 @@ impl Overlap {
                 let why = match evidence {
                     Some(_) => "",
                     // This check also discounts removals that the put has outlived.
-                    None if had_removal(put) => &format!("because {}", say::REMOVAL),
+                    None if had_removal(put) => &format!("because {}", REMOVAL),
                     None => "for no known reason",
                 };
                 self.skipped = Some((0, step.note(evidence, breach(put, why, step))));
@@ -131,7 +140,7 @@ impl Overlap {
         };
         if let Some((put, evidence)) = Evidence::weakest(&mut promised.into_iter(), &evidence) {
             self.has_breach = true;
-            let mut breach = breach(put, if evidence.is_none() { say::BUG } else { "" }, step);
+            let mut breach = breach(put, if evidence.is_none() { MUST_OVERLAP } else { "" }, step);
             breach.guilty.extend(puts.acknowledged(put));
             step.report_naming(Named::All, evidence, breach);
         }
@@ -155,6 +164,14 @@ impl Property for Overlap {
 
     fn eventually(&self, _: Time, known: &Known) -> Option<Verdict> {
         let (count, first) = self.skipped.as_ref().filter(|_| !self.has_breach)?;
-        Some(first.after(say::unguaranteed(*count), known))
+        Some(first.after(
+            match *count {
+                1 => "skipped 1 stale read that R + W > N does not cover: ".to_string(),
+                count => format!(
+                    "skipped {count} stale reads that R + W > N does not cover, for example: "
+                ),
+            },
+            known,
+        ))
     }
 }

@@ -20,12 +20,10 @@ use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Key, RequestId};
 use dynamo_sim::trace::{Access, Ended, Started};
 use dynamo_sim::{EventId, Finding, TraceEvent};
-use dynamo_words::predicate;
 
 use crate::causes::Evidence;
-use crate::check::Named;
-use crate::check::names;
 use crate::check::property::{Property, Step};
+use crate::check::{Named, names};
 
 /// The name in run texts and links.
 pub const NAME: &str = "register";
@@ -104,7 +102,10 @@ impl Register {
             self.left_out.insert(key.clone());
             let breach =
                 Finding { request: Some(request), key: Some(key.clone()), ..step.breach() };
-            let what = format!("{} {}", names::subject(&breach, step.known), predicate::REORDERED);
+            let what = format!(
+                "{} fits no single order of the key's operations",
+                names::subject(&breach, step.known)
+            );
             step.report_naming(Named::All, evidence, Finding { detail: Some(what), ..breach });
         }
     }

@@ -17,7 +17,6 @@ use dynamo_core::{
     Endpoint, Message, NodeId, Operation, RequestId, Slot, Store, Subject, Versions,
 };
 use dynamo_sim::{Finding, Status, Time, TraceEvent};
-use dynamo_words::mechanism;
 
 use crate::check::property::{Property, Step, Verdict};
 use crate::known::Known;
@@ -62,7 +61,9 @@ impl Repair {
             Store::Hints(_) => config.max_hint_window.is_none(),
         };
         let detail = match () {
-            _ if !config.read_repair => Some(mechanism::READ_REPAIR_OFF.into()),
+            _ if !config.read_repair => {
+                Some("read repair wrote to a replica although read-repair is off".into())
+            }
             _ if !was_behind || !all.includes(written) => None,
             _ if !is_allowed(slot.store) => Some(WRONG_STORE.into()),
             _ => return,

@@ -9,11 +9,11 @@
 use dynamo_core::RequestId;
 use dynamo_sim::trace::{Access, Ended, Started};
 use dynamo_sim::{Finding, Status, Time, TraceEvent};
-use dynamo_words::missed as say;
 
 use crate::causes::Evidence;
 use crate::check::Named;
 use crate::check::property::{Property, Step, Verdict};
+use crate::checks::overlap::MUST_OVERLAP;
 use crate::known::Known;
 use crate::oracle::{Witnessed, writers};
 
@@ -36,10 +36,15 @@ impl Sessions {
         let evidence = |put| Evidence::missed(put, get, known);
         let Some((put, evidence)) = Evidence::weakest(&mut missed, &evidence) else { return };
         self.has_breach = true;
-        let why = if evidence.is_none() { say::BUG } else { "" };
+        let why = if evidence.is_none() { MUST_OVERLAP } else { "" };
         let detail = Some(match own.contains(&put) {
-            true => say::own_write(get.request, put, &get.key, why),
-            false => say::earlier_read(get.request, put, &get.key, why),
+            true => {
+                format!("{} missed its client's own write {put} of {} {why}", get.request, get.key)
+            }
+            false => format!(
+                "{} missed the write {put} of {}, which its client had read before, {why}",
+                get.request, get.key
+            ),
         });
         let breach = Finding { missed_by: Some(get.request), detail, ..step.breach_of(put) };
         step.report_naming(Named::All, evidence, breach);
@@ -84,7 +89,10 @@ impl Property for Sessions {
 
     fn eventually(&self, _: Time, known: &Known) -> Option<Verdict> {
         let skipped = Some(known.activity.failed).filter(|it| *it > 0 && !self.has_breach)?;
-        let detail = Some(say::incomplete(skipped));
+        let detail = Some(match skipped {
+            1 => "skipped 1 request that failed or timed out".to_string(),
+            _ => format!("skipped {skipped} requests that failed or timed out"),
+        });
         Some(Finding { detail, ..Finding::plain(NAME, Status::Holds) }.into())
     }
 }

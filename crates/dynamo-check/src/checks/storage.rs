@@ -13,7 +13,6 @@ use dynamo_core::{
 };
 use dynamo_sim::disk::DiskFault;
 use dynamo_sim::{Command, Finding, Time, TraceEvent};
-use dynamo_words::mechanism;
 
 use crate::check::property::{Property, Step};
 
@@ -50,7 +49,10 @@ impl Storage {
             TraceEvent::TimerFired { node, .. } => {
                 let waited = self.buffered.get(node).map_or(0, |it| now.since(*it).as_micros());
                 if waited / 2 > config.flush_every.as_micros() {
-                    step.violate(Finding { node: Some(*node), ..step.broken(mechanism::NO_FLUSH) });
+                    step.violate(Finding {
+                        node: Some(*node),
+                        ..step.broken("the write buffer was not flushed within flush-every")
+                    });
                 }
             }
             _ => {}

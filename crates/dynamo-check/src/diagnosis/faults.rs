@@ -5,7 +5,6 @@ use dynamo_core::collections::sorted;
 use dynamo_sim::explain::{Role, Step};
 use dynamo_sim::script::Setting;
 use dynamo_sim::{Command, EventId, Moment, TraceEvent, reach};
-use dynamo_words::root_cause as say;
 
 use super::{Diagnosis, Inquiry, Symptom};
 use crate::causes::{Causes, Source, is_fault};
@@ -55,7 +54,10 @@ impl Inquiry<'_> {
                 possible.extend(is_possible.then_some(fault.event));
             } else if let Command::Set(Setting::Loss(rate)) = fault.command {
                 let doubt = if is_possible { "Possible cause: " } else { "" };
-                self.notes.insert(0, format!("{doubt}{}", say::random_loss(rate)));
+                self.notes.insert(
+                    0,
+                    format!("{doubt}The network drops messages at random (loss={rate})."),
+                );
             }
         }
         for id in sorted(faults.iter().copied().chain(self.events).collect()) {

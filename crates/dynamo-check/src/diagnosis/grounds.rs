@@ -4,7 +4,6 @@
 use dynamo_core::{Change, Duration, NodeId, Outcome, Replica, RequestId, Strictness};
 use dynamo_sim::trace::DiskFault;
 use dynamo_sim::{Command, EventId, Record, TraceEvent};
-use dynamo_words::root_cause as say;
 
 use super::Inquiry;
 use crate::causes::{Evidence, Gap, Reason, Revival, Source};
@@ -154,7 +153,7 @@ impl Inquiry<'_> {
         let (name, version) = (self.view.name(node), (self.version)(put));
         match self.is_buffer_loss(at) {
             true => format!("{name} crashed before it flushed {version} to its disk."),
-            false => say::disk_lost(name, version),
+            false => format!("A disk fault removed {version} from {name}."),
         }
     }
 
@@ -204,23 +203,39 @@ impl Inquiry<'_> {
         const APART: &str = "so the two quorums need not overlap.";
         match ground {
             Ground::Quorums { put, writers, readers } => {
-                say::quorums(self.opening(*put), self.nodes(writers), self.nodes(readers))
+                format!(
+                    "{version} was acknowledged by {writers}, but the get used the responses \
+                         of {readers}.",
+                    version = self.opening(*put),
+                    writers = self.nodes(writers),
+                    readers = self.nodes(readers)
+                )
             }
-            Ground::RingChanged => say::REPLICAS_CHANGED.into(),
-            Ground::Small { r, w, n, is_local: false } => say::small_quorums(r, w, n),
+            Ground::RingChanged => "The write and the read used different preference lists.".into(),
+            Ground::Small { r, w, n, is_local: false } => format!(
+                "With R = {r}, W = {w} and N = \
+                {n}, R + W ≤ N, so the two quorums need not overlap."
+            ),
             Ground::Small { r, w, n, is_local: true } => {
                 format!(
                     "R = {r} and W = {w} do not exceed the zone’s {n} replicas together, {APART}"
                 )
             }
-            Ground::Zones => say::LOCAL_QUORUM.into(),
-            Ground::Sloppy => say::SLOPPY_QUORUM.into(),
+            Ground::Zones => "A local quorum does not wait for replicas in other zones.".into(),
+            Ground::Sloppy => "The quorum is sloppy: fallbacks count toward R and W, so the two \
+                quorums need not overlap even though R + W > N."
+                .into(),
             Ground::Bypassed { put, primary } => format!(
                 "The get counted a fallback in place of {}, which had {}.",
                 name(primary),
                 version(*put)
             ),
-            Ground::HandedOff { put, node, .. } => say::handed_off(name(node), version(*put)),
+            Ground::HandedOff { put, node, .. } => format!(
+                "{} had {} only as a hint, and deleted \
+                it after the handoff.",
+                name(node),
+                version(*put)
+            ),
             Ground::Removed(node) => {
                 format!("{} was removed without transferring its data, {APART}", name(node))
             }
@@ -257,9 +272,19 @@ impl Inquiry<'_> {
                     request.client
                 )
             }
-            Ground::Forged(put) => say::forged_context(version(*put)),
-            Ground::PlainClocks(put) => say::plain_clocks(version(*put)),
-            Ground::LastWriteWins(put) => say::last_write_wins(version(*put)),
+            Ground::Forged(put) => {
+                format!("A forged context claimed to have seen {}.", version(*put))
+            }
+            Ground::PlainClocks(put) => format!(
+                "Plain vector clocks cannot tell that two writes \
+                through one coordinator are concurrent, so {} was overwritten.",
+                version(*put)
+            ),
+            Ground::LastWriteWins(put) => format!(
+                "Last write wins keeps only the version with \
+                the highest timestamp, so {} was discarded.",
+                version(*put)
+            ),
             Ground::Truncated(put) => {
                 format!(
                     "A vector clock was truncated, and no longer showed that it replaces {}.",
@@ -274,10 +299,19 @@ impl Inquiry<'_> {
                 name(second)
             ),
             Ground::Collected { put, delete, grace: Some(grace) } => {
-                say::grace_expired(self.opening(*delete), grace, version(*put))
+                format!(
+                    "{} was garbage-collected after gc-grace={grace}, while a copy of {} \
+                         still existed.",
+                    self.opening(*delete),
+                    version(*put)
+                )
             }
             Ground::Collected { put, delete, grace: None } => {
-                say::collected(self.opening(*delete), version(*put))
+                format!(
+                    "{} was garbage-collected, so nothing supersedes an old copy of {}.",
+                    self.opening(*delete),
+                    version(*put)
+                )
             }
             Ground::OldCopy(put) => {
                 format!("A backup or an old log record brought {} back.", version(*put))

@@ -4,7 +4,6 @@ use dynamo_core::{Key, NodeId, RequestId, Sibling, Store, Subject, Versioning};
 use dynamo_sim::account::Claim;
 use dynamo_sim::trace::{Ended, timeouts};
 use dynamo_sim::{EventId, Time, TraceEvent};
-use dynamo_words::root_cause as say;
 
 use super::{Inquiry, Symptom};
 use crate::audit::{Discard, Unseen};
@@ -110,7 +109,11 @@ impl<'a> Inquiry<'a> {
                     self.fallbacks(put, None);
                 }
             }
-            self.note(say::concurrent(self.opening(put), (self.version)(other.with), reason));
+            self.note(format!(
+                "{} is concurrent with {}: {reason}.",
+                self.opening(put),
+                (self.version)(other.with)
+            ));
             if let Some(successor) = other.replaced_by {
                 let (stale, successor) = (self.opening(other.with), (self.version)(successor));
                 self.note(format!("{stale} is a stale copy that {successor} has replaced."));
@@ -143,7 +146,10 @@ impl<'a> Inquiry<'a> {
         }
         let nodes = self.nodes(&used);
         if !nodes.is_empty() {
-            self.note(say::sent_to_fallbacks((self.version)(put), nodes));
+            self.note(format!(
+                "The quorum is sloppy, so {} was sent to {nodes}.",
+                (self.version)(put)
+            ));
         }
     }
 
@@ -189,7 +195,11 @@ impl<'a> Inquiry<'a> {
             for put in change.offered.iter().take(MOST_PUTS) {
                 self.fallbacks(*put, Some(primary));
             }
-            self.note(say::hint_destroyed(self.view.name(node), self.view.name(primary)));
+            self.note(format!(
+                "The hint was stored only on {}, so it can no longer be handed off to {}.",
+                self.view.name(node),
+                self.view.name(primary)
+            ));
         }
     }
 
@@ -223,9 +233,12 @@ impl<'a> Inquiry<'a> {
             self.blame_disks(put, Some(node));
             self.note(self.removal(put, node, at));
         } else if flights.any(|it| it.subject == Subject::Request(put) && it.to == node.into()) {
-            self.note(say::in_flight(version, name));
+            self.note(format!("The write with {version} is still in flight to {name}."));
         } else if self.contacts(put).iter().all(|it| it.hint() != Some(node)) {
-            self.note(say::no_hint(name, version));
+            self.note(format!(
+                "No fallback stored {version} for {name}, so only read repair or \
+                anti-entropy will deliver it."
+            ));
         }
     }
 }

@@ -1,9 +1,13 @@
 //! The sentence of an `ok`: what holds, how much was checked, and what was left out.
 
+use std::fmt::Display;
+
 use dynamo_core::Versioning;
-use dynamo_words::{amount, common, holds as say, operation, verdict};
+use dynamo_sim::english;
 
 use crate::known::Known;
+
+const REPAIR: &str = "repairs updated the stale replicas and no others";
 
 /// A number of things, and the same in words.
 type Amount = (u32, String);
@@ -17,52 +21,103 @@ pub(super) fn sentence(
 ) -> Option<String> {
     let (it, config) = (&known.activity, &known.cluster.setup().config);
     let is_lww = config.versions == Versioning::Newest;
-    let of = |count: u32, words: fn(u32) -> String| (count, words(count));
-    let (reads, writes) = (of(it.reads, amount::reads), of(it.writes, amount::writes));
+    let reads = amount(it.reads, "read", "no successful reads");
+    let writes = amount(it.writes, "write", "no writes");
     let (property, (count, checked)): (&str, Amount) = match check {
-        "durability" if is_lww => (say::DURABILITY_LWW, of(it.acknowledged, amount::acknowledged)),
-        "durability" => (say::DURABILITY, of(it.acknowledged, amount::acknowledged)),
-        "overlap" => (say::OVERLAP, of(it.reads - it.stale_reads, amount::reads)),
-        "answers" => (say::ANSWERS, of(it.rejected_writes, amount::rejected)),
-        "convergence" => (say::CONVERGENCE, of(known.oracle.keys().count() as u32, amount::keys)),
-        "domination" => (say::DOMINATION, writes),
-        "resurrection" => (say::RESURRECTION, of(it.deletes, amount::deletes)),
-        "concurrency" | "metadata" if is_lww => return Some(say::NO_HISTORY.into()),
-        "concurrency" => (say::CONCURRENCY, writes),
-        "provenance" => (say::PROVENANCE, writes),
-        "identity" => (say::IDENTITY, writes),
-        "quorum" => (say::QUORUM, of(it.acknowledged + it.reads, amount::successes)),
-        "repair" if let repairs @ 1.. = it.completed_repairs => {
-            (say::REPAIR, (repairs, common::and(amount::repairs(repairs), reads.1)))
+        "durability" if is_lww => (
+            "every acknowledged write is stored or was overwritten by a later one, whether or not \
+             its client had read it",
+            amount(it.acknowledged, "write", "no acknowledged writes"),
+        ),
+        "durability" => (
+            "every acknowledged write is stored or superseded",
+            amount(it.acknowledged, "write", "no acknowledged writes"),
+        ),
+        "overlap" => (
+            "no read missed a write that R + W > N guarantees",
+            amount(it.reads - it.stale_reads, "read", "no successful reads"),
+        ),
+        "answers" => (
+            "no write that was reported as failed is stored",
+            amount(it.rejected_writes, "write", "no rejected writes"),
+        ),
+        "convergence" => (
+            "all replicas are identical",
+            amount(known.oracle.keys().count() as u32, "key", "no stored keys"),
+        ),
+        "domination" => ("disks discarded only superseded versions", writes),
+        "resurrection" => {
+            ("no deleted value reappeared", amount(it.deletes, "delete", "no deletes"))
         }
-        "repair" => (if config.read_repair { say::REPAIR } else { say::REPAIR_OFF }, reads),
-        "hints" => (say::HINTS, of(it.hints, amount::hints)),
-        "ring" => return Some(say::RING.into()),
-        "membership" => (say::MEMBERSHIP, of(it.changes, amount::changes)),
-        "sessions" => (say::SESSIONS, reads),
-        "register" => (say::REGISTER, reads),
-        "liveness" => (say::LIVENESS, of(it.requests(), amount::requests)),
-        "merkle" => (say::MERKLE, of(it.exchanges.saturating_sub(skipped), amount::sessions)),
-        "storage" => (say::STORAGE, writes),
-        "metadata" => (say::METADATA, writes),
-        "determinism" => return Some(say::DETERMINISM.into()),
+        "concurrency" | "metadata" if is_lww => {
+            return Some(
+                "there was nothing to check, since last write wins keeps no siblings or contexts"
+                    .into(),
+            );
+        }
+        "concurrency" => ("all siblings are concurrent", writes),
+        "provenance" => ("every value comes from a put", writes),
+        "identity" => ("no version ID was issued twice", writes),
+        "quorum" => (
+            "every success had R or W responses",
+            amount(it.acknowledged + it.reads, "request", "no successful requests"),
+        ),
+        "repair" if let repairs @ 1.. = it.completed_repairs => (
+            REPAIR,
+            (repairs, format!("{} and {}", english::counted(repairs, "manual repair"), reads.1)),
+        ),
+        "repair" => (
+            if config.read_repair { REPAIR } else { "read repair is off and wrote nothing" },
+            reads,
+        ),
+        "hints" => ("every hint was delivered", amount(it.hints, "hint", "no hints")),
+        "ring" => return Some("all members use the same valid ring".into()),
+        "membership" => (
+            "every accepted change took effect",
+            amount(it.changes, "change", "no membership changes"),
+        ),
+        "sessions" => ("each client saw its own writes and all that it had read before", reads),
+        "register" => {
+            ("every read reflects all that was acknowledged or read before it began", reads)
+        }
+        "liveness" => (
+            "requests ended in time, and succeeded where they had to",
+            amount(it.requests(), "request", "no requests"),
+        ),
+        "merkle" => (
+            "hashes match the disks, and only differing keys were repaired",
+            amount(
+                it.exchanges.saturating_sub(skipped),
+                "anti-entropy session",
+                "no anti-entropy sessions",
+            ),
+        ),
+        "storage" => ("disks returned what was stored", writes),
+        "metadata" => ("contexts name only coordinators", writes),
+        "determinism" => return Some("a replay produced the same events".into()),
         _ => return None,
     };
     if let Some(note) = note {
         return Some(match count {
-            0 => verdict::noted(verdict::NONE_CHECKED, note),
+            0 => noted("no read could be checked", note),
             _ if let Some(rest) = left_out(check, skipped, known) => {
-                verdict::noted(verdict::partly_checked(property, checked, rest), note)
+                noted(partly_checked(property, checked, rest), note)
             }
-            _ => verdict::noted(verdict::checked(property, checked), note),
+            _ => noted(wholly_checked(property, checked), note),
         });
     }
     Some(match left_out(check, skipped, known) {
-        Some(rest) if count == 0 => verdict::unchecked(rest),
-        Some(rest) => verdict::partly_checked(property, checked, rest),
-        None if count == 0 => verdict::nothing(checked),
-        None => verdict::checked(property, checked),
+        Some(rest) if count == 0 => {
+            format!("nothing was checked, since the check leaves out {rest}")
+        }
+        Some(rest) => partly_checked(property, checked, rest),
+        None if count == 0 => format!("there was nothing to check, since the run has {checked}"),
+        None => wholly_checked(property, checked),
     })
+}
+
+fn amount(count: u32, noun: &str, none: &str) -> Amount {
+    (count, if count == 0 { none.into() } else { english::counted(count, noun) })
 }
 
 fn left_out(check: &str, skipped: u32, known: &Known) -> Option<String> {
@@ -70,18 +125,53 @@ fn left_out(check: &str, skipped: u32, known: &Known) -> Option<String> {
     let has_dots = known.cluster.setup().config.versions == Versioning::Dotted;
     Some(match check {
         "durability" | "answers" if it.unknown_writes > 0 => {
-            say::unknown(amount::writes(it.unknown_writes))
+            format!("{} with an unknown outcome", english::counted(it.unknown_writes, "write"))
         }
-        "overlap" if it.stale_reads > 0 => say::not_overlapping(amount::stale(it.stale_reads)),
-        "repair" if it.repairs > 0 && !has_dots => say::MANUAL_REPAIRS.into(),
-        "hints" if skipped > 0 => operation::windows(skipped),
-        "membership" if skipped > 0 => operation::rejections(skipped),
-        "repair" if skipped > 0 => say::interrupted(amount::reads(skipped)),
+        "overlap" if it.stale_reads > 0 => format!(
+            "{} whose quorums did not have to overlap",
+            english::counted(it.stale_reads, "stale read")
+        ),
+        "repair" if it.repairs > 0 && !has_dots => {
+            "manual repairs, since only versions=dotted keeps every write".into()
+        }
+        "hints" if skipped > 0 => match skipped {
+            1 => "the hint window of 1 hint whose primary was not a member".to_string(),
+            _ => format!("the hint window of {skipped} hints whose primary was not a member"),
+        },
+        "membership" if skipped > 0 => match skipped {
+            1 => "the reason for 1 rejection".to_string(),
+            _ => format!("the reasons for {skipped} rejections"),
+        },
+        "repair" if skipped > 0 => format!(
+            "read repair after {} that a fault or membership change disturbed",
+            english::counted(skipped, "read")
+        ),
         "register" if it.reads_with_siblings > 0 => {
-            say::with_siblings(amount::reads(it.reads_with_siblings))
+            format!(
+                "the order of concurrent writes in {} with siblings",
+                english::counted(it.reads_with_siblings, "read")
+            )
         }
-        "liveness" if it.failed > 0 => say::allowed(amount::failed(it.failed)),
-        "merkle" if skipped > 0 => say::other_ring(amount::sessions(skipped)),
+        "liveness" if it.failed > 0 => format!(
+            "{} that faults or settings allowed",
+            english::counted(it.failed, "failed request")
+        ),
+        "merkle" if skipped > 0 => format!(
+            "{} after a membership change",
+            english::counted(skipped, "anti-entropy session")
+        ),
         _ => return None,
     })
+}
+
+fn noted(result: impl Display, note: impl Display) -> String {
+    format!("{result}; {note}")
+}
+
+fn partly_checked(property: impl Display, what: impl Display, rest: impl Display) -> String {
+    format!("{property} (checked: {what}; not checked: {rest})")
+}
+
+fn wholly_checked(property: impl Display, what: impl Display) -> String {
+    format!("{property} (checked: {what})")
 }

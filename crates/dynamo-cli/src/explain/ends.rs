@@ -10,7 +10,7 @@ use dynamo_scene::members::{self, completed};
 use dynamo_scene::steps::obstacles::{repair_wait, waits};
 use dynamo_scene::steps::{End, Kind, Step, Steps};
 use dynamo_scene::words::Names;
-use dynamo_sim::{Moment, Run, View};
+use dynamo_sim::{Moment, Run, View, english};
 
 use super::story::Row;
 
@@ -117,7 +117,7 @@ impl Changes {
     pub fn finish(mut self, view: &View) -> Vec<Row> {
         let (mut rows, stall) = (self.complete(view), Stall::of(view));
         for change in &self.open {
-            let name = dynamo_words::capitalized(members::change(change, Names::of(view)));
+            let name = english::capitalized(&members::change(change, Names::of(view)));
             let mut entries = view.nodes.keys().flat_map(|it| view.membership(*it).history.iter());
             let is_stored = entries
                 .any(|(stamp, entry)| entry.change == *change && !self.completed.contains(stamp));

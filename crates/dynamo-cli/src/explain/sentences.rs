@@ -8,8 +8,7 @@ use dynamo_scene::steps::obstacles::kept_copy;
 use dynamo_scene::steps::writes::Fate;
 use dynamo_scene::words::Names;
 use dynamo_scene::words::overview::counted;
-use dynamo_sim::View;
-use dynamo_words::{listed, number};
+use dynamo_sim::{View, english};
 
 use super::effects::{Action, Effect};
 
@@ -72,7 +71,9 @@ fn counts(view: &View, effects: &[Effect]) -> Vec<String> {
         let keys: BTreeSet<&Key> = group.iter().map(|effect| &effect.key).collect();
         let what = match keys.len() {
             1 if group.len() == 1 || is_anti_entropy(group[0]) => group[0].key.to_string(),
-            count if count == group.len() || is_anti_entropy(group[0]) => number::keys(count),
+            count if count == group.len() || is_anti_entropy(group[0]) => {
+                english::counted(count, "key")
+            }
             _ => format!("{} writes", group.len()),
         };
         sentence(view, group[0], &what)
@@ -146,5 +147,5 @@ pub fn totals(effects: &[Effect]) -> Option<String> {
     }
     let parts: Vec<String> =
         counts.iter().rev().map(|(noun, count)| counted(*count, noun)).collect();
-    (!parts.is_empty()).then(|| format!("The traffic also led to {}.", listed(&parts)))
+    (!parts.is_empty()).then(|| format!("The traffic also led to {}.", english::listed(&parts)))
 }

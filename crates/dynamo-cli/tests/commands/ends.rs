@@ -8,7 +8,7 @@ use dynamo_scene::members::{self, completed};
 use dynamo_scene::steps::noted;
 use dynamo_scene::words::Names;
 use dynamo_sim::trace::loads::has_workload;
-use dynamo_sim::{Command, Run, TraceEvent};
+use dynamo_sim::{Command, Run, TraceEvent, english};
 use regex_lite::Regex;
 
 pub fn compare(run: &Run, story: &str) {
@@ -26,7 +26,7 @@ pub fn compare(run: &Run, story: &str) {
             |fact: &&Fact| matches!(fact, Fact::ChangeRefused { change: it, .. } if it == change);
         let is_done = story.contains(&completed(change, names));
         assert!(!is_done || facts.iter().any(has_effect), "{change:?} is invented in {context}");
-        let name = dynamo_words::capitalized(members::change(change, names));
+        let name = english::capitalized(&members::change(change, names));
         let is_open = ["waits", "is unfinished", "has not happened"]
             .iter()
             .any(|end| story.contains(&format!("{name} {end}")));

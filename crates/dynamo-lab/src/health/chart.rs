@@ -8,7 +8,6 @@ use dynamo_scene::stage::{fitted, text_width};
 use dynamo_scene::svg::escaped;
 use dynamo_scene::words::instant;
 use dynamo_sim::{EventId, Time};
-use dynamo_words::health as say;
 
 use super::{Interval, Timeline, describe};
 use crate::picture::time;
@@ -56,12 +55,12 @@ struct BandRow {
 type Curve = (&'static str, &'static str, fn(&Interval) -> Option<f64>);
 
 const LATENCY: [Curve; 2] = [
-    ("slowest", say::SLOWEST, |it| it.slowest.map(|(it, _)| it.as_micros() as f64)),
-    ("median", say::MEDIAN, |it| it.percentile(500).map(|it| it as f64)),
+    ("slowest", "slowest", |it| it.slowest.map(|(it, _)| it.as_micros() as f64)),
+    ("median", "median", |it| it.percentile(500).map(|it| it as f64)),
 ];
 const BACKLOG: [Curve; 2] = [
-    ("replicas", say::STALE_REPLICAS, |it| Some(it.stale_replicas.into())),
-    ("hints", say::HINTS, |it| Some(it.hints.into())),
+    ("replicas", "stale replicas", |it| Some(it.stale_replicas.into())),
+    ("hints", "hints", |it| Some(it.hints.into())),
 ];
 
 /// Requests per second. The last interval may be short, and would then exaggerate.
@@ -78,10 +77,10 @@ fn label_width(text: &str) -> f64 {
 fn scale(most: f64, show: &dyn Fn(f64) -> String) -> Scale {
     let to = libm::ceil(Scale::linear(most.max(1.0), &|_| String::new()).to);
     // The shortest times have no number, so a latency scale then ends at a millisecond.
-    let to = if show(to) == dynamo_words::lab::AT_ONCE { 1_000.0 } else { to };
+    let to = if show(to) == "immediately" { 1_000.0 } else { to };
     Scale {
         to,
-        ticks: Vec::from([(0.0, String::new()), (to, say::scale(show(to)))]),
+        ticks: Vec::from([(0.0, String::new()), (to, format!("0 to {}", show(to)))]),
         ..Scale::default()
     }
 }
@@ -129,13 +128,13 @@ impl HealthChart<'_> {
         let mut items = Vec::new();
         self.paint_bands(&mut items);
         let rates = self.intervals().map(|(run, it)| rate(it.requests(), run));
-        let requests = scale(rates.fold(0.0, f64::max), &|it| say::per_second(number(it)));
+        let requests = scale(rates.fold(0.0, f64::max), &|it| format!("{}/s", number(it)));
         for lane in 0..self.runs.len() {
             self.paint_requests(lane, &requests, &mut items);
         }
         let lane = self.runs.len();
-        self.paint_curves(lane, say::LATENCY, LATENCY, time, &mut items);
-        self.paint_curves(lane + 1, say::CONVERGENCE, BACKLOG, number, &mut items);
+        self.paint_curves(lane, "Latency", LATENCY, time, &mut items);
+        self.paint_curves(lane + 1, "Convergence", BACKLOG, number, &mut items);
         self.axes(lane + 1, &self.time_scale(), &requests).paint_x(self.width, &mut items);
         items
     }
@@ -185,7 +184,7 @@ impl HealthChart<'_> {
             return (start, text);
         }
         // Other labels push this one to the right of its time, so it states that time if it can.
-        let with_time = say::band_at(&text, instant(band.from));
+        let with_time = format!("{text} at {}", instant(band.from));
         let fits = |text: &str| free_from + label_width(text) <= self.width;
         if fits(&with_time) {
             (free_from, with_time)
@@ -248,12 +247,12 @@ impl HealthChart<'_> {
             add(items, class, Shape::Path { d });
         }
         let (stale, failed) = (run.total.stale_share(), run.total.failed_share());
-        let title = if self.runs.len() > 1 { name } else { say::REQUESTS };
+        let title = if self.runs.len() > 1 { name } else { "Requests/s" };
         let [failed, stale] = match self.width < NARROW {
-            true => [format!("{failed} {}", say::FAILED), format!("{stale} {}", say::STALE)],
-            false => [say::failed_share(failed), say::stale_share(stale)],
+            true => [format!("{failed} failed"), format!("{stale} stale")],
+            false => [format!("failed ({failed})"), format!("stale ({stale} of reads)")],
         };
-        let legend = [(classes[2], failed), (classes[1], stale), (classes[0], say::OK.into())];
+        let legend = [(classes[2], failed), (classes[1], stale), (classes[0], "ok".into())];
         self.paint_frame(lane, (title, scale), (Symbol::Bar, &legend), items);
     }
 
@@ -270,7 +269,9 @@ impl HealthChart<'_> {
         let classes = curves.map(|(class, ..)| format!("health-line {class}"));
         let mut legend = Vec::from([0, 1].map(|at| (&*classes[at], curves[at].1.to_string())));
         legend.extend(
-            self.runs.get(1).map(|(name, _)| ("health-line slowest other", say::faint(name))),
+            self.runs
+                .get(1)
+                .map(|(name, _)| ("health-line slowest other", format!("faint: {name}"))),
         );
         let floor = self.paint_frame(lane, (title, &scale), (Symbol::Line, &legend), items);
         for ((_, run), other) in self.runs.iter().zip(["", " other"]).rev() {

@@ -3,7 +3,6 @@
 use dynamo_core::{Quorum, Strictness, Versioning};
 use dynamo_sim::script::Setting;
 use dynamo_sim::{Command, Script, Setup};
-use dynamo_words::health as say;
 
 /// A setting that holds for a whole run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,13 +34,13 @@ impl Variant {
     /// Its name.
     pub fn name(self) -> String {
         match self {
-            Variant::Sloppy(true) => say::SLOPPY.into(),
-            Variant::Sloppy(false) => say::STRICT.into(),
-            Variant::Handoff(true) => say::HANDOFF.into(),
-            Variant::Handoff(false) => say::NO_HANDOFF.into(),
-            Variant::LastWriteWins(true) => say::LWW.into(),
-            Variant::LastWriteWins(false) => say::SIBLINGS.into(),
-            Variant::Quorum(r, w) => say::quorum(r, w),
+            Variant::Sloppy(true) => "sloppy quorum".into(),
+            Variant::Sloppy(false) => "strict quorum".into(),
+            Variant::Handoff(true) => "hinted handoff".into(),
+            Variant::Handoff(false) => "no hinted handoff".into(),
+            Variant::LastWriteWins(true) => "last write wins".into(),
+            Variant::LastWriteWins(false) => "siblings".into(),
+            Variant::Quorum(r, w) => format!("R = {r}, W = {w}"),
         }
     }
 

@@ -1,18 +1,28 @@
 //! What varies, in the words of a chart. CSV and JSON keep the keywords of scripts.
 
 use dynamo_sim::script::SettingSpec;
-use dynamo_words as say;
+
+/// The paper's first partitioning strategy.
+pub const STRATEGY_1: &str = "1: T tokens, partition by token";
+/// Its second.
+pub const STRATEGY_2: &str = "2: T tokens, equal partitions";
+/// Its third.
+pub const STRATEGY_3: &str = "3: Q/S tokens, equal partitions";
+/// The label of a workload's rate.
+pub const RATE_LABEL: &str = "Operations per second";
+/// The label of a workload's skew.
+pub const SKEW_LABEL: &str = "Key popularity skew";
 
 /// A combination of values: `R = 1, W = 2`.
 pub fn combination(values: &[(String, String)]) -> String {
     let parts = values.iter().map(|(name, text)| match (name.as_str(), text.as_str()) {
-        ("strategy", "1") => format!("Strategy {}", say::settings::STRATEGY_1),
-        ("strategy", "2") => format!("Strategy {}", say::settings::STRATEGY_2),
-        ("strategy", "3") => format!("Strategy {}", say::settings::STRATEGY_3),
+        ("strategy", "1") => format!("Strategy {}", STRATEGY_1),
+        ("strategy", "2") => format!("Strategy {}", STRATEGY_2),
+        ("strategy", "3") => format!("Strategy {}", STRATEGY_3),
         ("versions", _) => value(text),
         ("driven", _) => format!("Coordinated by the {text}"),
         ("exchange-every", "never" | "off") => "No anti-entropy".into(),
-        _ => say::lab::equals(label(name), value(text)),
+        _ => format!("{} = {}", label(name), value(text)),
     });
     parts.collect::<Vec<_>>().join(", ")
 }
@@ -32,7 +42,7 @@ pub(super) fn axis(name: &str) -> &str {
 pub(super) fn value(text: &str) -> String {
     let unit = text.trim_start_matches(|letter: char| letter.is_ascii_digit() || letter == '.');
     match unit {
-        "lww" => say::choice_label::LWW.into(),
+        "lww" => "Last write wins".into(),
         "dotted" => "Dotted vectors".into(),
         "clocks" => "Vector clocks".into(),
         "ms" | "s" => format!("{} {unit}", &text[..text.len() - unit.len()]),
@@ -42,13 +52,13 @@ pub(super) fn value(text: &str) -> String {
 
 fn label(name: &str) -> &str {
     match name {
-        "clients" => say::load::CLIENTS,
-        "rate" => say::load::RATE,
-        "reads" => say::load::READS,
-        "keys" => say::load::KEYS,
-        "skew" => say::load::SKEW,
-        "length" => say::load::LENGTH,
-        "deletes" => say::load::DELETES,
+        "clients" => "Clients",
+        "rate" => RATE_LABEL,
+        "reads" => "Read fraction",
+        "keys" => "Keys",
+        "skew" => SKEW_LABEL,
+        "length" => "Duration",
+        "deletes" => "Delete fraction",
         _ => SettingSpec::find(name).map_or(name, |spec| spec.label()),
     }
 }

@@ -3,7 +3,6 @@
 use std::fmt;
 
 use dynamo_core::Strictness;
-use dynamo_words::tune as say;
 
 use super::{Inputs, System};
 
@@ -29,7 +28,13 @@ impl Configuration {
 
 impl fmt::Display for Configuration {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&say::configuration(self.n, self.r, self.w, self.mode))
+        f.write_str(&format!(
+            "N={n} R={r} W={w} {mode}",
+            n = self.n,
+            r = self.r,
+            w = self.w,
+            mode = self.mode
+        ))
     }
 }
 

@@ -1,7 +1,6 @@
 //! The cells of a row: each estimate with its 95% confidence interval, or why there is none.
 
-use dynamo_words::lab::{self, percent};
-use dynamo_words::tune as say;
+use std::fmt::Display;
 
 use super::inputs::Inputs;
 use crate::histogram::{Example, Histogram, Point, samples_needed, share_range};
@@ -118,8 +117,8 @@ impl Figures {
 
 fn without_estimate(samples: u64) -> Figure {
     let (text, uncertainty) = match samples {
-        0 => (say::NO_SAMPLES, String::new()),
-        _ => (say::TOO_FEW, say::only(thousands(samples))),
+        0 => ("–", String::new()),
+        _ => ("too few samples", format!("only {}", thousands(samples))),
     };
     Figure { samples, text: text.to_string(), uncertainty, ..Figure::default() }
 }
@@ -129,7 +128,7 @@ fn latency(took: &Histogram, thousandths: u64) -> Figure {
     let estimate = took.estimate(thousandths).zip(took.percentile_range(thousandths));
     let Some((point, (low, high))) = estimate else { return without_estimate(samples) };
     let [value, low, high] = [point, low, high].map(|it| it.value.unwrap_or(0) as f64 / 1_000.0);
-    let uncertainty = say::interval(significant(low, 3), significant(high, 3));
+    let uncertainty = interval(significant(low, 3), significant(high, 3));
     Figure {
         value: Some(value),
         low: Some(low),
@@ -141,7 +140,7 @@ fn latency(took: &Histogram, thousandths: u64) -> Figure {
 }
 
 pub(super) fn millis(value: f64) -> String {
-    lab::millis(significant(value, if value < 1.0 { 2 } else { 3 }))
+    format!("{} ms", significant(value, if value < 1.0 { 2 } else { 3 }))
 }
 
 fn rate(hits: u64, samples: u64) -> Figure {
@@ -154,8 +153,8 @@ fn rate(hits: u64, samples: u64) -> Figure {
     let [value, low, high] = [hits as f64 / samples as f64, low, high].map(|it| it * 100.0);
     let show = |value: f64| significant(value, if value < 1.0 { 2 } else { 3 });
     let (text, uncertainty) = match hits {
-        0 => (say::NONE_OBSERVED.to_string(), say::among(thousands(samples))),
-        _ => (percent(show(value)), say::interval(show(low), show(high))),
+        0 => ("none observed".to_string(), format!("in {}", thousands(samples))),
+        _ => (format!("{}%", show(value)), interval(show(low), show(high))),
     };
     Figure { value: Some(value), low: Some(low), high: Some(high), samples, text, uncertainty }
 }
@@ -177,4 +176,8 @@ pub(super) fn example(result: &CellResult, percentile: u64) -> Option<Example> {
     anomaly
         .or_else(|| Some(tail(result, percentile)?.1))
         .or_else(|| KINDS.into_iter().find_map(typical))
+}
+
+fn interval(low: impl Display, high: impl Display) -> String {
+    format!("{low}–{high}")
 }

@@ -1,12 +1,13 @@
 //! What the user enters, in the form, a link or a terminal.
 
+use std::fmt::Display;
+
 use dynamo_core::collections::Set;
 use dynamo_core::{Duration, Strictness};
 use dynamo_sim::latency::Model;
 use dynamo_sim::script::{MAX_NODES, Rate, Workload};
 use dynamo_sim::time::duration;
 use dynamo_sim::{Command, Latency, Script, Seed, View};
-use dynamo_words::tune as say;
 
 use super::{Configuration, Requirement, Requirements, parse};
 use crate::csv::decimal;
@@ -44,11 +45,11 @@ pub enum Scenario {
 impl Scenario {
     /// Those that the user can choose, each with its name in links and its label.
     pub const ALL: &[(Scenario, &str, &str)] = &[
-        (Scenario::None, "none", say::NO_FAILURE),
-        (Scenario::OneDown, "one-down", say::ONE_DOWN),
-        (Scenario::TwoDown, "two-down", say::TWO_DOWN),
-        (Scenario::Partition, "partition", say::PARTITION),
-        (Scenario::DataCentreLost, "data-centre-lost", say::DATA_CENTRE_LOST),
+        (Scenario::None, "none", "None"),
+        (Scenario::OneDown, "one-down", "One node down"),
+        (Scenario::TwoDown, "two-down", "Two nodes down"),
+        (Scenario::Partition, "partition", "Network partition"),
+        (Scenario::DataCentreLost, "data-centre-lost", "Data centre lost"),
     ];
 
     /// Its heading in the grid.
@@ -65,9 +66,9 @@ impl Scenario {
     /// The names of the isolated clients and of the others.
     pub(super) fn sides(self, data_centres: u16) -> [&'static str; 2] {
         match self {
-            Scenario::DataCentreLost => [say::FAILED_OVER, say::OTHER_CLIENTS],
-            _ if data_centres > 1 => [say::CUT_OFF_CENTRE, say::OTHER_CLIENTS],
-            _ => [say::CUT_OFF_SIDE, say::OTHER_CLIENTS],
+            Scenario::DataCentreLost => ["Failed-over clients", "Other clients"],
+            _ if data_centres > 1 => ["Cut-off data centre", "Other clients"],
+            _ => ["Cut-off clients", "Other clients"],
         }
     }
 }
@@ -112,13 +113,13 @@ pub enum Input {
 impl Input {
     /// Each with its name in links and options, and its label.
     pub const ALL: &[(Input, &str, &str)] = &[
-        (Input::Nodes, "nodes", say::NODES),
-        (Input::DataCentres, "data-centres", say::DATA_CENTRES),
+        (Input::Nodes, "nodes", "Nodes"),
+        (Input::DataCentres, "data-centres", "Data centres"),
         (Input::Delay, "delay", "Delay (ms)"),
         (Input::Median, "p50", "p50 (ms)"),
         (Input::P99, "p99", "p99 (ms)"),
-        (Input::Reads, "reads", say::READS),
-        (Input::Failure, "failure", say::FAILURE),
+        (Input::Reads, "reads", "Reads (%)"),
+        (Input::Failure, "failure", "Failure"),
         (Input::Target, "target", "Target (ms)"),
         (Input::Percentile, "percentile", "Percentile"),
         (Input::System, "system", "System"),
@@ -202,12 +203,18 @@ impl Inputs {
     fn set(&mut self, input: Input, text: &str) -> Result<(), String> {
         let count = |most: u16| {
             let count = text.parse().ok().filter(|count| (1..=most).contains(count));
-            count.ok_or_else(|| say::enter_count(most))
+            count.ok_or_else(|| format!("Enter a whole number from 1 to {most}."))
         };
         let time = |least: u64, most: Duration| {
             let time = parse::time(&parse::with_point(text)?);
             let time = time.filter(|time| (Duration::micros(least)..=most).contains(time));
-            time.ok_or_else(|| say::enter_time(millis(Duration::micros(least)), millis(most)))
+            time.ok_or_else(|| {
+                format!(
+                    "Enter a time from {} to {} ms.",
+                    millis(Duration::micros(least)),
+                    millis(most)
+                )
+            })
         };
         let optional = || (!text.is_empty()).then(|| time(1, MAX_LATENCY)).transpose();
         match input {
@@ -243,18 +250,20 @@ impl Inputs {
             Input::Reads => {
                 let text = &parse::with_point(text)?;
                 let percent = format!("{}%", text.strip_suffix('%').unwrap_or(text));
-                self.reads = Rate::share(&percent).map_err(|_| say::ENTER_PERCENT)?;
+                self.reads = Rate::share(&percent).map_err(|_| "Enter a share from 0% to 100%.")?;
             }
             Input::Failure => {
                 let found = Scenario::ALL.iter().find(|(_, name, _)| *name == text);
-                self.scenario = found.ok_or(say::ENTER_FAILURE)?.0;
+                self.scenario = found
+                    .ok_or("Enter none, one-down, two-down, partition or data-centre-lost.")?
+                    .0;
             }
             Input::Percentile => {
                 self.percentile = match text.trim_start_matches('p') {
                     "95" => 950,
                     "99" => 990,
                     "99.9" | "99,9" => 999,
-                    _ => return Err(say::ENTER_PERCENTILE.into()),
+                    _ => return Err("Enter 95, 99 or 99.9.".into()),
                 }
             }
         }
@@ -302,7 +311,7 @@ impl Inputs {
         let writes = match (self.write_median, self.write_p99) {
             (None, None) => None,
             (Some(median), Some(p99)) if p99 < median => {
-                return Some((Input::WriteP99, say::below_median(millis(p99), millis(median))));
+                return Some((Input::WriteP99, below_median(millis(p99), millis(median))));
             }
             (Some(median), Some(_)) => Some(median),
             (median, _) => {
@@ -340,13 +349,22 @@ impl Inputs {
     fn contradiction(&self) -> Option<(Input, String)> {
         let least_nodes = Inputs::least_nodes(self.scenario);
         if self.p99 < self.median {
-            Some((Input::P99, say::below_median(millis(self.p99), millis(self.median))))
+            Some((Input::P99, below_median(millis(self.p99), millis(self.median))))
         } else if self.data_centres > self.nodes {
-            Some((Input::DataCentres, say::more_centres_than_nodes(self.nodes)))
+            Some((
+                Input::DataCentres,
+                format!("Each data centre needs a node. Enter at most {}.", self.nodes),
+            ))
         } else if self.scenario == Scenario::DataCentreLost && self.data_centres == 1 {
-            Some((Input::DataCentres, say::ONLY_DATA_CENTRE.into()))
+            Some((
+                Input::DataCentres,
+                "Losing the only data centre loses everything. Enter at least 2.".into(),
+            ))
         } else if self.nodes < least_nodes {
-            Some((Input::Nodes, say::too_few_nodes(least_nodes)))
+            Some((
+                Input::Nodes,
+                format!("This failure needs more nodes. Enter at least {least_nodes}."),
+            ))
         } else {
             self.wrong_measurement()
         }
@@ -403,10 +421,10 @@ impl Inputs {
             let (name, text) = part.split_once('=').unwrap_or((part, ""));
             match Input::ALL.iter().find(|it| it.1 == name) {
                 Some((input, ..)) => texts.push((*input, text)),
-                None => return Some(Err(say::unknown_input(name))),
+                None => return Some(Err(format!("“Choose N, R and W” has no input “{name}”."))),
             }
         }
-        Some(Inputs::read(&texts).map_err(|(input, error)| say::wrong_input(input.name(), error)))
+        Some(Inputs::read(&texts).map_err(|(input, error)| format!("{}: {error}", input.name())))
     }
 
     /// The cluster of a run at the time of this view, with requirements that it can meet. A fault in
@@ -465,4 +483,10 @@ pub(crate) fn quantiles(latency: Latency) -> [Duration; 2] {
             })
         }
     }
+}
+
+fn below_median(p99: impl Display, median: impl Display) -> String {
+    format!(
+        "The p99 latency ({p99} ms) cannot be below the median (p50). Enter at least {median} ms."
+    )
 }

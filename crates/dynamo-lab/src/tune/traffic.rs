@@ -4,8 +4,7 @@
 //! of the keys. Client i is in the data centre of node i.
 
 use dynamo_core::{Duration, Strictness};
-use dynamo_sim::Time;
-use dynamo_words::tune as say;
+use dynamo_sim::{Time, english};
 
 use super::fit::Timing;
 use super::inputs::millis;
@@ -190,10 +189,12 @@ impl<'a> Traffic<'a> {
     pub(super) fn description(&self) -> String {
         let (inputs, timing) = (self.inputs, self.timing);
         let ms = |micros| millis(Duration::micros(micros));
-        let nodes = dynamo_words::number::nodes(inputs.nodes);
+        let nodes = english::counted(inputs.nodes, "node");
         let mut text = match inputs.data_centres {
             1 => nodes,
-            count => say::in_data_centres(nodes, count, inputs.text(Input::Delay)),
+            count => {
+                format!("{nodes} in {count} data centres {} ms apart", inputs.text(Input::Delay))
+            }
         };
         let [reads, writes] =
             timing.messages.map(|it| format!("{} ms (p99 {} ms)", ms(it[0]), ms(it[1])));
@@ -211,7 +212,12 @@ impl<'a> Traffic<'a> {
             ms(timing.disk),
             ms(self.timeout)
         );
-        text += &say::workload(thousands(self.rate), self.keys, inputs.text(Input::Reads));
+        text += &format!(
+            "Requests per second: {rate} on {keys} hot keys, {reads}% reads.",
+            rate = thousands(self.rate),
+            keys = self.keys,
+            reads = inputs.text(Input::Reads)
+        );
         text + " Rates cover the requests during a failure, from its detection on."
     }
 }

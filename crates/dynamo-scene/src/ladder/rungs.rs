@@ -3,7 +3,6 @@
 use dynamo_core::{Message, MessageKind, Store, Subject};
 use dynamo_sim::trace::{Access, Loss};
 use dynamo_sim::{EventId, TraceEvent};
-use dynamo_words as say;
 
 use super::Thing;
 use super::paint::{Painter, between};
@@ -11,7 +10,7 @@ use super::read::Kind;
 use crate::layout::area::Area;
 use crate::letters::hue;
 use crate::mark::cross;
-use crate::phrases::{self, label, message_title};
+use crate::phrases::{self, label, lost_message, message_title};
 use crate::pick::Pick;
 use crate::shape::Shape;
 
@@ -75,7 +74,7 @@ impl Painter<'_> {
         let is_copy = matches!(source.trace.get(id)?.event, TraceEvent::MessageCopied { .. });
         let mut title = message_title(name, message, is_copy, source.letters, names);
         if let Some(why) = loss {
-            title = say::ladder::lost(title, phrases::loss(why));
+            title = lost_message(title, phrases::loss(why));
             self.canvas.add("lost", Shape::Path { d: cross(end, 5.0) }).id =
                 format!("loss.{}", id.0);
         } else {

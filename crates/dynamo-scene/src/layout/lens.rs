@@ -9,7 +9,6 @@ use std::f64::consts::TAU;
 
 use dynamo_core::{NodeId, Position, Ring, Strategy};
 use dynamo_sim::View;
-use dynamo_words::members::HAS_LEFT;
 
 use super::area::Area;
 use super::detail::Detail::{
@@ -148,7 +147,7 @@ fn ranked(view: &View, key: Position, form: Form) -> (Vec<NodeId>, usize) {
     };
     let mut ranked = Vec::new();
     for node in candidates {
-        let is_gone = standing(view, node) == Some(HAS_LEFT) || !view.nodes.contains_key(&node);
+        let is_gone = standing(view, node) == Some("has left") || !view.nodes.contains_key(&node);
         if !is_gone && !ranked.contains(&node) {
             ranked.push(node);
         }

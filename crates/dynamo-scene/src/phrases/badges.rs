@@ -1,7 +1,5 @@
 //! Where every drawn kind of thing comes from: the paper, our choice, or the picture alone.
 
-use dynamo_words as say;
-
 /// Where something comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Origin {
@@ -17,9 +15,9 @@ impl Origin {
     /// In two words.
     pub fn words(self) -> String {
         match self {
-            Origin::Paper(section) => say::badge::paper(section),
-            Origin::Ours => say::badge::OUR_CHOICE.into(),
-            Origin::Drawn => say::badge::ONLY_DRAWN.into(),
+            Origin::Paper(section) => format!("paper {section}"),
+            Origin::Ours => "not in the paper".into(),
+            Origin::Drawn => "visual aid".into(),
         }
     }
 }
@@ -41,27 +39,39 @@ const fn badge(classes: &'static [&'static str], what: &'static str, origin: Ori
 
 /// Every kind; the first that fits counts.
 pub const BADGES: [Badge; 23] = [
-    badge(&["vnode", "vnode-base"], say::badge::VIRTUAL_NODE, Origin::Paper("4.2, 6.2")),
+    badge(
+        &["vnode", "vnode-base"],
+        "A range of the ring and the node responsible for it",
+        Origin::Paper("4.2, 6.2"),
+    ),
     badge(
         &["walk", "place", "key-mark", "key-name", "key-word", "key-plate"],
-        say::badge::KEY,
+        "A key, its range, and the clockwise walk that builds its preference list",
         Origin::Paper("4.2, 4.3"),
     ),
     badge(
         &["node", "name", "standing", "tether", "tint", "slot", "role", "remark"],
-        say::badge::NODES,
+        "A node, with its role for the key and what it stores",
         Origin::Drawn,
     ),
-    badge(&["cross", "down-word", "power", "power-sign"], say::badge::DOWN, Origin::Drawn),
+    badge(
+        &["cross", "down-word", "power", "power-sign"],
+        "A node that is down, whether or not others have detected it",
+        Origin::Drawn,
+    ),
     badge(
         &["belief", "belief-line", "arrow timeout", "arrow reply"],
-        say::badge::BELIEF,
+        "Failure detection: a line from the selected node to each one that it suspects",
         Origin::Paper("4.8.3"),
     ),
-    badge(&["chip tombstone", "chip-letter tombstone"], say::badge::TOMBSTONE, Origin::Ours),
+    badge(
+        &["chip tombstone", "chip-letter tombstone"],
+        "A tombstone, which marks a deletion",
+        Origin::Ours,
+    ),
     badge(
         &["chip unflushed", "chip-letter unflushed", "condition buffer", "timer flush"],
-        say::badge::BUFFER,
+        "Buffered writes and the time until the next flush",
         Origin::Paper("6.1"),
     ),
     badge(
@@ -75,38 +85,54 @@ pub const BADGES: [Badge; 23] = [
             "conflict-plate",
             "conflict-text",
         ],
-        say::badge::VERSION,
+        "A version, with its name and colour; hollow once it is superseded",
         Origin::Paper("4.4"),
     ),
-    badge(&["hint-chip", "hint-owner", "timer scan"], say::badge::HINT, Origin::Paper("4.6")),
-    badge(&["timer gossip", "told"], say::badge::GOSSIP, Origin::Paper("4.8.1")),
-    badge(&["timer exchange"], say::badge::EXCHANGE, Origin::Paper("4.7")),
-    badge(&["timer"], say::badge::DEADLINE, Origin::Ours),
-    badge(&["gather", "ack"], say::badge::ANSWERS, Origin::Paper("4.5")),
-    badge(&["transfer", "move"], say::badge::TRANSFER, Origin::Paper("4.9")),
-    badge(&["condition slices"], say::badge::BACKGROUND, Origin::Paper("6.5")),
-    badge(&["condition", "disk"], say::badge::MACHINE, Origin::Ours),
+    badge(
+        &["hint-chip", "hint-owner", "timer scan"],
+        "A hint: a version that a fallback holds for another node",
+        Origin::Paper("4.6"),
+    ),
+    badge(&["timer gossip", "told"], "Time until the next gossip round", Origin::Paper("4.8.1")),
+    badge(&["timer exchange"], "Time until the next anti-entropy round", Origin::Paper("4.7")),
+    badge(&["timer"], "Time until a request times out", Origin::Ours),
+    badge(
+        &["gather", "ack"],
+        "R or W, and the nodes that count toward it, the coordinator included",
+        Origin::Paper("4.5"),
+    ),
+    badge(&["transfer", "move"], "Ranges being transferred to a new replica", Origin::Paper("4.9")),
+    badge(&["condition slices"], "The rate limit for background tasks", Origin::Paper("6.5")),
+    badge(&["condition", "disk"], "A machine fault", Origin::Ours),
     badge(
         &["message", "message-letter", "way", "way-target", "count", "count-number", "note"],
-        say::badge::MESSAGE,
+        "A message and its path, in the colour of the version that it carries",
         Origin::Drawn,
     ),
-    badge(&["lost"], say::badge::LOST, Origin::Drawn),
-    badge(&["sign", "outcome", "outcome-sign"], say::badge::OUTCOME, Origin::Ours),
+    badge(&["lost"], "A lost message", Origin::Drawn),
+    badge(
+        &["sign", "outcome", "outcome-sign"],
+        "The result of a request: succeeded, failed or timed out",
+        Origin::Ours,
+    ),
     badge(
         &["client", "client-name", "client-icon", "context-word"],
-        say::badge::CLIENT,
+        "A client, with its last result and its context: the versions that its next put replaces",
         Origin::Paper("4.4"),
     ),
     badge(
         &["tear", "broken", "broken-bar", "broken-head", "shut", "region", "region-name"],
-        say::badge::CUT,
+        "The sides of a network partition; a blocked link",
         Origin::Ours,
     ),
-    badge(&["eyes", "eyes-note", "differs", "differs-word"], say::badge::EYES, Origin::Drawn),
+    badge(
+        &["eyes", "eyes-note", "differs", "differs-word"],
+        "A node's local view and where it differs from the actual state",
+        Origin::Drawn,
+    ),
     badge(
         &["stop", "heal", "heal-word", "knife", "knife-side", "lasso"],
-        say::badge::PRESSED,
+        "Selectable items, and a partition being drawn",
         Origin::Drawn,
     ),
 ];

@@ -1,39 +1,59 @@
 //! Commands in words: what each does, and why one cannot be carried out.
 
 use dynamo_core::MessageKind;
+use dynamo_sim::english;
 use dynamo_sim::script::{Command, Cut, MessageFault, Rate, Workload};
 use dynamo_sim::trace::Refused;
-use dynamo_words as say;
 
-use super::Names;
 use super::faults::machine_fault;
 use super::text::listed;
-use super::{members, settings};
+use super::{Names, members, settings};
 
 /// Why a command could not be carried out.
 pub fn refused(why: &Refused, names: Names<'_>) -> String {
     match why {
-        Refused::NoSuchNode(node) => say::refused::no_such_node(names.node(*node)),
-        Refused::AlreadyDown(node) => say::refused::already_down(names.node(*node)),
-        Refused::AlreadyUp(node) => say::refused::already_up(names.node(*node)),
-        Refused::AboveN { quorum, given, n } => say::refused::above_n(quorum.name(), given, n),
-        Refused::OutsideN { given, n } => say::refused::outside_n(given, n),
-        Refused::InTwoGroups(endpoint) => say::refused::in_two_groups(names.endpoint(*endpoint)),
-        Refused::NoContext(request) => say::refused::no_context(request),
-        Refused::NothingSeen => say::refused::NOTHING_SEEN.into(),
-        Refused::NumberTaken(request) => say::refused::number_taken(request),
-        Refused::TooManyPuts => say::refused::TOO_MANY_PUTS.into(),
-        Refused::OnlyEngine(engine) => say::refused::only_engine(engine),
-        Refused::NothingStored(node) => say::refused::nothing_stored(names.node(*node)),
-        Refused::NothingUnderWay(node) => say::refused::nothing_under_way(names.node(*node)),
+        Refused::NoSuchNode(node) => format!("There is no {} in this cluster.", names.node(*node)),
+        Refused::AlreadyDown(node) => format!("{} is already down.", names.node(*node)),
+        Refused::AlreadyUp(node) => format!("{} is already up.", names.node(*node)),
+        Refused::AboveN { quorum, given, n } => {
+            format!("With N = {n}, {} can be at most {n}, but it is {given}.", quorum.name())
+        }
+        Refused::OutsideN { given, n } => {
+            format!("R and W must be between 1 and N = {n}; got {given}.")
+        }
+        Refused::InTwoGroups(endpoint) => {
+            format!("{} is on more than one side of the partition.", names.endpoint(*endpoint))
+        }
+        Refused::NoContext(request) => {
+            format!("{request} has not returned a context for this key.")
+        }
+        Refused::NothingSeen => {
+            "A delete needs the context of an earlier request: get the key first.".into()
+        }
+        Refused::NumberTaken(request) => format!("The request ID {request} is already in use."),
+        Refused::TooManyPuts => "This key has reached the maximum number of puts per run.".into(),
+        Refused::OnlyEngine(engine) => format!("This command requires engine={engine}."),
+        Refused::NothingStored(node) => {
+            format!("{} has no intact replica of this key.", names.node(*node))
+        }
+        Refused::NothingUnderWay(node) => {
+            format!("{} has no log append in progress.", names.node(*node))
+        }
         Refused::Membership(why) => members::bad_change(*why, names),
-        Refused::NoSuchZone(zone) => say::refused::no_such_zone(zone),
-        Refused::AlreadySo(node) => say::refused::already_so(names.node(*node)),
-        Refused::NotDead(node) => say::refused::not_dead(names.node(*node)),
-        Refused::NoZones => say::refused::NO_ZONES.into(),
-        Refused::NeedsHints => say::refused::NEEDS_HINTS.into(),
-        Refused::NoMemberUp => say::refused::NO_MEMBER_UP.into(),
-        Refused::NoBackup(node) => say::refused::no_backup(names.node(*node)),
+        Refused::NoSuchZone(zone) => format!("There is no zone {zone} in this cluster."),
+        Refused::AlreadySo(node) => format!("{} is already in that state.", names.node(*node)),
+        Refused::NotDead(node) => format!(
+            "{} is up. Only a dead node can be replaced: crash it first.",
+            names.node(*node)
+        ),
+        Refused::NoZones => "A local quorum needs zones: name them in the setup.".into(),
+        Refused::NeedsHints => {
+            "coordinator=asked stores hints, so it needs hinted-handoff=on.".into()
+        }
+        Refused::NoMemberUp => "No member is up to accept the change.".into(),
+        Refused::NoBackup(node) => {
+            format!("There is no backup of {}'s disk: take a snapshot first.", names.node(*node))
+        }
     }
 }
 
@@ -42,10 +62,14 @@ pub(crate) fn command_words(command: &Command, names: Names<'_>) -> Option<Strin
     let groups = |cut: &Cut| match cut {
         Cut::Groups(groups) => {
             let groups: Vec<String> = groups.iter().map(|group| names.list(group)).collect();
-            say::caption::cut_into_groups(groups.join(say::caption::CUT_FROM))
+            format!("A network partition separates {}.", groups.join(" from "))
         }
-        Cut::OneWay(from, to) => say::caption::cut_one_way(names.list(from), names.list(to)),
-        Cut::Zones(zones) => say::caption::cut_between_zones(listed(zones)),
+        Cut::OneWay(from, to) => format!(
+            "One-way link: messages from {} to {} are dropped.",
+            names.list(from),
+            names.list(to)
+        ),
+        Cut::Zones(zones) => format!("A network partition separates zones {}.", listed(zones)),
     };
     match command {
         // What it does is told by what follows.
@@ -59,26 +83,37 @@ pub(crate) fn command_words(command: &Command, names: Names<'_>) -> Option<Strin
             Some(format!("{} will crash during its next disk write.", names.node(*node)))
         }
         Command::Machine(node, fault) => machine_fault(*node, *fault, names),
-        Command::CrashZone(zone) => Some(say::caption::zone_lost(zone)),
-        Command::RestartZone(zone) => Some(say::caption::zone_back(zone)),
+        Command::CrashZone(zone) => Some(format!("All nodes in zone {zone} crash.")),
+        Command::RestartZone(zone) => Some(format!("The nodes in zone {zone} restart.")),
         Command::Cut(cut) => Some(groups(cut)),
-        Command::Clog(links) => Some(say::caption::links_clogged(link_list(links, names))),
-        Command::HealLinks(links) => Some(say::caption::links_cleared(link_list(links, names))),
+        Command::Clog(links) => Some(format!(
+            "The links {} queue messages until they are healed.",
+            link_list(links, names)
+        )),
+        Command::HealLinks(links) => {
+            Some(format!("The links {} are healed.", link_list(links, names)))
+        }
         Command::Workload(it) => Some(workload(it)),
-        Command::Link(link) => Some(say::caption::link_changed(settings::link(link, names))),
+        Command::Link(link) => {
+            Some(format!("Link settings changed: {}.", settings::link(link, names)))
+        }
         Command::Membership { change, via } => {
             let change = members::change(change, names);
             Some(match via {
-                Some(via) => say::caption::change_requested_at(change, names.node(*via)),
-                None => say::caption::change_requested(change),
+                Some(via) => {
+                    format!("An administrator requests {change} through {}.", names.node(*via))
+                }
+                None => format!("An administrator requests {change}."),
             })
         }
         Command::Gossip(node, peer) => {
-            Some(say::caption::told_to_gossip(names.node(*node), names.node(*peer)))
+            Some(format!("{} will gossip with {} next.", names.node(*node), names.node(*peer)))
         }
-        Command::Repair(node) => Some(say::caption::told_to_repair(names.node(*node))),
+        Command::Repair(node) => {
+            Some(format!("An operator runs a repair on {}.", names.node(*node)))
+        }
         Command::Heal => Some("The network is healed.".into()),
-        Command::Set(setting) => Some(say::caption::setting_changed(settings::setting(setting))),
+        Command::Set(setting) => Some(format!("Setting changed: {}.", settings::setting(setting))),
         Command::Message(message, fault) => {
             let fate = match fault {
                 MessageFault::Lose => "dropped",
@@ -86,7 +121,8 @@ pub(crate) fn command_words(command: &Command, names: Names<'_>) -> Option<Strin
                 MessageFault::Copy(_) => "duplicated",
                 MessageFault::Deliver => "delivered at once",
             };
-            let way = say::cut::from_to(names.endpoint(message.from), names.endpoint(message.to));
+            let way =
+                format!("from {} to {}", names.endpoint(message.from), names.endpoint(message.to));
             let noun = if message.kind == MessageKind::Write { "write" } else { "message" };
             Some(format!("{}’s next {noun} {way} will be {fate}.", message.request.client))
         }
@@ -98,10 +134,10 @@ fn link_list(links: &Cut, names: Names<'_>) -> String {
     match links {
         Cut::Groups(groups) => {
             let groups: Vec<String> = groups.iter().map(|group| names.list(group)).collect();
-            say::caption::links_connecting(groups.join(say::caption::LINKED_WITH))
+            format!("connecting {}", groups.join(" with "))
         }
-        Cut::OneWay(from, to) => say::cut::from_to(names.list(from), names.list(to)),
-        Cut::Zones(zones) => say::caption::links_between_zones(listed(zones)),
+        Cut::OneWay(from, to) => format!("from {} to {}", names.list(from), names.list(to)),
+        Cut::Zones(zones) => format!("between zones {}", listed(zones)),
     }
 }
 
@@ -109,64 +145,89 @@ fn link_list(links: &Cut, names: Names<'_>) -> String {
 pub fn workload(workload: &Workload) -> String {
     let Workload { clients, rate, reads, keys, length, .. } = workload;
     if workload.is_off() {
-        return say::traffic::STOPS.into();
+        return "Traffic stops.".into();
     }
     if workload.is_unlimited() {
-        return say::traffic::starts(
-            say::number::clients(*clients),
-            rate,
-            say::number::keys(*keys),
+        return format!(
+            "Traffic starts: {}, about {rate} requests per second on {}.",
+            english::counted(*clients, "client"),
+            english::counted(*keys, "key")
         );
     }
     let what = match *reads {
-        Rate::NEVER => say::command::WRITE,
-        _ => say::command::READ_AND_WRITE,
+        Rate::NEVER => "write-only",
+        _ => "read/write",
     };
-    say::command::workload_begins(
-        say::number::clients(*clients),
-        what,
-        rate,
-        length,
-        say::number::keys(*keys),
+    format!(
+        "A {what} workload starts: {}, {}, {rate} requests/s for {length}.",
+        english::counted(*clients, "client"),
+        english::counted(*keys, "key")
     )
 }
 
 /// What a command does, by the key that the command table names.
 pub fn command_help(help: &str) -> &'static str {
     match help {
-        "command-crash" => say::command::CRASH,
-        "command-restart" => say::command::RESTART,
-        "command-cut" => say::command::CUT,
-        "command-heal" => say::command::HEAL,
-        "command-set" => say::command::SET,
-        "command-lose" => say::command::LOSE,
-        "command-delay" => say::command::DELAY,
-        "command-copy" => say::command::COPY,
-        "command-deliver" => say::command::DELIVER,
-        "command-strategy" => say::command::STRATEGY,
-        "command-replicas" => say::command::REPLICAS,
-        "command-wipe" => say::command::WIPE,
-        "command-misplace" => say::command::MISPLACE,
-        "command-rot" => say::command::ROT,
-        "command-clog" => say::command::CLOG,
-        "command-link" => say::command::LINK,
-        "command-workload" => say::command::WORKLOAD,
-        "command-pause" => say::command::PAUSE,
-        "command-resume" => say::command::RESUME,
-        "command-slow" => say::command::SLOW,
-        "command-clock" => say::command::CLOCK,
-        "command-fill" => say::command::FILL,
-        "command-free" => say::command::FREE,
-        "command-snapshot" => say::command::SNAPSHOT,
-        "command-restore" => say::command::RESTORE,
-        "command-reuse" => say::command::REUSE,
-        "command-join" => say::command::JOIN,
-        "command-gossip" => say::command::GOSSIP,
-        "command-leave" => say::command::LEAVE,
-        "command-remove" => say::command::REMOVE,
-        "command-repair" => say::command::REPAIR,
-        "command-replace" => say::command::REPLACE,
-        "command-tear" => say::command::TEAR,
+        "command-crash" => {
+            "Crashes a node or a whole zone. Data on disk survives; other nodes are not notified."
+        }
+        "command-restart" => "Restarts crashed nodes from the data on their disks.",
+        "command-cut" => {
+            "Partitions the network between groups or zones, or in one direction. All nodes stay \
+             up."
+        }
+        "command-heal" => "Heals network partitions and clogged links.",
+        "command-set" => "Changes a setting from the current time on.",
+        "command-lose" => "Drops one message. The sender is not notified.",
+        "command-delay" => "Delays one message.",
+        "command-copy" => "Duplicates one message.",
+        "command-deliver" => "Delivers one message immediately.",
+        "command-strategy" => {
+            "Changes the partitioning strategy and transfers keys to their new replicas."
+        }
+        "command-replicas" => {
+            "Changes the replication factor N and transfers keys to any new replicas."
+        }
+        "command-wipe" => "Crashes a node and wipes its disk. The node keeps its ID.",
+        "command-misplace" => "Crashes a node and loses or misdirects its last write of a key.",
+        "command-rot" => {
+            "Corrupts a node's replica of a key. The node detects this when it reads the key."
+        }
+        "command-clog" => "Makes links queue their messages until they are healed.",
+        "command-link" => {
+            "Overrides the network settings of one link in one direction. Omit them to reset it."
+        }
+        "command-workload" => "Generates random gets, puts and deletes for a given duration.",
+        "command-pause" => "Pauses a process, like a long garbage collection pause.",
+        "command-resume" => "Resumes a paused process. Its overdue timers fire late.",
+        "command-slow" => "Slows down a node's data operations by this factor; 1 is normal speed.",
+        "command-clock" => "Skews a node's clock by this offset; +0s removes the skew.",
+        "command-fill" => "Fills a node's disk, so that its writes fail.",
+        "command-free" => "Frees space on a full disk.",
+        "command-snapshot" => "Backs up a node's disk.",
+        "command-restore" => "Crashes a node and restores its disk from the backup.",
+        "command-reuse" => {
+            "Makes a node reuse its process identity after the next restart, like a cloned machine."
+        }
+        "command-join" => {
+            "Adds a new node or a former member to the ring. The change spreads by gossip."
+        }
+        "command-gossip" => {
+            "Chooses a node's next gossip peer. Nodes start gossiping when membership changes."
+        }
+        "command-leave" => {
+            "Decommissions a member after transferring its data. The change spreads by gossip."
+        }
+        "command-remove" => "Removes a permanently failed member without waiting for it.",
+        "command-repair" => {
+            "Synchronizes all ranges of a node with their other replicas, like Cassandra's \
+             nodetool repair. If a replica is down, the others are still repaired; Cassandra \
+             fails the repair."
+        }
+        "command-replace" => {
+            "A new node takes over the tokens of a dead one, so only that node's keys move."
+        }
+        "command-tear" => "Crashes a node in the middle of a log append (a torn write).",
         _ => "",
     }
 }

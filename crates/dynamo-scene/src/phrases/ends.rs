@@ -1,10 +1,18 @@
 //! How operations end, in words: stored, certainly failed, unknown.
 
+use std::fmt::Display;
+
 use dynamo_core::{BadContext, NodeId, Refusal};
+use dynamo_sim::account::refusals::{
+    BAD_CONTEXT_AHEAD, BAD_CONTEXT_DAMAGED, BAD_CONTEXT_OTHER_KEY, NO_ROOM, too_few_answers,
+    too_few_primaries, too_few_reachable,
+};
 use dynamo_sim::trace::{Doubt, Ended};
-use dynamo_words as say;
 
 use super::Names;
+
+/// The state of a request without a result.
+pub const WAITING: &str = "Waiting for a response …";
 
 /// Which of the three ends an operation had.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -30,9 +38,9 @@ impl Tone {
     /// The short name.
     pub fn name(self) -> &'static str {
         match self {
-            Tone::Good => say::tally::OK,
-            Tone::Bad => say::ended::CERTAINLY_FAILED,
-            Tone::Unknown => say::tally::UNKNOWN,
+            Tone::Good => "ok",
+            Tone::Bad => "failed",
+            Tone::Unknown => "unknown",
         }
     }
 }
@@ -58,8 +66,8 @@ pub fn setback(ended: &Ended) -> Option<&'static str> {
     match ended {
         Ended::Stored | Ended::Found { .. } => None,
         _ if is_unconfirmed(ended) => Some("not confirmed"),
-        Ended::Unknown(_) | Ended::Failed(Refusal::NoAnswer) => Some(say::ring_label::TIMED_OUT),
-        Ended::Failed(_) => Some(say::card::FAILED),
+        Ended::Unknown(_) | Ended::Failed(Refusal::NoAnswer) => Some("timed out"),
+        Ended::Failed(_) => Some("failed"),
     }
 }
 
@@ -72,23 +80,27 @@ pub fn setback_predicate(ended: &Ended) -> Option<&'static str> {
 /// How an operation ended. If nobody answered, the node that was asked is named.
 pub fn ended_after(ended: &Ended, asked: Option<NodeId>, names: Names<'_>) -> String {
     let silence = || match asked {
-        Some(node) => say::ended::never_answered(names.node(node)),
-        None => say::ended::NO_ANSWER.into(),
+        Some(node) => format!("{} did not respond", names.node(node)),
+        None => "no response".into(),
     };
     match ended {
-        Ended::Stored => say::ended::STORED.into(),
+        Ended::Stored => "Put succeeded: a write quorum acknowledged it.".into(),
         Ended::Found { siblings } => match siblings.len() {
-            0 => say::ended::FOUND_NOTHING.into(),
-            1 if siblings[0].value.is_none() => say::ended::FOUND_TOMBSTONE.into(),
-            1 => say::ended::FOUND_ONE.into(),
-            many => say::ended::found_conflict(many),
+            0 => "Not found on the replicas that responded.".into(),
+            1 if siblings[0].value.is_none() => {
+                "Get returned a tombstone: the key was deleted.".into()
+            }
+            1 => "Get returned one version.".into(),
+            many => format!(
+                "Get returned {many} concurrent versions (siblings) for the client to merge."
+            ),
         },
-        Ended::Failed(Refusal::NoAnswer) => say::ended::read_timed_out(silence()),
-        Ended::Failed(why) => say::ended::failed(refusal(why)),
+        Ended::Failed(Refusal::NoAnswer) => format!("Timed out: {}.", silence()),
+        Ended::Failed(why) => format!("Failed: {}.", refusal(why)),
         _ if is_unconfirmed(ended) => "Not confirmed. The write may or may not be stored.".into(),
-        Ended::Unknown(Doubt::NoAnswer) => say::ended::timed_out(silence()),
+        Ended::Unknown(Doubt::NoAnswer) => timed_out(silence()),
         Ended::Unknown(Doubt::TooFewAcks { answers, needed }) => {
-            say::ended::timed_out(say::ended::too_few_acks(answers, needed))
+            timed_out(format!("{answers} of {needed} acknowledgements"))
         }
     }
 }
@@ -96,21 +108,19 @@ pub fn ended_after(ended: &Ended, asked: Option<NodeId>, names: Names<'_>) -> St
 /// Why a request certainly had no effect; goes on in a sentence.
 pub fn refusal(why: &Refusal) -> String {
     match why {
-        Refusal::TooFewReachable { reachable, needed } => {
-            say::refusal::too_few_reachable(reachable, needed)
-        }
-        Refusal::TooFewAnswers { answers, needed } => {
-            say::refusal::too_few_answers(answers, needed)
-        }
-        Refusal::BadContext(BadContext::Damaged) => say::refusal::BAD_CONTEXT_DAMAGED.into(),
-        Refusal::BadContext(BadContext::OtherKey) => say::refusal::BAD_CONTEXT_OTHER_KEY.into(),
-        Refusal::BadContext(BadContext::Ahead) => say::refusal::BAD_CONTEXT_AHEAD.into(),
-        Refusal::NoAnswer => say::ended::NO_ANSWER.into(),
-        Refusal::TooFewPrimaries { reachable, needed } => {
-            say::refusal::too_few_primaries(reachable, needed)
-        }
-        Refusal::NoRoom => say::refusal::NO_ROOM.into(),
+        Refusal::TooFewReachable { reachable, needed } => too_few_reachable(reachable, needed),
+        Refusal::TooFewAnswers { answers, needed } => too_few_answers(answers, needed),
+        Refusal::BadContext(BadContext::Damaged) => BAD_CONTEXT_DAMAGED.into(),
+        Refusal::BadContext(BadContext::OtherKey) => BAD_CONTEXT_OTHER_KEY.into(),
+        Refusal::BadContext(BadContext::Ahead) => BAD_CONTEXT_AHEAD.into(),
+        Refusal::NoAnswer => "no response".into(),
+        Refusal::TooFewPrimaries { reachable, needed } => too_few_primaries(reachable, needed),
+        Refusal::NoRoom => NO_ROOM.into(),
     }
+}
+
+fn timed_out(doubt: impl Display) -> String {
+    format!("Timed out: {doubt}. The write may or may not be stored.")
 }
 
 #[cfg(test)]

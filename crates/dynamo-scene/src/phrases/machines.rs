@@ -1,7 +1,7 @@
 //! What is not usual about a node: its machine, its write buffer, its background work.
 
+use dynamo_sim::english;
 use dynamo_sim::view::NodeView;
-use dynamo_words as say;
 
 use crate::condition::NodeFault;
 
@@ -46,47 +46,39 @@ pub(crate) fn signs_with_kinds(view: &NodeView) -> Vec<(SignKind, Sign)> {
     };
     let machine = &view.machine;
     if NodeFault::Paused.is_on(view) {
-        add(
-            SignKind::Machine,
-            say::machine::PAUSED.into(),
-            say::machine::ITS_PROCESS_STANDS_STILL.into(),
-        );
+        add(SignKind::Machine, "paused".into(), "its process is paused".into());
     }
     if NodeFault::Slow.is_on(view) {
         let times = machine.slow;
-        let said = say::machine::is_slow(times);
-        add(SignKind::Machine, say::machine::slow_sign(times), said);
+        let said = format!("it processes data {times} times slower");
+        add(SignKind::Machine, format!("slow ×{times}"), said);
     }
     if NodeFault::Full.is_on(view) {
-        add(
-            SignKind::Machine,
-            say::machine::DISK_FULL.into(),
-            say::machine::ITS_DISK_IS_FULL.into(),
-        );
+        add(SignKind::Machine, "disk full".into(), "its disk is full".into());
     }
     if NodeFault::Skewed.is_on(view) {
         let drift = machine.clock.drift();
-        add(
-            SignKind::Machine,
-            say::machine::clock_sign(drift),
-            say::machine::its_clock_is_wrong(drift),
-        );
+        add(SignKind::Machine, format!("clock {drift}"), format!("its clock is skewed by {drift}"));
     }
     if machine.reuses {
-        let said = say::machine::IS_CLONED;
-        add(SignKind::Machine, say::machine::CLONED.into(), said.into());
+        let said = "it will reuse its process identity";
+        add(SignKind::Machine, "cloned".into(), said.into());
     }
     if machine.backed_up {
-        add(SignKind::Machine, say::machine::BACKUP.into(), say::machine::HAS_BACKUP.into());
+        add(SignKind::Machine, "backup".into(), "its disk has a backup".into());
     }
     if !view.unflushed.is_empty() {
         let held = view.unflushed.len();
-        let said = say::machine::entries_unsaved(held);
-        add(SignKind::Buffer, say::machine::unsaved_sign(held), said);
+        let said =
+            english::counted_as(held, "entry is not yet flushed", "entries are not yet flushed");
+        add(SignKind::Buffer, format!("{held} unflushed"), said);
     }
     if let Some(slices) = view.slices {
-        let said = say::machine::background(say::number::slices(slices));
-        add(SignKind::Background, say::machine::slices_sign(slices), said);
+        let said = format!(
+            "background tasks are limited to {} per second",
+            english::counted(slices, "slice")
+        );
+        add(SignKind::Background, format!("{slices} slices/s"), said);
     }
     signs
 }

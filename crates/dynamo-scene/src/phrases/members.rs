@@ -1,8 +1,9 @@
 //! Words for joins and leaves, and how a node stands to the ring.
 
+use std::fmt::Display;
+
 use dynamo_core::{BadChange, Change, NodeId, Strategy};
-use dynamo_sim::View;
-use dynamo_words as say;
+use dynamo_sim::{View, english};
 
 use super::Names;
 use crate::condition::Standing;
@@ -10,19 +11,21 @@ use crate::condition::Standing;
 /// A membership change as a noun phrase: `the addition of n6`.
 pub fn change(change: &Change, names: Names<'_>) -> String {
     match change {
-        Change::Join(member) => say::change::join(names.node(member.node)),
-        Change::Leave(node) => say::change::leave(names.node(*node)),
-        Change::Remove(node) => say::change::remove(names.node(*node)),
-        Change::Replace { dead, new } => say::change::replace(names.node(*dead), names.node(*new)),
-        Change::Replicas(n) => say::change::replicas(n),
+        Change::Join(member) => format!("the addition of {}", names.node(member.node)),
+        Change::Leave(node) => format!("the departure of {}", names.node(*node)),
+        Change::Remove(node) => format!("the removal of {}", names.node(*node)),
+        Change::Replace { dead, new } => {
+            format!("the replacement of {} by {}", names.node(*dead), names.node(*new))
+        }
+        Change::Replicas(n) => format!("the change to N = {n}"),
         Change::Strategy(strategy) => match *strategy {
             Strategy::RandomRanges { tokens: 1 } => "the change to one token per node".into(),
             Strategy::RandomRanges { tokens } => format!("the change to {tokens} tokens per node"),
             Strategy::RandomOwners { partitions, .. } => {
-                say::change::strategy(format!("2 ({partitions} partitions)"))
+                change_strategy(format!("2 ({partitions} partitions)"))
             }
             Strategy::EqualShares { partitions } => {
-                say::change::strategy(format!("3 ({partitions} partitions)"))
+                change_strategy(format!("3 ({partitions} partitions)"))
             }
         },
     }
@@ -34,19 +37,26 @@ pub fn completed(change: &Change, names: Names<'_>) -> String {
     match change {
         Change::Join(member) => format!("{} has joined.", names.node(member.node)),
         Change::Leave(node) => format!("{} has left.", names.node(*node)),
-        _ => format!("{} is complete.", say::capitalized(self::change(change, names))),
+        _ => format!("{} is complete.", english::capitalized(&self::change(change, names))),
     }
 }
 
 /// Why a change cannot be.
 pub fn bad_change(why: BadChange, names: Names<'_>) -> String {
     match why {
-        BadChange::Member(node) => say::refused::member(names.node(node)),
-        BadChange::NoMember(node) => say::refused::no_member(names.node(node)),
-        BadChange::TooFewLeft(n) => say::refused::too_few_left(n),
-        BadChange::RingUnknown(node) => say::refused::ring_unknown(names.node(node)),
-        BadChange::Same => say::refused::SAME.into(),
-        BadChange::NoRing => say::refused::NO_RING.into(),
+        BadChange::Member(node) => {
+            format!("{} is already a member, or is joining.", names.node(node))
+        }
+        BadChange::NoMember(node) => format!(
+            "{} is not a member, or is joining or leaving. To call off a join, remove the node.",
+            names.node(node)
+        ),
+        BadChange::TooFewLeft(n) => format!("The cluster would have fewer than N = {n} members."),
+        BadChange::RingUnknown(node) => {
+            format!("{} lost its disk and has not fetched the ring yet.", names.node(node))
+        }
+        BadChange::Same => "That configuration is already in effect or pending.".into(),
+        BadChange::NoRing => "The ring is too small for these nodes and weights.".into(),
     }
 }
 
@@ -54,9 +64,13 @@ pub fn bad_change(why: BadChange, names: Names<'_>) -> String {
 pub fn standing(view: &View, node: NodeId) -> Option<&'static str> {
     match Standing::of(view, node) {
         Standing::Member => None,
-        Standing::Joining => Some(say::members::JOINING),
-        Standing::Leaving => Some(say::members::LEAVING),
-        Standing::Left => Some(say::members::HAS_LEFT),
-        Standing::Outsider => Some(say::members::NO_MEMBER),
+        Standing::Joining => Some("joining"),
+        Standing::Leaving => Some("leaving"),
+        Standing::Left => Some("has left"),
+        Standing::Outsider => Some("not a member"),
     }
+}
+
+fn change_strategy(strategy: impl Display) -> String {
+    format!("the change to strategy {strategy}")
 }

@@ -1,10 +1,11 @@
 //! Messages in words: what each kind is for, what one carries, why it did not arrive.
 
+use std::fmt::Display;
+
 use dynamo_core::message::Hop;
 use dynamo_core::{Message, MessageKind, MessageName, Store, Subject, TaskKind};
 use dynamo_sim::script::Quoted;
 use dynamo_sim::trace::Loss;
-use dynamo_words as say;
 
 use super::Names;
 use crate::letters::Letters;
@@ -22,34 +23,62 @@ pub struct KindWords {
 /// The words for a kind of message.
 pub fn kind(kind: MessageKind) -> KindWords {
     let (sentence, section) = match kind {
-        MessageKind::Put => (say::message::PUT, "5"),
-        MessageKind::PutReply => (say::message::PUT_REPLY, "4.5"),
-        MessageKind::Get => (say::message::GET, "5"),
-        MessageKind::GetReply => (say::message::GET_REPLY, "4.4"),
-        MessageKind::Taken => (say::message::TAKEN, ""),
-        MessageKind::Write => (say::message::WRITE, "4.5"),
-        MessageKind::WriteAck => (say::message::WRITE_ACK, "4.5"),
-        MessageKind::Read => (say::message::READ, "4.5"),
-        MessageKind::ReadReply => (say::message::READ_REPLY, "4.5"),
-        MessageKind::Ping => (say::message::PING, "4.8.3"),
-        MessageKind::NotMine => (say::message::NOT_MINE, "4.9"),
-        MessageKind::Gossip => (say::message::GOSSIP, "4.8.1"),
-        MessageKind::History => (say::message::HISTORY, "4.8.1"),
-        MessageKind::RangeOffer => (say::message::RANGE_OFFER, "4.9"),
-        MessageKind::RangeConfirm => (say::message::RANGE_CONFIRM, "4.9"),
-        MessageKind::Pong => (say::message::PONG, "4.8.3"),
-        MessageKind::ReapQuery => (say::message::REAP_QUERY, ""),
-        MessageKind::ReapVote => (say::message::REAP_VOTE, ""),
-        MessageKind::Reap => (say::message::REAP, ""),
-        MessageKind::DurableWrite => (say::message::DURABLE_WRITE, "6.1"),
-        MessageKind::PutAgain => (say::message::PUT_AGAIN, "4.5"),
-        MessageKind::GetAgain => (say::message::GET_AGAIN, "4.5"),
-        MessageKind::RingPoll => (say::message::RING_POLL, "6.4"),
-        MessageKind::RingReply => (say::message::RING_REPLY, "6.4"),
-        MessageKind::BufferedAck => (say::message::BUFFERED_ACK, "6.1"),
-        MessageKind::Compare => (say::message::COMPARE, "4.7"),
-        MessageKind::Hashes => (say::message::HASHES, "4.7"),
-        MessageKind::Mend => (say::message::MEND, "4.7"),
+        MessageKind::Put => ("A client's write request to a coordinator.", "5"),
+        MessageKind::PutReply => ("The result of a put, returned to the client.", "4.5"),
+        MessageKind::Get => ("A client's read request to a coordinator.", "5"),
+        MessageKind::GetReply => {
+            ("The result of a get: all concurrent versions and their context.", "4.4")
+        }
+        MessageKind::Taken => {
+            ("Tells the node that forwarded a request that the coordinator has accepted it.", "")
+        }
+        MessageKind::Write => ("Asks a replica to store versions of a key.", "4.5"),
+        MessageKind::WriteAck => ("A replica acknowledges that a write is on its disk.", "4.5"),
+        MessageKind::Read => ("Asks a replica for its versions of a key.", "4.5"),
+        MessageKind::ReadReply => ("The versions of a key that a replica stores.", "4.5"),
+        MessageKind::Ping => (
+            "Probes a suspected node. With the phi accrual detector, it is sent to every node.",
+            "4.8.3",
+        ),
+        MessageKind::NotMine => {
+            ("Rejects a request because this node is not a replica of the key.", "4.9")
+        }
+        MessageKind::Gossip => ("Compares membership histories with a random peer.", "4.8.1"),
+        MessageKind::History => ("All membership changes that a node knows of.", "4.8.1"),
+        MessageKind::RangeOffer => ("Offers to transfer key ranges to a new replica.", "4.9"),
+        MessageKind::RangeConfirm => ("Accepts a transfer of key ranges.", "4.9"),
+        MessageKind::Pong => ("The response to a ping.", "4.8.3"),
+        MessageKind::ReapQuery => {
+            ("Asks every node whether a tombstone is safe to garbage-collect.", "")
+        }
+        MessageKind::ReapVote => ("A node's vote on garbage-collecting a tombstone.", ""),
+        MessageKind::Reap => {
+            ("Tells a node to garbage-collect a tombstone after two unanimous votes.", "")
+        }
+        MessageKind::DurableWrite => {
+            ("A write that the replica acknowledges only once it is on disk.", "6.1")
+        }
+        MessageKind::PutAgain => {
+            ("A put retried after a timeout, with the same request ID.", "4.5")
+        }
+        MessageKind::GetAgain => {
+            ("A get retried after a timeout, with the same request ID.", "4.5")
+        }
+        MessageKind::RingPoll => ("A client library polls a node for the ring membership.", "6.4"),
+        MessageKind::RingReply => {
+            ("A node's view of the ring, returned to a client library.", "6.4")
+        }
+        MessageKind::BufferedAck => {
+            ("A replica acknowledges a write that is buffered but not yet durable.", "6.1")
+        }
+        MessageKind::Compare => {
+            ("Asks a peer to compare Merkle trees for the ranges that both replicate.", "4.7")
+        }
+        MessageKind::Hashes => ("The child hashes of the Merkle tree nodes that differ.", "4.7"),
+        MessageKind::Mend => (
+            "Sends the versions of a differing key; the peer returns any that the sender lacks.",
+            "4.7",
+        ),
     };
     KindWords { name: kind.name(), sentence, section }
 }
@@ -58,45 +87,44 @@ pub fn kind(kind: MessageKind) -> KindWords {
 /// because only that distinguishes a read repair from the write of a put.
 #[doc(hidden)]
 pub fn label(message: &Message, of_get: bool) -> &'static str {
-    use say::narration as text;
     match message {
-        Message::Put(put) | Message::PutAgain(put) if put.hop != Hop::Direct => text::FORWARD,
-        Message::Put(put) if put.value.is_none() => text::DELETE,
-        Message::Put(_) => text::PUT,
-        Message::Get(_) => text::GET,
-        Message::PutAgain(_) | Message::GetAgain(_) => text::RETRY,
-        Message::PutReply(_) | Message::GetReply(_) => text::RESPONSE,
+        Message::Put(put) | Message::PutAgain(put) if put.hop != Hop::Direct => "forward",
+        Message::Put(put) if put.value.is_none() => "delete",
+        Message::Put(_) => "put",
+        Message::Get(_) => "get",
+        Message::PutAgain(_) | Message::GetAgain(_) => "retry",
+        Message::PutReply(_) | Message::GetReply(_) => "response",
         Message::Taken(_) => "will coordinate",
-        Message::RangeConfirm(_) => text::ACCEPTED,
+        Message::RangeConfirm(_) => "accepted",
         Message::Write(write) | Message::DurableWrite(write) => match &write.subject {
             Subject::Task(task) => match task.kind {
-                TaskKind::Handoff { .. } => text::HANDOFF,
-                TaskKind::Repair { .. } => text::REPAIR,
-                _ => text::TRANSFER,
+                TaskKind::Handoff { .. } => "handoff",
+                TaskKind::Repair { .. } => "repair",
+                _ => "transfer",
             },
-            _ if of_get => text::READ_REPAIR,
-            _ if write.slot.store != Store::Main => text::HINT,
-            _ if message.kind() == MessageKind::DurableWrite => text::DURABLE_WRITE,
-            _ => text::WRITE,
+            _ if of_get => "read repair",
+            _ if write.slot.store != Store::Main => "hint",
+            _ if message.kind() == MessageKind::DurableWrite => "durable write",
+            _ => "write",
         },
-        Message::WriteAck(_) => text::ACK,
-        Message::BufferedAck(_) => text::BUFFERED_ACK,
-        Message::Read(_) => text::READ,
-        Message::ReadReply(_) => text::REPLY,
-        Message::Mend(_) => text::REPAIR,
-        Message::NotMine(_) => text::REJECTED,
-        Message::Ping(_) => text::PING,
-        Message::Pong(_) => text::PONG,
-        Message::Gossip(_) => text::GOSSIP,
-        Message::History(_) => text::MEMBERSHIP,
-        Message::RangeOffer(_) => text::RANGE_OFFER,
-        Message::RingPoll(_) => text::RING_POLL,
-        Message::RingReply(_) => text::RING,
-        Message::Compare(_) => text::COMPARE,
-        Message::Hashes(_) => text::HASHES,
-        Message::ReapQuery(_) => text::GC_QUERY,
-        Message::ReapVote(_) => text::GC_VOTE,
-        Message::Reap(_) => text::GC,
+        Message::WriteAck(_) => "ack",
+        Message::BufferedAck(_) => "buffered ack",
+        Message::Read(_) => "read",
+        Message::ReadReply(_) => "reply",
+        Message::Mend(_) => "repair",
+        Message::NotMine(_) => "rejected",
+        Message::Ping(_) => "ping",
+        Message::Pong(_) => "pong",
+        Message::Gossip(_) => "gossip",
+        Message::History(_) => "membership",
+        Message::RangeOffer(_) => "range offer",
+        Message::RingPoll(_) => "ring poll",
+        Message::RingReply(_) => "ring",
+        Message::Compare(_) => "compare",
+        Message::Hashes(_) => "hashes",
+        Message::ReapQuery(_) => "GC query",
+        Message::ReapVote(_) => "GC vote",
+        Message::Reap(_) => "GC",
     }
 }
 
@@ -112,30 +140,37 @@ pub(crate) fn message_title(
     let about = match (message, message.key()) {
         (Message::Put(put), _) => match &put.value {
             Some(value) => format!(" {} = {}", put.key, Quoted(value.as_str())),
-            None => say::flight::to_be_deleted(&put.key),
+            None => format!(" {} (delete)", put.key),
         },
         (_, Some(key)) => format!(" {key}"),
         (_, None) => String::new(),
     };
     let with = match &names.versions(letters, &letters.carried(message))[..] {
         [] => String::new(),
-        carried => say::flight::with(carried.join(" ")),
+        carried => format!(" with {}", carried.join(" ")),
     };
-    let message =
-        say::flight::message(what, about, with, names.endpoint(name.from), names.endpoint(name.to));
-    if is_copy { say::flight::copy(message) } else { message }
+    let message = format!(
+        "{what}{about}{with}, {} to {}",
+        names.endpoint(name.from),
+        names.endpoint(name.to)
+    );
+    if is_copy { format!("{message} (duplicate)") } else { message }
 }
 
 /// Why a message did not arrive.
 pub fn loss(why: Loss) -> &'static str {
     match why {
-        Loss::Dropped => say::loss::DROPPED,
-        Loss::Taken => say::loss::TAKEN,
-        Loss::Cut => say::loss::CUT,
-        Loss::ReceiverDown => say::loss::RECEIVER_DOWN,
-        Loss::Corrupt => say::loss::CORRUPT,
-        Loss::Overflow => say::loss::OVERFLOW,
+        Loss::Dropped => "The network silently dropped it.",
+        Loss::Taken => "A command dropped it.",
+        Loss::Cut => "A network partition blocked it.",
+        Loss::ReceiverDown => "The receiver is down.",
+        Loss::Corrupt => "It was corrupted in transit and discarded.",
+        Loss::Overflow => "The link was at capacity.",
     }
+}
+
+pub(crate) fn lost_message(words: impl Display, why: impl Display) -> String {
+    format!("Lost: {words}. {why}")
 }
 
 #[cfg(test)]

@@ -3,7 +3,6 @@
 use dynamo_core::{Knob, Strictness};
 use dynamo_sim::latency::{Latency, Model};
 use dynamo_sim::script::{LinkCommand, Setting};
-use dynamo_words as say;
 
 use super::Names;
 use super::text::{length, listed};
@@ -14,7 +13,7 @@ pub(super) fn setting(setting: &Setting) -> String {
     let value = match *setting {
         Setting::Knob(Knob::ExchangeEvery(None)) => return "anti-entropy is off".into(),
         Setting::Mode(Strictness::Primaries(count)) => {
-            return say::choice_label::primaries(count).to_lowercase();
+            return sloppy_with_primaries(count).to_lowercase();
         }
         Setting::Mode(Strictness::Local) => return "the quorum is local".into(),
         Setting::Mode(_) => return format!("the quorum is {value}"),
@@ -32,7 +31,7 @@ pub(super) fn link(link: &LinkCommand, names: Names<'_>) -> String {
         link.copies.map(|_| "duplicates messages".into()),
     ];
     let changes: Vec<String> = changes.into_iter().flatten().collect();
-    let way = say::cut::from_to(names.endpoint(link.from), names.endpoint(link.to));
+    let way = format!("from {} to {}", names.endpoint(link.from), names.endpoint(link.to));
     format!(
         "the link {way} {}",
         if changes.is_empty() { "is normal".into() } else { listed(&changes) }
@@ -49,4 +48,12 @@ fn latency(latency: Latency) -> String {
         Model::Pareto { least, .. } => format!("at least {}", length(least)),
     };
     if latency.tail.is_some() { format!("mostly {usual}") } else { usual }
+}
+
+/// The label of a sloppy quorum that needs some primaries.
+pub fn sloppy_with_primaries(count: u8) -> String {
+    match count {
+        1 => "Sloppy, with at least 1 primary replica".to_string(),
+        _ => format!("Sloppy, with at least {count} primary replicas"),
+    }
 }

@@ -1,24 +1,31 @@
 //! What is counted in a run, in words.
 
 use dynamo_sim::tally::Counter;
-use dynamo_words as say;
 
 /// A counter's name, and in a sentence what it counts.
 pub fn counter(counter: Counter) -> (&'static str, &'static str) {
     match counter {
-        Counter::Ok => (say::tally::OK, say::tally::OK_ABOUT),
-        Counter::Failed => (say::tally::FAILED, say::tally::FAILED_ABOUT),
-        Counter::Unknown => (say::tally::UNKNOWN, say::tally::UNKNOWN_ABOUT),
-        Counter::Stale => (say::tally::STALE, say::tally::STALE_ABOUT),
-        Counter::Siblings => (say::tally::SIBLINGS, say::tally::SIBLINGS_ABOUT),
-        Counter::HintsKept => (say::tally::HINTS_KEPT, say::tally::HINTS_KEPT_ABOUT),
-        Counter::HintsHome => (say::tally::HINTS_HOME, say::tally::HINTS_HOME_ABOUT),
-        Counter::HintsLost => (say::tally::HINTS_LOST, say::tally::HINTS_LOST_ABOUT),
-        Counter::ReadRepairs => (say::tally::READ_REPAIRS, say::tally::READ_REPAIRS_ABOUT),
-        Counter::KeysMended => (say::tally::KEYS_MENDED, say::tally::KEYS_MENDED_ABOUT),
-        Counter::Suspicions => (say::tally::SUSPICIONS, say::tally::SUSPICIONS_ABOUT),
-        Counter::Messages => (say::tally::MESSAGES, say::tally::MESSAGES_ABOUT),
-        Counter::Lost => (say::tally::LOST, say::tally::LOST_ABOUT),
-        Counter::Bytes => (say::tally::BYTES, say::tally::BYTES_ABOUT),
+        Counter::Ok => ("ok", "Operations that succeeded."),
+        Counter::Failed => ("failed", "Operations that failed with no effect."),
+        Counter::Unknown => ("unknown", "Puts that timed out: they may or may not be stored."),
+        Counter::Stale => {
+            ("stale reads", "Reads that missed a write acknowledged before they began.")
+        }
+        Counter::Siblings => ("reads with siblings", "Reads that returned concurrent versions."),
+        Counter::HintsKept => {
+            ("hints stored", "Writes that a fallback node stored for an unreachable replica.")
+        }
+        Counter::HintsHome => ("hints delivered", "Hints acknowledged by the intended replica."),
+        Counter::HintsLost => ("hints lost", "Hints lost with a fallback node's disk."),
+        Counter::ReadRepairs => ("read repairs", "Stale replicas updated after a read."),
+        Counter::KeysMended => ("keys repaired", "Keys repaired by anti-entropy."),
+        Counter::Suspicions => ("suspicions", "How often a node began to suspect another."),
+        Counter::Messages => {
+            ("messages", "All messages sent, including duplicates and background messages.")
+        }
+        Counter::Lost => {
+            ("messages lost", "Messages that never arrived, excluding background messages.")
+        }
+        Counter::Bytes => ("bytes", "Total size of all messages sent."),
     }
 }

@@ -1,8 +1,9 @@
 //! Texts of any length in the room that there is.
 
+use std::fmt::Display;
+
 use dynamo_core::{Duration, Key};
-use dynamo_sim::Time;
-use dynamo_words as say;
+use dynamo_sim::{Time, english};
 
 /// The most characters of a key that a sentence spells out.
 const KEY_SHOWN: usize = 40;
@@ -27,28 +28,28 @@ pub fn shortened(text: &str, most: usize) -> String {
 /// Names in a row: `n1`, `n1 and n2`, `n1, n2 and n3`.
 pub fn listed<T: ToString>(names: &[T]) -> String {
     let names: Vec<String> = names.iter().map(ToString::to_string).collect();
-    if names.is_empty() { say::common::NONE.into() } else { say::listed(&names) }
+    if names.is_empty() { "none".into() } else { english::listed(&names) }
 }
 
 /// When something happened, to the millisecond: `104 ms`, `1.004 s`, `5.2 s`.
 pub fn instant(time: Time) -> String {
     let millis = (time.as_micros() + 500) / 1_000;
     match (millis / 1_000, millis % 1_000) {
-        (0, millis) => say::duration::millis(millis),
-        (whole, 0) => say::duration::whole_seconds(whole),
-        (whole, part) => say::duration::seconds(whole, format!("{part:03}").trim_end_matches('0')),
+        (0, millis) => duration_millis(millis),
+        (whole, 0) => format!("{whole} s"),
+        (whole, part) => seconds(whole, format!("{part:03}").trim_end_matches('0')),
     }
 }
 
 /// A length of time for people: `8 ms`, `0.13 s`, `12 s`.
 pub fn length(length: Duration) -> String {
     match length.as_micros() {
-        micros @ ..100_000 => say::duration::millis((micros + 500) / 1_000),
+        micros @ ..100_000 => duration_millis((micros + 500) / 1_000),
         micros @ ..10_000_000 => {
             let hundredths = (micros + 5_000) / 10_000;
-            say::duration::seconds(hundredths / 100, format_args!("{:02}", hundredths % 100))
+            seconds(hundredths / 100, format_args!("{:02}", hundredths % 100))
         }
-        micros => say::duration::whole_seconds((micros + 500_000) / 1_000_000),
+        micros => format!("{} s", (micros + 500_000) / 1_000_000),
     }
 }
 
@@ -58,6 +59,14 @@ pub(crate) fn isolated(text: &str) -> String {
     let is_right_to_left =
         |c| matches!(c, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{fefc}');
     if text.chars().any(is_right_to_left) { format!("\u{2068}{text}\u{2069}") } else { text.into() }
+}
+
+fn duration_millis(count: impl Display) -> String {
+    format!("{count} ms")
+}
+
+fn seconds(whole: impl Display, part: impl Display) -> String {
+    format!("{whole}.{part} s")
 }
 
 #[cfg(test)]

@@ -16,7 +16,6 @@ use dynamo_core::{Actor, CausalContext, Dot, Key, RequestId, Versions};
 use dynamo_sim::trace::Access;
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Time, View};
-use dynamo_words as say;
 
 use crate::phrases::instant;
 
@@ -82,7 +81,7 @@ impl Clock {
 impl fmt::Display for Clock {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if let Some(time) = self.timestamp {
-            return f.write_str(&say::ring_label::timestamp(instant(time)));
+            return f.write_str(&format!("t={}", instant(time)));
         }
         let entry = |entry: &Entry| format!("{}:{}", entry.name, entry.events());
         write!(f, "[{}]", self.entries.iter().map(entry).collect::<Vec<_>>().join(", "))
@@ -149,7 +148,7 @@ pub(super) fn shortened(clock: &Clock, dot: &Dot) -> String {
 /// The clock of the version with this dot, or its dot and its context if it is dotted.
 pub(super) fn clock_text(clock: &Clock, versions: &Versions, dot: &Dot) -> String {
     match Dotted::of(clock, versions, dot) {
-        Some(it) => say::narration::dotted(&it.name, shortened(&it.context, dot)),
+        Some(it) => format!("dot\u{a0}{}, context\u{a0}{}", it.name, shortened(&it.context, dot)),
         None => shortened(clock, dot),
     }
 }

@@ -2,7 +2,6 @@
 //! from the most important. A label that finds no room is left out.
 
 use dynamo_core::{Endpoint, Key};
-use dynamo_words as say;
 
 use super::messages::crowd::is_crowd;
 use super::messages::{held, paths, transfers};
@@ -188,7 +187,7 @@ fn heal(scene: &Scene<'_>, room: &mut Room<'_>, line: &mut Area) -> Option<(&'st
     let long = if plan.sides.is_split() { "Partition · Heal" } else { "Blocked · Heal" };
     let size = |text| (text_width(text, SMALLEST + 1.0) + 16.0, 28.0);
     let lowest = plan.regions.iter().max_by_key(|it| it.boundary[2].y.to_bits());
-    let texts = [long, say::cut::HEAL].into_iter().skip(usize::from(plan.band < 140.0));
+    let texts = [long, "Heal"].into_iter().skip(usize::from(plan.band < 140.0));
     for text in texts {
         let on_boundary = lowest.into_iter().chain(&plan.regions).flat_map(|region| {
             let [apex, inner, knee, edge] = region.boundary;
@@ -206,11 +205,11 @@ fn heal(scene: &Scene<'_>, room: &mut Room<'_>, line: &mut Area) -> Option<(&'st
             return Some((text, area));
         }
     }
-    let (width, height) = size(say::cut::HEAL);
+    let (width, height) = size("Heal");
     if plan.line.is_none() {
-        return Some((say::cut::HEAL, Area::new(plan.centre, (width, height))));
+        return Some(("Heal", Area::new(plan.centre, (width, height))));
     }
     let area = Area::from_corner(line.right() - width, line.top(), (width, line.height));
     *line = Area::from_corner(line.left(), line.top(), (line.width - width - 4.0, line.height));
-    Some((say::cut::HEAL, area))
+    Some(("Heal", area))
 }

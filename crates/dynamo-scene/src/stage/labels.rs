@@ -1,7 +1,8 @@
 //! The words around the tiles: the names of sides, zones and lines, and notes on the whole cluster.
 
+use std::fmt::Display;
+
 use dynamo_core::{Endpoint, Ring, Strategy};
-use dynamo_words as say;
 
 use super::parts::belief::Difference;
 use super::parts::room::{Room, beside, edges, inward, touching};
@@ -53,7 +54,7 @@ pub(super) fn paint_coordinator(
     if tile.shows_role() || tile.content.is_client() || has_tag {
         return;
     }
-    let text = say::card::COORDINATOR;
+    let text = "coordinator";
     let size = (text_width(text, SMALLEST * 0.95) + 8.0, 17.0);
     let (x, y) = (tile.area.at.x - scene.plan.centre.x, tile.area.at.y - scene.plan.centre.y);
     let [below, above, right, left] = beside(tile.area, size, 2.5);
@@ -97,7 +98,7 @@ pub(super) fn paint_distant_coordinator(
     if is_named || tile.content.is_client() {
         return;
     }
-    let text = format!("{} {}", tile.content.name, say::card::COORDINATOR);
+    let text = format!("{} coordinator", tile.content.name);
     if let Some(area) = room.near(tile.area.at, tag_size(&text), [node; 2]) {
         room.reserve(area);
         return paint_tag(tile, area, ("coordinator", "gather tag", "ack"), &text, items);
@@ -116,9 +117,9 @@ pub(super) fn paint_states(tiles: &[Tile], room: &mut Room<'_>, items: &mut Vec<
     for tile in tiles.iter().filter(|tile| tile.detail <= Detail::Mini) {
         let is_down = tile.content.state == State::Down;
         let (class, word) = if is_down && !tile.shows_role() {
-            ("note outlined down-word", say::common::DOWN)
+            ("note outlined down-word", "down")
         } else if tile.has_unnamed_hint() {
-            ("note outlined", say::ring_label::HINT)
+            ("note outlined", "hint")
         } else {
             continue;
         };
@@ -171,7 +172,7 @@ pub(super) fn paint(scene: &Scene<'_>, tiles: &[Tile], room: &mut Room<'_>, item
         items.extend(area.map(|it| font.item(id, text, it)));
     };
     for (index, region) in plan.regions.iter().enumerate() {
-        let text = say::region::side(region.side + 1);
+        let text = side_label(region.side + 1);
         let next = &plan.regions[(index + 1) % plan.regions.len()];
         let middle = region.angle + crate::layout::clockwise(region.angle, next.angle) / 2.0;
         let size = REGION.size(&text);
@@ -180,7 +181,7 @@ pub(super) fn paint(scene: &Scene<'_>, tiles: &[Tile], room: &mut Room<'_>, item
         put(format!("region.{index}.name"), REGION, text, area);
     }
     for (index, run) in zones::runs(scene).iter().enumerate() {
-        let text = say::region::zone(run.zone);
+        let text = format!("Zone {}", run.zone);
         let (size, middle) = (REGION.size(&text), (run.from + run.to) / 2.0);
         let (outer, shifts) =
             (zones::outer(plan).max(plan.walk() + 4.0), [0.0, 0.12, -0.12, 0.3, -0.3]);
@@ -233,26 +234,22 @@ fn notes(scene: &Scene<'_>) -> Vec<(&'static str, Font, String)> {
         notes.push((
             "eyes.note",
             Font::Bold("eyes-note"),
-            say::eyes::as_sees_it(scene.view.name(eyes)),
+            format!("{}'s local view", scene.view.name(eyes)),
         ));
         notes.push(match scene.differences.len() {
-            0 => ("eyes.count", Font::Bold("eyes-note"), say::eyes::ALL_TRUE.into()),
-            1 => ("eyes.count", Font::Bold("differs-word"), say::eyes::ONE_DIFFERENCE.into()),
-            many => ("eyes.count", Font::Bold("differs-word"), say::eyes::differences(many)),
+            0 => ("eyes.count", Font::Bold("eyes-note"), "up to date".into()),
+            1 => ("eyes.count", Font::Bold("differs-word"), "1 discrepancy".into()),
+            many => ("eyes.count", Font::Bold("differs-word"), format!("{many} discrepancies")),
         });
     }
     for difference in &scene.differences {
         if let Difference::Lacks(puts) = difference {
             let letters = scene.spelled(&scene.letters.numbers(puts.iter().copied()));
-            notes.push((
-                "eyes.missing",
-                Font::Bold("differs-word"),
-                say::eyes::not_heard_of(letters),
-            ));
+            notes.push(("eyes.missing", Font::Bold("differs-word"), format!("missing {letters}")));
         }
     }
     if !scene.view.links.clogs.is_empty() {
-        notes.push(("held.links", Font::Bold("note held"), say::region::HELD.into()));
+        notes.push(("held.links", Font::Bold("note held"), "× messages held back".into()));
     }
     notes.extend(zones::latency(scene).map(|it| ("zone.latency", Font::Plain, it)));
     if scene.overview.is_some() {
@@ -263,15 +260,15 @@ fn notes(scene: &Scene<'_>) -> Vec<(&'static str, Font, String)> {
     }
     if let Some(spread) = &scene.spread {
         let (known, all) = (spread.informed.len(), spread.informed.len() + spread.uninformed.len());
-        notes.push((
-            "gossip.note",
-            Font::Plain,
-            format!("✓ {}", say::ring_label::informed(known, all)),
-        ));
+        notes.push(("gossip.note", Font::Plain, format!("✓ known to {known} of {all}")));
     }
     let hidden = scene.plan.clients.values().filter(|it| it.is_hidden).count();
     if hidden > 0 {
         notes.push(("clients.note", Font::Plain, format!("+{hidden} clients")));
     }
     notes
+}
+
+pub(crate) fn side_label(number: impl Display) -> String {
+    format!("Side {number}")
 }

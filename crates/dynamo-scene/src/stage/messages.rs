@@ -11,7 +11,6 @@ use dynamo_core::{Duration, Endpoint, Message, Subject};
 use dynamo_sim::trace::Loss;
 use dynamo_sim::view::{Flight, LostFlight};
 use dynamo_sim::{EventId, hold};
-use dynamo_words as say;
 
 use self::crowd::{Crowd, is_countless, is_crowd, paint_counts};
 use self::flight::{direction, part};
@@ -25,7 +24,7 @@ use crate::layout::Way;
 use crate::layout::area::Area;
 use crate::mark::{cross, drawn_hint, outline, sign};
 use crate::overview::is_transfer;
-use crate::phrases::{self, label};
+use crate::phrases::{self, label, lost_message};
 use crate::pick::Pick;
 use crate::shape::{Item, Point, Shape};
 
@@ -206,7 +205,7 @@ fn paint_flight(
             items.push(body(class, area.shape(8.0)));
             items.extend(chips(scene, &item, &carried, area.grown(-rim), has_value && index == 0));
         }
-        let owner = hint.map(|it| say::ring_label::hint_for(scene.view.name(it)));
+        let owner = hint.map(|it| format!("hint for {}", scene.view.name(it)));
         (area, owner.or_else(|| scene.mechanism(name, message).map(String::from)))
     };
     room.reserve(area);
@@ -282,7 +281,7 @@ fn paint_loss(scene: &Scene<'_>, lost: &LostFlight, items: &mut Vec<Item>) {
     };
     let Some(way) = scene.plan.way(name.from, name.to) else { return };
     let d = cross(way.at(lost_at(scene, (name.from, name.to), &way, lost.why)), 5.0);
-    let title = say::ladder::lost(
+    let title = lost_message(
         scene.title(name, &flight.message, flight.copy_of.is_some()),
         phrases::loss(lost.why),
     );

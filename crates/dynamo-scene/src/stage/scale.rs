@@ -1,7 +1,6 @@
 //! Explains a ring that is magnified or striped, and names the small nodes that play a part.
 
 use dynamo_core::{NodeId, Strategy};
-use dynamo_words as say;
 
 use super::parts::room::{Room, edges, inward, touching};
 use super::parts::scene::Scene;
@@ -172,7 +171,7 @@ fn tag(scene: &Scene<'_>, trail: &Trail, tile: &Tile) -> Option<(Part, String)> 
     words.extend((tile.detail == Detail::Dot).then_some(&*content.name));
     words.extend(note.and_then(|note| note.texts.last()).map(String::as_str));
     for group in &content.groups {
-        words.extend(group.holder.as_ref().map(|_| say::ring_label::HINT));
+        words.extend(group.holder.as_ref().map(|_| "hint"));
         words.extend(group.chips.iter().map(|chip| chip.name.as_str()));
     }
     Some((part, words.join(" ")))

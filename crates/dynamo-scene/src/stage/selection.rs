@@ -4,7 +4,6 @@ use std::f64::consts::TAU;
 
 use dynamo_core::{NodeId, Timer};
 use dynamo_sim::Time;
-use dynamo_words as say;
 
 use super::parts::room::{Room, beside, inward};
 use super::parts::scene::Scene;
@@ -13,6 +12,11 @@ use super::tiles::tile::Tile;
 use crate::layout::arc;
 use crate::pick::Pick;
 use crate::shape::{Item, Point, Shape};
+
+/// What a node does when its handoff timer fires.
+pub const SCANS_FOR_HINTS: &str = "scans for hints to deliver";
+/// What a node does when its flush timer fires.
+pub const FLUSHES_BUFFER: &str = "flushes its write buffer";
 
 /// The radius of a timer, and the steps in which it runs down.
 const DIAL: f64 = 6.0;
@@ -85,20 +89,24 @@ fn timer_look(
     let (state, name) = (&scene.view.nodes[&node], scene.view.name(node));
     let (class, word, does) = match timer {
         Timer::Deadline(id) | Timer::Stragglers(id) => {
-            return Some(("timer", "timeout", say::ring::deadline(name, id)));
+            return Some((
+                "timer",
+                "timeout",
+                format!("{id} times out on {name} when this timer expires"),
+            ));
         }
         _ if !scene.is_picked(&Pick::Node(node)) => return None,
         Timer::HintScan if state.hints().next().is_some() => {
-            ("timer scan", "next handoff", say::ring::LOOKS_THROUGH_ITS_HINTS)
+            ("timer scan", "next handoff", SCANS_FOR_HINTS)
         }
         Timer::Flush if !state.unflushed.is_empty() => {
-            ("timer flush", "next flush", say::ring::STORES_ITS_WRITE_BUFFER)
+            ("timer flush", "next flush", FLUSHES_BUFFER)
         }
-        Timer::Gossip => ("timer gossip", "next gossip", say::ring::GOSSIPS),
-        Timer::Exchange => ("timer exchange", "next anti-entropy", say::ring::COMPARES_TREES),
+        Timer::Gossip => ("timer gossip", "next gossip", "gossips"),
+        Timer::Exchange => ("timer exchange", "next anti-entropy", "starts anti-entropy"),
         _ => return None,
     };
-    Some((class, word, say::ring::timer(name, does)))
+    Some((class, word, format!("{name} {does} when this timer expires")))
 }
 
 /// Draws lines from the selected node to those that it suspects.
@@ -107,7 +115,11 @@ pub(super) fn paint_suspicions(scene: &Scene<'_>, items: &mut Vec<Item>) {
     let Some(view) = scene.view.nodes.get(node) else { return };
     for suspect in view.suspects.keys() {
         let Some(way) = scene.plan.way((*node).into(), (*suspect).into()) else { continue };
-        let title = say::ring::suspicion(scene.view.name(*node), scene.view.name(*suspect));
+        let title = format!(
+            "{} suspects that {} is down",
+            scene.view.name(*node),
+            scene.view.name(*suspect)
+        );
         let shape = Shape::Path { d: way.path() };
         items.push(
             Item::new(format!("belief.{node}.{suspect}"), "belief-line", shape).titled(title),
@@ -124,7 +136,7 @@ pub(super) fn paint_local_view(scene: &Scene<'_>, tiles: &[Tile], items: &mut Ve
         };
         let shape = tile.area.grown(4.0).shape(14.0);
         if *node == eyes {
-            let title = say::eyes::belief(scene.view.name(eyes));
+            let title = format!("{}'s local view of the cluster", scene.view.name(eyes));
             items.push(Item::new(format!("eyes.{eyes}"), "eyes", shape.clone()).titled(title));
         }
         if scene.differences.iter().any(|it| it.node() == Some(*node)) {

@@ -1,10 +1,10 @@
 //! The areas that take clicks and keyboard focus, and what a screen reader says of each.
 
 use dynamo_core::{ClientId, NodeId};
+use dynamo_sim::english;
 use dynamo_sim::script::Quoted;
 use dynamo_sim::trace::Access;
 use dynamo_sim::view::{NodeView, RequestView};
-use dynamo_words as say;
 
 use super::board::Board;
 use super::overview::spokes::Spokes;
@@ -18,10 +18,11 @@ use super::{changes, power, ring};
 use crate::layout::area::Area;
 use crate::network;
 use crate::overview::Overview;
-use crate::phrases::{self, Names, machines, members};
+use crate::phrases::{self, Names, WAITING, machines, members};
 use crate::pick::Pick;
 use crate::replicas::{self, Status};
 use crate::shape::{Item, Touch};
+use crate::stage::labels::side_label;
 
 /// The ID of the target on the label of a conflict.
 pub const CONFLICT: &str = "stop.conflict";
@@ -39,7 +40,7 @@ pub(super) fn paint(scene: &Scene<'_>, board: &Board, items: &mut Vec<Item>) {
         Spokes::of(scene, placement).paint_stops(scene, items);
     } else if let (Some(key), Some(walk)) = (scene.focus, &scene.walk) {
         for (key, area) in &board.other_keys {
-            let title = say::ring_label::other_key(phrases::shortened(key.as_str(), 40));
+            let title = format!("Key {}", phrases::shortened(key.as_str(), 40));
             items.push(stop(
                 format!("stop.key.{key}"),
                 area.at_least((24.0, 24.0)),
@@ -47,7 +48,10 @@ pub(super) fn paint(scene: &Scene<'_>, board: &Board, items: &mut Vec<Item>) {
                 title,
             ));
         }
-        let title = say::ring::key(key, scene.names(walk.list.primaries()));
+        let title = format!(
+            "Position of the key {key}. Clockwise from it: {}",
+            scene.names(walk.list.primaries())
+        );
         items.push(stop(
             "stop.key".into(),
             board.key.at_least((FINGER.0, 24.0)),
@@ -89,7 +93,7 @@ pub(super) fn paint(scene: &Scene<'_>, board: &Board, items: &mut Vec<Item>) {
         items.extend(quorum_target(board));
     }
     if let Some((text, area)) = &board.heal {
-        let title = say::cut::press_to_heal(partition::sentence(scene), "");
+        let title = format!("{} Press to heal the network.", partition::sentence(scene));
         items.push(Item::new("cut.button", "heal", area.shape(area.height / 2.0)));
         let word = centred(area.at, (*text).into(), SMALLEST + 1.0);
         items.push(Item::new("stop.cut.word", "heal-word", word));
@@ -112,9 +116,9 @@ fn state(scene: &Scene<'_>, board: &Board, node: NodeId, view: &NodeView) -> Str
     let mut parts: Vec<String> = Vec::new();
     let standing = members::standing(scene.view, node);
     if !view.is_up() {
-        parts.push(say::ring::DOWN.into());
-    } else if standing != Some(say::members::HAS_LEFT) {
-        parts.push(say::common::UP.into());
+        parts.push("down".into());
+    } else if standing != Some("has left") {
+        parts.push("up".into());
     }
     parts.extend(standing.map(String::from));
     let summary = board.tile(node.into()).map(|it| it.content.summary.clone());
@@ -122,43 +126,43 @@ fn state(scene: &Scene<'_>, board: &Board, node: NodeId, view: &NodeView) -> Str
     let focus = scene.focus.filter(|_| scene.overview.is_none());
     if let (Some(key), Some(walk)) = (focus, &scene.walk) {
         if let Some(rank) = walk.rank(node) {
-            parts.push(say::ring::primary(say::ring::place(rank), key));
+            parts.push(format!("{} in the preference list of {key}", english::ordinal(rank)));
         } else if walk.list.others().iter().take(OTHERS).any(|other| *other == node) {
-            parts.push(say::ring::not_primary(key));
+            parts.push(format!("not a primary replica of {key}, possible fallback"));
         }
     }
     if let Some(key) = focus.filter(|_| scene.sees_into(node)) {
         let held = view.replica(key).map(|held| scene.letters.versions(held)).unwrap_or_default();
         match held.as_slice() {
             [] if scene.rank(node).is_some() => {
-                parts.push(say::ring::holds_nothing_of(key));
+                parts.push(format!("stores no version of {key}"));
             }
             [] => {}
-            [only] => parts.push(say::ring::holds_version(scene.spelled(&[*only]))),
-            all => parts.push(say::ring::holds_versions(scene.spelled(all))),
+            [only] => parts.push(format!("stores version {}", scene.spelled(&[*only]))),
+            all => parts.push(format!("stores siblings {}", scene.spelled(all))),
         }
     }
     parts.extend(ring::tokens::of_node(scene, node));
     if network::has_zones(scene.view) {
-        parts.extend(network::zone(scene.view, node).map(say::region::zone));
+        parts.extend(network::zone(scene.view, node).map(|name| format!("Zone {name}")));
     }
     if scene.plan.sides.is_split() {
-        parts.push(say::region::side(scene.plan.sides.side(node) + 1));
+        parts.push(side_label(scene.plan.sides.side(node) + 1));
     }
     parts.extend(machines::signs(view).into_iter().map(|sign| sign.said));
     let mut owners: Vec<NodeId> = replicas::hints(view).map(|(owner, ..)| owner).collect();
     owners.dedup();
     owners.reverse();
     if !owners.is_empty() {
-        parts.push(say::ring::keeps_hints_for(scene.names(&owners)));
+        parts.push(format!("stores hints for {}", scene.names(&owners)));
     }
     let suspects: Vec<NodeId> = view.suspects.keys().copied().collect();
     if !suspects.is_empty() {
-        parts.push(say::ring::suspects(scene.names(&suspects)));
+        parts.push(format!("suspects {}", scene.names(&suspects)));
     }
     let believers = scene.suspecting(node);
     if !believers.is_empty() {
-        parts.push(say::ring::suspected_by(scene.names(&believers)));
+        parts.push(format!("suspected by {}", scene.names(&believers)));
     }
     if scene.status(node) == Some(Status::Stale) {
         parts.push(Status::Stale.word().into());
@@ -167,7 +171,12 @@ fn state(scene: &Scene<'_>, board: &Board, node: NodeId, view: &NodeView) -> Str
     parts.extend(quorum.map(|it| it.words()));
     if let Some(knows) = changes::knows(scene, node) {
         parts.push(
-            if knows { say::ring_label::INFORMED } else { say::ring_label::UNINFORMED }.into(),
+            if knows {
+                "knows the membership change"
+            } else {
+                "does not know the membership change yet"
+            }
+            .into(),
         );
     }
     format!("{}: {}", scene.view.name(node), parts.join("; "))
@@ -176,17 +185,17 @@ fn state(scene: &Scene<'_>, board: &Board, node: NodeId, view: &NodeView) -> Str
 /// A client and its last request, in words.
 fn client(scene: &Scene<'_>, client: ClientId) -> String {
     let mut title = match scene.view.requests.last_of(client) {
-        None => say::ring::client(client),
+        None => format!("{client}: a client"),
         Some((id, request)) => {
             let flag = scene.flag(id).map(|it| format!(" ({it})")).unwrap_or_default();
-            say::ring::client_with_request(client, sentence(scene, request) + &flag)
+            format!("{client}: a client. {}", sentence(scene, request) + &flag)
         }
     };
     let is_apart = |node: &NodeId| !network::reaches(scene.view, client, *node);
     if !scene.view.links.cuts.is_empty() {
         let apart: Vec<NodeId> = scene.view.nodes.keys().copied().filter(is_apart).collect();
         if !apart.is_empty() {
-            title = format!("{title}; {}", say::cut::client(client, scene.names(&apart)));
+            title = format!("{title}; {client} is partitioned from {}", scene.names(&apart));
         }
     }
     title
@@ -195,14 +204,14 @@ fn client(scene: &Scene<'_>, client: ClientId) -> String {
 fn sentence(scene: &Scene<'_>, view: &RequestView) -> String {
     let (request, key) = (view.started.request, &view.started.key);
     let what = match &view.started.access {
-        Access::Get { .. } => say::ring::reads(request, key),
-        Access::Put { value: None, .. } => say::ring::deletes(request, key),
+        Access::Get { .. } => format!("{request} reads {key}"),
+        Access::Put { value: None, .. } => format!("{request} deletes {key}"),
         Access::Put { value: Some(value), .. } => {
-            say::ring::writes(request, key, Quoted(value.as_str()))
+            format!("{request} writes {key} = {}", Quoted(value.as_str()))
         }
     };
     match &view.ended {
-        None => format!("{what}. {}", say::play::WAITING),
+        None => format!("{what}. {}", WAITING),
         Some((_, ended, _)) => {
             format!("{what}. {}", phrases::ended_after(ended, None, Names::of(scene.view)))
         }

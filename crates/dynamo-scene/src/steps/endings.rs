@@ -7,8 +7,7 @@
 use dynamo_core::collections::Set;
 use dynamo_core::node::sync::ExchangeEnd;
 use dynamo_core::{Fact, Key, NodeId, Outcome};
-use dynamo_sim::{Command, EventId, Moment, TraceEvent, View};
-use dynamo_words::number;
+use dynamo_sim::{Command, EventId, Moment, TraceEvent, View, english};
 
 use super::narrator::named;
 use super::repair::refused;
@@ -229,7 +228,10 @@ impl Ending {
                 format!("The repair on {name} is complete. No key needed it.")
             }
             End::Repaired { keys } => {
-                format!("The repair on {name} is complete: {} repaired in all.", number::keys(keys))
+                format!(
+                    "The repair on {name} is complete: {} repaired in all.",
+                    english::counted(keys, "key")
+                )
             }
             End::RepairFailed { at, .. } if at == self.node => {
                 format!("The repair on {name} failed, because its disk was full.")
@@ -242,7 +244,7 @@ impl Ending {
                 };
                 let success = match keys {
                     0 => String::new(),
-                    _ => format!(" fixed {}, but", number::keys(keys)),
+                    _ => format!(" fixed {}, but", english::counted(keys, "key")),
                 };
                 format!(
                     "The repair on {name}{success} failed at {}, which {reason}.",
@@ -253,7 +255,7 @@ impl Ending {
             End::ExchangeRefused => refused(&name),
             End::ExchangesOverlapped { keys, ref nodes } => format!(
                 "Overlapping exchanges have repaired {} on {}.",
-                number::keys(keys),
+                english::counted(keys, "key"),
                 named(view, nodes.iter().copied())
             ),
             End::TombstonesStay { ref keys, voter } => {

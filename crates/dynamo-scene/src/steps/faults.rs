@@ -7,8 +7,7 @@ use dynamo_core::{
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::Setting;
 use dynamo_sim::trace::{Access, DiskFault, Loss, Refused};
-use dynamo_sim::{Command, EventId, Time, TraceEvent, View};
-use dynamo_words::{self as say, number};
+use dynamo_sim::{Command, EventId, Time, TraceEvent, View, english};
 
 use super::messages;
 use super::narrator::{Narrator, named, nodes};
@@ -223,7 +222,9 @@ pub(super) fn up_or_down(it: &Narrator<'_>, own: NodeId, is_up: bool) -> String 
 /// A caption does not quote the script, which the user may never have seen.
 pub(super) fn rejected(it: &Narrator<'_>, command: &Command, why: &Refused) -> String {
     match (it.view, why) {
-        (None, _) => say::caption::refused(it.names.command(command), refused(why, it.names)),
+        (None, _) => {
+            format!("“{}” was rejected. {}", it.names.command(command), refused(why, it.names))
+        }
         (_, Refused::OnlyEngine(_)) => "Rejected: this needs another storage engine.".into(),
         (_, Refused::NeedsHints) => "Rejected: this needs hinted handoff.".into(),
         _ => format!("An action was rejected. {}", refused(why, it.names)),
@@ -236,27 +237,27 @@ pub(super) fn lost(it: &Narrator<'_>, sent: EventId, why: Loss) -> Option<String
     if why == Loss::Taken && it.view.is_some() {
         return messages::Fault::dropped(sent).sentence(it);
     }
-    let about = message.key().map(key_words).map(say::flight::of).unwrap_or_default();
+    let about = message.key().map(key_words).map(|key| format!(" of {key}")).unwrap_or_default();
     let (from, to) = (it.names.endpoint(name.from), it.names.endpoint(name.to));
-    Some(say::caption::message_lost(name.kind, about, from, to, loss(why)))
+    Some(format!("The {}{about} from {from} to {to} is lost. {}", name.kind, loss(why)))
 }
 
 /// What a suspected node did not respond to.
 pub(super) fn unanswered(because: &dynamo_core::Subject) -> String {
     use dynamo_core::Subject;
     match because {
-        Subject::Request(request) => say::silence::request(request.client),
-        Subject::Poll(_) => say::silence::POLL.into(),
+        Subject::Request(request) => format!("{}'s request", request.client),
+        Subject::Poll(_) => "a membership poll".into(),
         Subject::Task(task) => match &task.kind {
-            TaskKind::Probe(_) => say::silence::PROBE.into(),
-            TaskKind::Heartbeat(_) => say::silence::HEARTBEAT.into(),
-            TaskKind::Reap(key) => say::silence::reap(key_words(key)),
-            TaskKind::Gossip(_) | TaskKind::Ranges(_) => say::silence::GOSSIP.into(),
-            TaskKind::Transfer { key, .. } => say::silence::transfer(key_words(key)),
-            TaskKind::Return { slot, .. } => say::silence::returned(key_words(&slot.key)),
-            TaskKind::Handoff { key, .. } => say::silence::handoff(key_words(key)),
-            TaskKind::Exchange(_) => say::silence::EXCHANGE.into(),
-            TaskKind::Repair { key, .. } => say::silence::repair(key_words(key)),
+            TaskKind::Probe(_) => "a ping".into(),
+            TaskKind::Heartbeat(_) => "heartbeats".into(),
+            TaskKind::Reap(key) => format!("a tombstone check for {}", key_words(key)),
+            TaskKind::Gossip(_) | TaskKind::Ranges(_) => "gossip".into(),
+            TaskKind::Transfer { key, .. } => format!("the transfer of {}", key_words(key)),
+            TaskKind::Return { slot, .. } => format!("the transfer of {}", key_words(&slot.key)),
+            TaskKind::Handoff { key, .. } => format!("the hinted handoff of {}", key_words(key)),
+            TaskKind::Exchange(_) => "an anti-entropy request".into(),
+            TaskKind::Repair { key, .. } => format!("a repair of {}", key_words(key)),
         },
     }
 }
@@ -299,7 +300,7 @@ pub(super) fn disk_change(
             format!(
                 "{}’s disk is wiped, and it loses {} and {hints}.",
                 names.node(node),
-                number::keys(keys)
+                english::counted(keys, "key")
             )
         }
         _ => format!("{} It loses {hints}.", disk_fault(node, fault, slots.len(), names)),
@@ -340,10 +341,13 @@ pub(super) fn damage(view: &View, placement: &Placement) -> Option<String> {
         }
         _ if let Some(shares) = &shares => format!("Every replica is current. {shares}"),
         _ if least == most => {
-            format!("Every replica is current. Each node stores {}.", number::keys(most))
+            format!("Every replica is current. Each node stores {}.", english::counted(most, "key"))
         }
         _ => {
-            format!("Every replica is current. Nodes store from {least} to {}.", number::keys(most))
+            format!(
+                "Every replica is current. Nodes store from {least} to {}.",
+                english::counted(most, "key")
+            )
         }
     })
 }

@@ -2,6 +2,7 @@
 
 use dynamo_core::{Endpoint, Fact, NodeId, Timer};
 use dynamo_sim::account::{Account, Claim, Forwarding};
+use dynamo_sim::transcript::stores_hint;
 use dynamo_sim::{EventId, Trace, TraceEvent};
 
 use super::narrator::{Narrator, noted};
@@ -54,7 +55,7 @@ pub(super) fn own_hint(
         contact.has_timed_out || contact.response.is_some() && by != contact.replica.node.into()
     });
     let name = it.names.node(attempt.outsider().filter(|_| !has_asked)?);
-    let stores = dynamo_words::decision::hint_kept(what, it.names.node(owner));
+    let stores = stores_hint(what, it.names.node(owner));
     let fault = account.failed_forward(it.trace, view, owner);
     Some(match account.words(view).present(fault.as_slice()) {
         Some(fault) => format!("{fault}: {name} coordinates, and {stores}."),

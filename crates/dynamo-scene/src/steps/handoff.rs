@@ -6,6 +6,7 @@ use dynamo_core::{
 };
 use dynamo_sim::account::{Account, Claim, Obstacle, Words};
 use dynamo_sim::trace::Record;
+use dynamo_sim::transcript::stores_hint;
 use dynamo_sim::{EventId, Trace, TraceEvent, View, hold};
 
 use super::narrator::{MOST_READ, Narrator};
@@ -141,7 +142,7 @@ pub(super) fn stored(
     what: &str,
     owner: NodeId,
 ) -> String {
-    let stores = dynamo_words::decision::hint_kept(what, it.names.node(owner));
+    let stores = stores_hint(what, it.names.node(owner));
     let reason = reason.map(|it| it + ": ").unwrap_or_default();
     format!("{reason}{} {stores}.", it.names.endpoint(by))
 }

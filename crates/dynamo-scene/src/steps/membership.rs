@@ -2,7 +2,7 @@
 
 use dynamo_core::{Change, Endpoint, Fact, Key, Message, MessageName, NodeId, Operation, TaskKind};
 use dynamo_sim::reach::{can_inform, is_running};
-use dynamo_sim::{TraceEvent, View};
+use dynamo_sim::{TraceEvent, View, english};
 
 use super::narrator::{Narrator, named, noted};
 use super::obstacles::waits;
@@ -120,7 +120,7 @@ pub(super) fn heard(it: &Narrator<'_>, by: &str, change: &Change) -> String {
     match (it.view.map(is_known), members::change(change, it.names)) {
         (Some(true), change) => format!("Gossip has told every node of {change}."),
         (Some(false), change) => format!("Gossip spreads {change}."),
-        (None, change) => dynamo_words::fact::change_heard(by, change),
+        (None, change) => format!("{by} learns of {change}."),
     }
 }
 
@@ -211,7 +211,7 @@ pub(super) fn moves(view: &View, it: &Rebalance) -> String {
             let holder = it
                 .orphans_on
                 .map_or("no member".into(), |node| format!("only {}", view.name(node)));
-            let keys = dynamo_words::number::keys(it.orphans);
+            let keys = english::counted(it.orphans, "key");
             format!("{}. {keys} had to move, but {holder} has a copy.", news(view, &it.change))
         }
         // The cluster cannot know what only a dead node stores, and a giver may lack a key.

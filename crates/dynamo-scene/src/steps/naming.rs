@@ -2,9 +2,8 @@
 
 use dynamo_core::collections::sorted;
 use dynamo_core::{Key, RequestId, Sibling, Value, Versions};
-use dynamo_sim::View;
 use dynamo_sim::trace::{Access, Started};
-use dynamo_words::{self as say, listed};
+use dynamo_sim::{View, english};
 
 use crate::letters::{Letters, is_own_label};
 use crate::phrases::{Names, key_words, shortened};
@@ -65,7 +64,7 @@ impl<'a> Naming<'a> {
     pub fn of_put(self, put: RequestId) -> String {
         match self.view.requests.get(&put) {
             Some(request) => self.name(&request.started.key, &[put]),
-            None => say::verdict::put(put),
+            None => format!("put {put}"),
         }
     }
 }
@@ -107,10 +106,10 @@ pub(crate) fn name(names: Names<'_>, style: Style, versions: &[Version<'_>]) -> 
     let is_full = matches!(style, Style::Nouns | Style::Values);
     match (numbers.len(), versions) {
         (0, [only]) if is_full => return Some(only.value.map_or("a tombstone".into(), quoted)),
-        (0, [_, ..]) if is_full => return Some(say::number::versions(versions.len())),
+        (0, [_, ..]) if is_full => return Some(english::counted(versions.len(), "version")),
         (0, _) => return None,
         (count, _) if count > if is_full { MOST_IN_FULL } else { MOST_NAMED } => {
-            return Some(say::number::versions(count));
+            return Some(english::counted(count, "version"));
         }
         _ => {}
     }
@@ -128,15 +127,15 @@ pub(crate) fn name(names: Names<'_>, style: Style, versions: &[Version<'_>]) -> 
         }
         let value = value(number).filter(|value| !is_own_label(&name, value.as_str()));
         if has_noun && !shares_noun {
-            name = say::why::version(name);
+            name = format!("version {name}");
         }
         Some(match value {
             Some(value) if style == Style::Values => format!("{name} {}", quoted(value)),
             _ => name,
         })
     });
-    let all = listed(&each.collect::<Vec<_>>());
-    Some(if shares_noun { say::why::versions(all) } else { all })
+    let all = english::listed(&each.collect::<Vec<_>>());
+    Some(if shares_noun { format!("versions {all}") } else { all })
 }
 
 fn quoted(value: &Value) -> String {

@@ -5,8 +5,7 @@ use dynamo_core::{Endpoint, EngineKind, Fact, Key, NodeId, Replica, RequestId, V
 use dynamo_sim::account::Account;
 use dynamo_sim::trace::Record;
 use dynamo_sim::view::{NodeView, RequestView};
-use dynamo_sim::{EventId, Trace, TraceEvent, View};
-use dynamo_words as say;
+use dynamo_sim::{EventId, Trace, TraceEvent, View, english};
 
 use super::naming::{Naming, Style};
 use super::timeline::Step;
@@ -112,7 +111,7 @@ pub(super) fn nodes(names: Names<'_>, nodes: &[NodeId]) -> String {
 
 /// The same, given their names.
 pub(super) fn few(names: &[String]) -> String {
-    if names.len() > MOST_NAMED { say::number::nodes(names.len()) } else { listed(names) }
+    if names.len() > MOST_NAMED { english::counted(names.len(), "node") } else { listed(names) }
 }
 
 /// The versions of a key that these puts wrote, for a sentence: `B and C`, `version 2`.
@@ -138,7 +137,7 @@ pub(super) fn named(view: &View, nodes: impl Iterator<Item = NodeId>) -> String 
         count if count <= MOST_NAMED + 1 => {
             listed(&nodes.iter().map(|it| view.name(*it)).collect::<Vec<_>>())
         }
-        count => say::number::nodes(count),
+        count => english::counted(count, "node"),
     }
 }
 

@@ -3,12 +3,11 @@
 use dynamo_core::{Change, ClientId, MessageName, NodeId, Timer};
 use dynamo_sim::reach::{Sides, entries, is_running};
 use dynamo_sim::script::{Driven, Workload};
-use dynamo_sim::{Setup, View};
+use dynamo_sim::{Setup, View, english};
 
 use super::narrator::named;
 use crate::condition::{Obstacle, Stall};
-use crate::phrases::Names;
-use crate::phrases::members;
+use crate::phrases::{Names, members};
 
 /// Why a stall blocks all changes, for the views that have room to say so.
 pub const EVERY_MEMBER: &str =
@@ -16,7 +15,7 @@ pub const EVERY_MEMBER: &str =
 
 /// What a change waits for, which is the stalled one or queued behind it.
 pub fn waits(view: &View, change: &Change, stall: &Stall) -> String {
-    let change = dynamo_words::capitalized(members::change(change, Names::of(view)));
+    let change = english::capitalized(&members::change(change, Names::of(view)));
     let missing = named(view, stall.missing.iter().copied());
     if let Some(reason) = failed_transfer(view, stall) {
         return format!("{change} waits, because {reason}.");

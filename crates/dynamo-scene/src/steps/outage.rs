@@ -1,12 +1,12 @@
 //! The caption of All keys while keys are at risk.
 
-use dynamo_words::number;
+use dynamo_sim::english;
 
 use crate::overview::{Outage, Risk};
 
 /// What the worst risk means, if some key cannot be read correctly.
 pub(super) fn consequence(outage: &Outage) -> Option<String> {
-    let (keys, client) = (number::keys(outage.count(outage.worst())), outage.client);
+    let (keys, client) = (english::counted(outage.count(outage.worst()), "key"), outage.client);
     Some(match outage.worst() {
         Risk::Lost => {
             format!("For {keys}, an acknowledged write is on no disk. No repair can bring it back.")

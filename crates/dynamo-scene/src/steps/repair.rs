@@ -4,8 +4,7 @@
 use dynamo_core::collections::Set;
 use dynamo_core::message::Found;
 use dynamo_core::{Duration, Endpoint, Fact, Key, Message, NodeId, RequestId};
-use dynamo_sim::{EventId, Moment, TraceEvent};
-use dynamo_words::{self as say, number};
+use dynamo_sim::{EventId, Moment, TraceEvent, english};
 
 use super::narrator::{Narrator, nodes, noted};
 use super::obstacles::kept_copy;
@@ -200,7 +199,9 @@ pub(super) fn synchronized(
     }
     let (key, by, with) = (key_words(key), it.names.endpoint(by), it.names.node(with));
     Some(match keys.len() {
-        1 if it.view.is_none() || own != other => say::fact::key_repaired(by, with, key),
+        1 if it.view.is_none() || own != other => {
+            format!("Anti-entropy synchronized {key} between {by} and {with}.")
+        }
         1 => format!("Anti-entropy synchronized {key}: {by} and {with} have {own}."),
         keys => format!("Anti-entropy synchronized {keys} keys of {by} and {with}."),
     })
@@ -217,7 +218,7 @@ pub(super) fn no_room(narrator: &Narrator<'_>, by: &str) -> String {
         Some(write) if write.is_cleanup() => {
             kept_copy(&narrator.names.endpoint(write.from), &key_words(&write.slot.key), by)
         }
-        _ => say::fact::no_room(by),
+        _ => format!("{by}'s disk is full: it cannot store or acknowledge the write."),
     }
 }
 
@@ -232,8 +233,12 @@ pub(super) fn cost(it: &Narrator<'_>, by: Endpoint, with: NodeId, counts: [u32; 
     }
     let (by, with) = (it.names.endpoint(by), it.names.node(with));
     match keys {
-        0 => say::fact::trees_equal(by, with, bytes),
-        _ => say::fact::trees_mended(by, with, number::keys(keys), number::hashes(hashes), bytes),
+        0 => format!("{by} and {with} are in sync: their Merkle trees match ({bytes} bytes sent)."),
+        _ => format!(
+            "Anti-entropy between {by} and {with} repaired {} ({}, {bytes} bytes sent).",
+            english::counted(keys, "key"),
+            english::counted_as(hashes, "hash", "hashes")
+        ),
     }
 }
 
@@ -242,7 +247,7 @@ pub(super) fn collected(it: &Narrator<'_>, by: Endpoint, key: &Key) -> String {
         Some(Some(grace)) => {
             let grace = match grace.as_micros() {
                 micros @ 1.. if micros.is_multiple_of(1_000_000) => {
-                    say::duration::whole_seconds(micros / 1_000_000)
+                    format!("{} s", micros / 1_000_000)
                 }
                 _ => length(grace),
             };

@@ -1,11 +1,10 @@
 //! Routes each record, and each state of All keys and Gossip, to its one wording. The matches are
-//! exhaustive, so a new event does not compile without a sentence. Fixed sentences come from
-//! `dynamo-words`; those that depend on the run are in the file of their mechanism.
+//! exhaustive, so a new event does not compile without a sentence. Sentences that depend on the run
+//! are in the file of their mechanism.
 
 use dynamo_core::node::sync::ExchangeEnd;
 use dynamo_core::{CoordinatorChoice, Endpoint, Fact, Message, NodeId, Store, Subject};
-use dynamo_sim::{EventId, Time, TraceEvent, View};
-use dynamo_words::{caption, fact as say, number, recovery};
+use dynamo_sim::{EventId, Time, TraceEvent, View, english};
 
 use super::narrator::Narrator;
 use super::requests::captions as requests;
@@ -66,7 +65,9 @@ impl Narrator<'_> {
             TraceEvent::NodeStarted { boot } => faults::up_or_down(self, boot.node, true),
             TraceEvent::NodeCrashed { node } => faults::up_or_down(self, *node, false),
             TraceEvent::OperationStarted(started) => requests::request(self, started),
-            TraceEvent::OperationRetried { request, .. } => caption::asks_again(request.client),
+            TraceEvent::OperationRetried { request, .. } => {
+                format!("{} times out and retries its request.", request.client)
+            }
             TraceEvent::OperationEnded { request, ended } => {
                 requests::response(self, *request, ended)
             }
@@ -83,7 +84,7 @@ impl Narrator<'_> {
                 faults::with_time(self, faults::disk_change(names, *node, *fault, slots))
             }
             TraceEvent::DiskRecovered { node, found } => {
-                recovery::found(names.node(*node), recovery_found(found)?)
+                format!("{} replays its log and {}.", names.node(*node), recovery_found(found)?)
             }
             TraceEvent::MessageCopied { .. }
             | TraceEvent::MessageDelayed { .. }
@@ -118,8 +119,16 @@ fn message(it: &Narrator<'_>, sent: EventId) -> Option<String> {
         }
         _ if handoff::is_handoff(message) => Some(handoff::delivery(it, name, write)),
         Subject::Request(put) if is_sent => requests::replication(it, put, &ends[0]),
-        _ => (!is_sent && write.slot.store == Store::Main && hint_owner(message).is_some())
-            .then(|| caption::key_transferred(&ends[0], key_words(&write.slot.key), &ends[1])),
+        _ => (!is_sent && write.slot.store == Store::Main && hint_owner(message).is_some()).then(
+            || {
+                format!(
+                    "Rebalancing: {to} receives a replica of {key} from {from}.",
+                    to = ends[1],
+                    key = key_words(&write.slot.key),
+                    from = ends[0]
+                )
+            },
+        ),
     }
 }
 
@@ -135,31 +144,63 @@ pub(crate) fn decision(it: &Narrator<'_>, actor: Endpoint, fact: &Fact) -> Optio
         }
         Fact::Coordinates { request, key, replicas, needed, .. } => {
             let (all, fallbacks) = requests::replicas(names, replicas);
-            say::coordinates(by, request.client, key_words(key), needed, all, fallbacks)
+            format!(
+                "{by} coordinates {}'s request for {}: {needed} of {all} must respond{fallbacks}.",
+                request.client,
+                key_words(key)
+            )
         }
         Fact::HandsOn { .. } | Fact::Chooses { .. } if let Some(text) = forwarding::forward(it) => {
             text
         }
-        Fact::HandsOn { request, to } => say::hands_on(by, request.client, name(to)),
-        Fact::KnowsAlready { request } => say::knows_already(by, request.client),
-        Fact::Refuses { request, why } => say::refuses(by, request.client, refusal(why)),
+        Fact::HandsOn { request, to } => format!(
+            "{by} is not a replica of the key and forwards {}'s request to {}.",
+            request.client,
+            name(to)
+        ),
+        Fact::KnowsAlready { request } => {
+            format!("{by} ignores a duplicate of {}'s request.", request.client)
+        }
+        Fact::Refuses { request, why } => {
+            format!("{by} rejects {}'s request: {}.", request.client, refusal(why))
+        }
         Fact::QuorumMet { request, answers } => {
-            say::quorum_met(by, number::answers(*answers), request.client)
+            format!(
+                "Quorum reached: {by} has {} for {}'s request.",
+                english::counted(*answers, "response"),
+                request.client
+            )
         }
         Fact::QuorumMissed { request, answers, needed } => {
-            say::quorum_missed(by, request.client, answers, needed)
+            format!(
+                "Quorum not reached in time: {by} has {answers} of {needed} responses for {}'s \
+                 request.",
+                request.client
+            )
         }
         Fact::LateAnswer { request, from } if actor == (*from).into() => {
-            say::late_own_answer(by, request.client)
+            format!("{by}'s disk responds after the result was sent to {}.", request.client)
         }
-        Fact::LateAnswer { request, from } => say::late_answer(name(from), request.client),
+        Fact::LateAnswer { request, from } => {
+            format!("{} responds after the result was sent to {}.", name(from), request.client)
+        }
         Fact::LeavesBehind { key, primary, .. } => {
-            say::leaves_behind(by, name(primary), key_words(key))
+            format!(
+                "{by} got no acknowledgement from {}, whose replica of {} may be stale.",
+                name(primary),
+                key_words(key)
+            )
         }
         Fact::SeemsDown { node, because } => {
-            say::seems_down(by, name(node), faults::unanswered(because))
+            format!(
+                "{by} suspects that {} is down: no response to {}.",
+                name(node),
+                faults::unanswered(because)
+            )
         }
-        Fact::SeemsUp { node } => say::seems_up(by, name(node)),
+        Fact::SeemsUp { node } => {
+            format!("{by} receives a message from {} and no longer suspects it.", name(node))
+        }
         Fact::StandsIn { fallback, missing, .. } => {
             handoff::fallback(it, actor, *fallback, *missing)
         }
@@ -168,79 +209,194 @@ pub(crate) fn decision(it: &Narrator<'_>, actor: Endpoint, fact: &Fact) -> Optio
             forwarding::own_hint(it, actor, what, *owner)
                 .unwrap_or_else(|| handoff::kept(it, actor, what, *owner))
         }
-        Fact::HintOffered { owner, key } => say::hint_offered(by, name(owner), key_words(key)),
-        Fact::HintDelivered { owner, key } => say::hint_delivered(
+        Fact::HintOffered { owner, key } => format!(
+            "{by} sends its hinted replica of {} to {} (hinted handoff).",
+            key_words(key),
+            name(owner)
+        ),
+        Fact::HintDelivered { owner, key } => format!(
+            "Hint delivered: {} acknowledges {} to {by}.",
             name(owner),
-            it.replica((*owner).into(), key).map(|_| key_words(key))?,
-            by,
+            it.replica((*owner).into(), key).map(|_| key_words(key))?
         ),
         Fact::HintForgotten { owner, key } => handoff::complete(it, by, *owner, key)?,
-        Fact::HintGrew { owner, key } => say::hint_grew(key_words(key), name(owner), by),
-        Fact::Conflict { request, siblings } => say::conflict(by, siblings, request.client),
+        Fact::HintGrew { owner, key } => format!(
+            "{by} keeps its hint for {}: {} was updated during the handoff.",
+            name(owner),
+            key_words(key)
+        ),
+        Fact::Conflict { request, siblings } => format!(
+            "{by} finds {siblings} concurrent versions (siblings) and returns them to {}.",
+            request.client
+        ),
         Fact::ReadRepair { request, node, .. } => repair::read_repair(it, actor, *request, *node),
-        Fact::AsksDurably { request, node } => say::asks_durably(name(node), request.client),
-        Fact::BufferFlushed { entries } => say::buffer_flushed(by, number::keys(*entries)),
-        Fact::ClockTruncated { node, counter, .. } => say::clock_truncated(by, name(node), counter),
-        Fact::Overruled { request } => say::overruled(by, request.client),
+        Fact::AsksDurably { request, node } => format!(
+            "{} is chosen to store {}'s write durably; the other replicas may buffer it.",
+            name(node),
+            request.client
+        ),
+        Fact::BufferFlushed { entries } => format!(
+            "{by} flushes {} from its write buffer to disk.",
+            english::counted(*entries, "key")
+        ),
+        Fact::ClockTruncated { node, counter, .. } => format!(
+            "{by} truncates the vector clock, dropping its oldest entry, {}:{counter}.",
+            name(node)
+        ),
+        Fact::Overruled { request } => format!(
+            "Last write wins: {by} silently discards {}'s write for one with a later timestamp.",
+            request.client
+        ),
         Fact::Chooses { request, to, choice: CoordinatorChoice::Fastest } => {
-            say::chooses_fastest(by, request.client, name(to))
+            format!(
+                "{by} forwards {}'s put to {}, which responded fastest to the previous get.",
+                request.client,
+                name(to)
+            )
         }
-        Fact::Chooses { request, to, .. } => say::chooses(by, request.client, name(to)),
+        Fact::Chooses { request, to, .. } => format!(
+            "{by} forwards {}'s put to {}, the first reachable node in the preference list.",
+            request.client,
+            name(to)
+        ),
         Fact::PhiCrossed { node, phi, mean } => {
-            say::phi_crossed(by, name(node), length(*mean), phi / 1000, phi / 100 % 10)
+            format!(
+                "{node}'s heartbeat is overdue at {by}: phi = {phi}.{tenths} (mean interval \
+                 {mean}).",
+                node = name(node),
+                phi = phi / 1000,
+                tenths = phi / 100 % 10,
+                mean = length(*mean)
+            )
         }
-        Fact::AnswersAgain { request } => say::answers_again(by, request.client),
-        Fact::Drives { to, .. } => say::drives(by, name(to)),
-        Fact::LearnsRing { from, epoch } => say::learns_ring(by, name(from), epoch),
-        Fact::NothingThere { request, places } => say::nothing_there(by, request.client, places),
+        Fact::AnswersAgain { request } => format!(
+            "{by} has already processed {}'s request and resends the response.",
+            request.client
+        ),
+        Fact::Drives { to, .. } => format!(
+            "{by} sends its request directly to {}, a node in the preference list.",
+            name(to)
+        ),
+        Fact::LearnsRing { from, epoch } => format!(
+            "{by} fetches the ring (epoch {epoch}) from {} to route its own requests.",
+            name(from)
+        ),
+        Fact::NothingThere { request, places } => format!(
+            "{by} returns “not found” to {}: the key is absent from {places} of the replicas.",
+            request.client
+        ),
         Fact::OutOfReach { request, answers, needed } => {
-            say::out_of_reach(by, request.client, answers, needed)
+            format!(
+                "{by} fails {}'s get: too few replicas have the key ({answers} so far, R = \
+                 {needed}).",
+                request.client
+            )
         }
         Fact::TombstoneStays { key, node } if actor == (*node).into() => {
-            say::tombstone_stays_itself(by, key_words(key))
+            format!(
+                "{by} keeps the tombstone of {}: its local garbage collection check failed.",
+                key_words(key)
+            )
         }
-        Fact::TombstoneStays { key, node } => say::tombstone_stays(by, key_words(key), name(node)),
+        Fact::TombstoneStays { key, node } => format!(
+            "{by} keeps the tombstone of {}: {} has not agreed to garbage-collect it.",
+            key_words(key),
+            name(node)
+        ),
         Fact::TombstoneReaped { key } => repair::collected(it, actor, key),
-        Fact::BackgroundSlows { slices } => say::background_slows(by, number::slices(*slices)),
+        Fact::BackgroundSlows { slices } => format!(
+            "Disk latency is high: {by} throttles background tasks to {} per second.",
+            english::counted(*slices, "slice")
+        ),
         Fact::BackgroundRecovers { slices } => {
-            say::background_recovers(by, number::slices(*slices))
+            format!(
+                "Disk latency is on target: {by} gives background tasks {} per second.",
+                english::counted(*slices, "slice")
+            )
         }
         Fact::ChangeHeard { change } => membership::heard(it, by, change),
-        Fact::ChangeAgreed { change } => say::change_agreed(by, members::change(change, names)),
+        Fact::ChangeAgreed { change } => format!(
+            "{by} learns that all members know of {}: data transfer can start.",
+            members::change(change, names)
+        ),
         Fact::ChangeInEffect { change, .. } => membership::in_effect(it, actor, change),
         Fact::ChangeRefused { change, why } => {
-            say::change_refused(by, members::change(change, names), bad_change(*why, names))
+            format!("{by} rejects {}. {}", members::change(change, names), bad_change(*why, names))
         }
         Fact::RangesOffered { to, ranges } => {
-            say::ranges_offered(by, number::ranges(*ranges), name(to))
+            format!(
+                "{by} offers to transfer {} to {}.",
+                english::counted(*ranges, "range"),
+                name(to)
+            )
         }
         Fact::RangesConfirmed { from, ranges } => {
-            say::ranges_confirmed(by, number::ranges(*ranges), name(from))
+            format!("{by} accepts {} from {}.", english::counted(*ranges, "range"), name(from))
         }
-        Fact::RangesGiven { keys } => say::ranges_given(by, number::replicas(*keys)),
-        Fact::NotMine { key, .. } => say::not_mine(by, key_words(key)),
-        Fact::ReplicaDropped { key } => say::replica_dropped(by, key_words(key)),
-        Fact::HintRerouted { owner, key } => say::hint_rerouted(by, key_words(key), name(owner)),
-        Fact::Emptied => say::emptied(by),
-        Fact::FetchesRing => say::fetches_ring(by),
+        Fact::RangesGiven { keys } => format!(
+            "{by} has finished transferring its ranges ({}).",
+            english::counted(*keys, "replica")
+        ),
+        Fact::NotMine { key, .. } => format!(
+            "{by} rejects a request for {}: it is not a replica of that key.",
+            key_words(key)
+        ),
+        Fact::ReplicaDropped { key } => format!(
+            "{by} deletes {} locally: the key's current replicas all store it.",
+            key_words(key)
+        ),
+        Fact::HintRerouted { owner, key } => format!(
+            "{by} redirects its hint for {} to the current replicas of {}.",
+            name(owner),
+            key_words(key)
+        ),
+        Fact::Emptied => format!("{by} has left the ring and no longer stores any data."),
+        Fact::FetchesRing => {
+            format!("{by} lost the ring with its disk, and fetches it before serving requests.")
+        }
         Fact::RingFetched { .. } => format!("{by} is back, without its data."),
-        Fact::Fences { node } => say::fences(by, name(node)),
-        Fact::Discards { key } => say::discards(by, key_words(key)),
-        Fact::FenceLifted => say::fence_lifted(by),
-        Fact::RepairBegun { peers } => say::repair_begun(by, number::nodes(*peers)),
-        Fact::RepairEnded { failed: None, .. } => say::repair_ended(by),
-        Fact::RepairEnded { failed: Some(node), .. } => say::repair_failed(by, name(node)),
+        Fact::Fences { node } => format!(
+            "{by} fences the former member {}, so tombstones can be collected without it.",
+            name(node)
+        ),
+        Fact::Discards { key } => format!(
+            "{by} discards {}: it is fenced, and the key may have been deleted.",
+            key_words(key)
+        ),
+        Fact::FenceLifted => format!("{by} has discarded all its data and may join again."),
+        Fact::RepairBegun { peers } => {
+            format!("{by} starts a repair of its ranges with {}.", english::counted(*peers, "node"))
+        }
+        Fact::RepairEnded { failed: None, .. } => {
+            format!("{by} has finished its repair: the replicas of its ranges are synchronized.")
+        }
+        Fact::RepairEnded { failed: Some(node), .. } => {
+            format!("{by} could not complete its repair: it failed at {}.", name(node))
+        }
         Fact::NoRoom => repair::no_room(it, by),
-        Fact::SectorBroken { slot } => say::sector_broken(by, key_words(&slot.key)),
-        Fact::TreesBuilt { keys } => say::trees_built(by, number::keys(*keys)),
+        Fact::SectorBroken { slot } => format!(
+            "{by} finds its replica of {} corrupted and treats it as missing.",
+            key_words(&slot.key)
+        ),
+        Fact::TreesBuilt { keys } => {
+            format!("{by} builds its Merkle trees ({}).", english::counted(*keys, "key"))
+        }
         Fact::ExchangeBegun { with, ranges } => {
-            say::exchange_begun(by, name(with), number::ranges(*ranges))
+            format!(
+                "Anti-entropy: {by} and {} compare Merkle trees for {}.",
+                name(with),
+                english::counted(*ranges, "range")
+            )
         }
         Fact::KeyRepaired { key, with } => repair::synchronized(it, actor, *with, key)?,
         Fact::ExchangeEnded { with, end, keys, hashes, bytes } => match end {
             ExchangeEnd::Agreed => repair::cost(it, actor, *with, [*keys, *hashes, *bytes]),
-            ExchangeEnd::Silent => say::exchange_silent(by, name(with)),
-            ExchangeEnd::OtherScope => say::exchange_other_scope(name(with), by),
+            ExchangeEnd::Silent => {
+                format!("{by} aborts anti-entropy: {} did not respond.", name(with))
+            }
+            ExchangeEnd::OtherScope => {
+                format!("{by} skips anti-entropy: {} uses a different ring or N.", name(with))
+            }
         },
     })
 }

@@ -6,12 +6,9 @@ use dynamo_core::{
 use dynamo_sim::explain::{Role, Step};
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::{EventId, TraceEvent};
-use dynamo_words as say;
 
-use super::Names;
-use super::loss;
 use super::source::Source;
-use super::{instant, key_words};
+use super::{Names, instant, key_words, loss};
 pub use crate::phrases::told::Told;
 use crate::pick::Pick;
 use crate::steps::naming::{self, Style, Version};
@@ -84,8 +81,13 @@ fn sentence(source: &Source<'_>, link: &Step, names: Names<'_>) -> Option<String
         {
             let key = key_words(&reply.key);
             match holds(source, names, &reply.versions) {
-                None => say::why::answers_nothing(names.endpoint(name.from), key),
-                Some(held) => say::why::answers_holding(names.endpoint(name.from), held, key),
+                None => format!(
+                    "{} responds that it has no version of {key}.",
+                    names.endpoint(name.from)
+                ),
+                Some(held) => {
+                    format!("{} responds with {held} of {key}.", names.endpoint(name.from))
+                }
             }
         }
         (
@@ -93,13 +95,15 @@ fn sentence(source: &Source<'_>, link: &Step, names: Names<'_>) -> Option<String
             TraceEvent::DiskCompleted { node, outcome: Outcome::Read(versions), asked },
         ) => {
             let Some(Operation::Read { key }) = source.trace.operation(*asked) else { return None };
-            let held =
-                holds(source, names, versions).unwrap_or_else(|| say::common::NOTHING.into());
-            say::why::itself_holds(names.node(*node), held, key_words(key))
+            let held = holds(source, names, versions).unwrap_or_else(|| "nothing".into());
+            format!("{} reads {} locally and finds {held}.", names.node(*node), key_words(key))
         }
         (Role::Missed { by }, TraceEvent::OperationEnded { request, .. }) => {
             let version = begun_before(source, names, link.id, &[*request])?;
-            say::why::was_told_before(format!("Put {request} ({version})"), by)
+            format!(
+                "Put {request} ({version}) was acknowledged before get {by} began, but the get \
+                 did not return it."
+            )
         }
         (role, TraceEvent::OperationStarted(started))
             if matches!(started.access, Access::Put { .. }) =>
@@ -111,53 +115,69 @@ fn sentence(source: &Source<'_>, link: &Step, names: Names<'_>) -> Option<String
             if let Role::Unseen { others } = role
                 && let Some(earlier) = begun_before(source, names, link.id, others)
             {
-                say::why::writes_unseen(put.client, own, "", earlier)
+                format!(
+                    "{} writes {own} without having read {earlier}, so they are concurrent.",
+                    put.client
+                )
             } else {
                 format!("{} writes {own} to {}.", put.client, key_words(&started.key))
             }
         }
         (Role::UnderWay, TraceEvent::MessageSent { name, message, due }) => {
             let what = what(source, names, name.kind, message);
-            say::why::not_yet_there(
-                what,
-                names.endpoint(name.from),
-                names.endpoint(name.to),
-                instant(*due),
+            format!(
+                "The {what} from {from} to {to} is still in flight, due at {due}.",
+                from = names.endpoint(name.from),
+                to = names.endpoint(name.to),
+                due = instant(*due)
             )
         }
         (_, TraceEvent::MessageLost { sent, why }) => {
             let (name, message) = source.trace.message(*sent)?;
             let what = what(source, names, name.kind, message);
-            say::why::never_reaches(
-                what,
-                names.endpoint(name.from),
-                names.endpoint(name.to),
-                loss(*why),
+            format!(
+                "The {what} from {from} never reaches {to}. {why}",
+                from = names.endpoint(name.from),
+                to = names.endpoint(name.to),
+                why = loss(*why)
             )
         }
         (_, TraceEvent::DiskCompleted { node, outcome: Outcome::Removal(_), .. }) => {
-            say::why::erased(names.node(*node))
+            format!("{} deletes it from its disk.", names.node(*node))
         }
         (_, TraceEvent::MessageSent { name, message, .. })
             if let Message::Mend(write) = &**message =>
         {
             let key = key_words(&write.slot.key);
             let held = holds(source, names, &write.versions).unwrap_or_default();
-            say::why::sends_missing(names.endpoint(name.from), names.endpoint(name.to), key, held)
+            format!(
+                "{} sends {held} of {key} to {} (anti-entropy).",
+                names.endpoint(name.from),
+                names.endpoint(name.to)
+            )
         }
         (_, TraceEvent::MessageSent { name, .. }) if name.kind == MessageKind::Hashes => {
-            say::why::trees_differ(names.endpoint(name.from), names.endpoint(name.to))
+            format!(
+                "{} finds that its Merkle tree differs from {}'s.",
+                names.endpoint(name.from),
+                names.endpoint(name.to)
+            )
         }
         (_, TraceEvent::OperationEnded { request, ended: Ended::Found { siblings } })
             if !siblings.is_empty() =>
         {
             let found = Version::all(source.letters, &mut siblings.iter());
-            say::why::ends_finding(request.client, naming::name(names, Style::Nouns, &found)?)
+            format!(
+                "{}'s get returns {}.",
+                request.client,
+                naming::name(names, Style::Nouns, &found)?
+            )
         }
-        (_, TraceEvent::MessageSent { name, message, .. }) => say::why::sends(
-            names.endpoint(name.from),
-            what(source, names, name.kind, message),
-            names.endpoint(name.to),
+        (_, TraceEvent::MessageSent { name, message, .. }) => format!(
+            "{from} sends the {message} to {to}.",
+            from = names.endpoint(name.from),
+            message = what(source, names, name.kind, message),
+            to = names.endpoint(name.to)
         ),
         _ => source.words(link.id, names),
     };
@@ -189,7 +209,7 @@ fn what(
     message: &Message,
 ) -> String {
     match message.as_write().and_then(|write| holds(source, names, &write.versions)) {
-        Some(carried) => say::why::message_with(kind, carried),
+        Some(carried) => format!("{kind} with {carried}"),
         None => kind.to_string(),
     }
 }

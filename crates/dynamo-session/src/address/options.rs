@@ -7,7 +7,6 @@ use std::fmt::{self, Display};
 use std::rc::Rc;
 
 use dynamo_lab::health::variant::Variant;
-use dynamo_words as say;
 
 use crate::document::route::{Route, part, unknown, variant_name};
 use crate::selection::Mode;
@@ -22,7 +21,13 @@ use crate::words::text;
 /// The action that selects a live view by its name.
 pub fn view(name: &str) -> Action {
     let names = || Tab::ALL.map(Tab::name).join(", ");
-    let unknown = || Action::Fail(say::views::unknown(text(name), names()));
+    let unknown = || {
+        Action::Fail(format!(
+            "There is no view “{}”. In the link, set view to one of: {}.",
+            text(name),
+            names()
+        ))
+    };
     Tab::named(name).map_or_else(unknown, |view| Select::View(view).into())
 }
 

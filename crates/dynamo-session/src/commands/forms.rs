@@ -4,8 +4,7 @@ use dynamo_core::{Change, Key, NodeId, Value};
 use dynamo_sim::script::{
     ContextChoice, FIELDS, OperationCommand, OperationKind, ParseError, Setting, half_width,
 };
-use dynamo_sim::{Command, Setup};
-use dynamo_words as say;
+use dynamo_sim::{Command, Setup, english};
 
 use crate::words::capital;
 
@@ -76,7 +75,7 @@ impl OperationForm {
     ) -> Result<OperationCommand, OperationErrors> {
         let mut errors = OperationErrors::default();
         if self.key.is_empty() {
-            errors.key = Some(say::form::KEY_MISSING.to_string());
+            errors.key = Some("Enter a key, such as cart.".to_string());
         }
         let key = keep(Key::new(self.key.as_str()), &mut errors.key);
         let value = match verb {
@@ -130,7 +129,7 @@ fn quorum_number(letter: &str, text: &str, n: u8) -> Result<Option<u8>, String> 
     }
     let number =
         half_width(text).trim().parse::<u8>().ok().filter(|number| (1..=n).contains(number));
-    let wrong = || say::form::not_whole(letter, n);
+    let wrong = || format!("{letter} must be a whole number from 1 to N = {n}");
     number.map(Some).ok_or_else(wrong)
 }
 
@@ -141,7 +140,7 @@ pub fn setting(name: &str, text: &str, n: u8, members: usize) -> Result<Command,
     let text = text.trim();
     let number = |letter: &str| match quorum_number(letter, text, n) {
         Ok(Some(_)) => Ok(()),
-        Ok(None) => Err(say::form::missing(letter, n)),
+        Ok(None) => Err(format!("{letter} is required: enter a number from 1 to {n}.")),
         Err(wrong) => Err(sentence(&wrong)),
     };
     let line = match name {
@@ -150,13 +149,16 @@ pub fn setting(name: &str, text: &str, n: u8, members: usize) -> Result<Command,
         "w" => number("W").map(|()| format!("set w={text}"))?,
         _ => format!("set {name}={text}"),
     };
-    let command = line.parse().map_err(|wrong: ParseError| say::form::expected(wrong.expected));
+    let command = line.parse().map_err(|wrong: ParseError| format!("Expected {}.", wrong.expected));
     match command? {
         Command::Set(Setting::Mode(mode)) if mode.primaries(1) > n => {
-            Err(say::form::too_many_primaries(n))
+            Err(format!("A quorum cannot require more than N = {n} primary replicas."))
         }
         Command::Membership { change: Change::Replicas(n), .. } if usize::from(n) > members => {
-            Err(say::form::too_few_nodes(members, say::number::nodes(members)))
+            Err(format!(
+                "N can be at most {members}: the cluster has {}.",
+                english::counted(members, "node")
+            ))
         }
         command => Ok(command),
     }
@@ -185,13 +187,13 @@ pub fn setup(
         let is_number = narrow.trim_start().starts_with(|first: char| first.is_ascii_digit());
         let text = if is_number && field.name != "key-positions" { &narrow } else { text };
         if let Err(expected) = field.enter(&mut setup, text) {
-            errors.push((*name, say::form::expected(expected)));
+            errors.push((*name, format!("Expected {expected}.")));
         }
     }
     if errors.is_empty()
         && let Some((name, expected)) = setup.contradiction()
     {
-        errors.push((name, say::form::expected(expected)));
+        errors.push((name, format!("Expected {expected}.")));
     }
     if errors.is_empty() { Ok(setup) } else { Err(errors) }
 }

@@ -5,7 +5,6 @@ use dynamo_scene::words::command_help;
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::{COMMANDS, MAX_NODES};
 use dynamo_sim::{Command, View};
-use dynamo_words as say;
 
 use super::offers::{SLOWDOWN, is_offered};
 use crate::trace::shared::SharedRun;
@@ -52,7 +51,7 @@ pub fn items(run: &SharedRun, view: &View, id: NodeId, is_open: bool) -> Vec<Ite
         if spec.name == "replace" && new.0 <= MAX_NODES {
             let change = Change::Replace { dead: id, new };
             offer(
-                say::faults::replace_with(view.name(new)),
+                format!("Replace with {}", view.name(new)),
                 Command::Membership { change, via: None },
             );
         }

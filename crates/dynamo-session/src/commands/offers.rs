@@ -7,9 +7,9 @@ use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::Setting;
 use dynamo_sim::trace::Refused;
 use dynamo_sim::{Command, Setup, View, transcript};
-use dynamo_words as say;
 
 use crate::commands::forms::sentence;
+use crate::commands::presets::partition::NEEDS_TWO_NODES;
 use crate::commands::presets::{Preset, conflict};
 use crate::trace::cluster::{check_quorum, unreachable};
 use crate::trace::shared::SharedRun;
@@ -69,7 +69,7 @@ fn refusal(run: &SharedRun, view: &View, commands: &[Command]) -> Option<Refused
 pub fn obstacle(run: &SharedRun, view: &View, key: &Key, preset: Preset) -> Option<String> {
     let stages = match preset {
         // Choosing the sides lays out the ring, which is too slow for every event.
-        Preset::Partition => return (view.nodes.len() < 2).then(|| say::controls::ONE_NODE.into()),
+        Preset::Partition => return (view.nodes.len() < 2).then(|| NEEDS_TWO_NODES.into()),
         // The proposed values take long to find, and decide nothing.
         Preset::Conflict => return conflict(view, key, [None, None]).err(),
         _ => match preset.stages(view, key) {

@@ -12,7 +12,6 @@ use dynamo_sim::script::{
 };
 use dynamo_sim::trace::loads::has_workload;
 use dynamo_sim::{Command, Moment, Script, View};
-use dynamo_words as say;
 use itertools::Itertools;
 
 use super::forms;
@@ -321,7 +320,7 @@ fn described(name: &'static str, value: &str) -> String {
     match (name, value) {
         ("n" | "r" | "w", _) => format!("{} = {value}", name.to_ascii_uppercase()),
         ("mode", _) => value.into(),
-        ("versions", "lww") => say::health::LWW.to_ascii_lowercase(),
+        ("versions", "lww") => "last write wins".to_ascii_lowercase(),
         ("versions", "dotted") => "vector clocks with dots".into(),
         (_, "on" | "off") => format!("{} {value}", label(name).to_ascii_lowercase()),
         _ => format!("{}={value}", standard_term(name)),

@@ -10,10 +10,11 @@ use dynamo_sim::script::{
     ContextChoice, MAX_CLIENTS, MAX_NODES, OperationCommand, OperationKind, Setting,
 };
 use dynamo_sim::{Command, View};
-use dynamo_words as say;
 
 use crate::commands::conflict::conflicting_values;
 use crate::trace::cluster::{are_connected, is_running, unreachable};
+
+const NO_REPLICA_UP: &str = "All primary replicas of this key are down. Restart one first.";
 
 /// An action whose commands depend on the state of the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -65,7 +66,7 @@ impl Preset {
             Preset::CrashReplica => {
                 let is_up = |node: &NodeId| view.nodes.get(node).is_some_and(|it| it.is_up());
                 let last = view.primaries(key).into_iter().rfind(is_up);
-                Command::Crash(last.ok_or(say::controls::NO_REPLICA_UP)?)
+                Command::Crash(last.ok_or(NO_REPLICA_UP)?)
             }
             Preset::Partition => partition::cut(view, key)?,
         };
@@ -106,7 +107,7 @@ fn replicas(view: &View, n: u8) -> Vec<Command> {
 /// The first unused node, in the zone with the fewest members.
 fn new_member(view: &View) -> Result<Member, String> {
     let node = (1..=MAX_NODES).map(NodeId).find(|node| !view.nodes.contains_key(node));
-    let node = node.ok_or_else(|| say::controls::too_many_nodes(MAX_NODES))?;
+    let node = node.ok_or_else(|| format!("A cluster can have at most {MAX_NODES} nodes."))?;
     let zones = || view.ring.members().iter().map(|member| &member.zone);
     let zone = zones().min_by_key(|zone| zones().filter(|other| other == zone).count());
     Ok(Member { node, weight: 1, zone: zone.cloned().unwrap_or_default() })
@@ -124,15 +125,19 @@ pub(crate) fn conflict(
     let serves = |client, node: NodeId| is_running(view, node) && reaches(view, client, node);
     // Both writes go to the larger side of a partition, so that the read finds both.
     let reached = primaries.iter().copied().rev().filter(|it| serves(ClientId(1), *it));
-    let first = reached.max_by_key(peers).ok_or(say::controls::NO_REPLICA_UP)?;
+    let first = reached.max_by_key(peers).ok_or(NO_REPLICA_UP)?;
     let other = (2..=MAX_CLIENTS).map(ClientId).find(|it| serves(*it, first));
-    let clients = [ClientId(1), other.ok_or(say::controls::NO_REPLICA_UP)?];
+    let clients = [ClientId(1), other.ok_or(NO_REPLICA_UP)?];
     let is_second =
         |it: &NodeId| *it != first && serves(clients[1], *it) && are_connected(view, first, *it);
     let second = primaries.into_iter().find(is_second);
     let second = match view.settings.config.versions {
         Versioning::Dotted | Versioning::Newest => second.unwrap_or(first),
-        Versioning::Clocks => second.ok_or(say::controls::NEEDS_TWO_COORDINATORS)?,
+        Versioning::Clocks => second.ok_or(
+            "With plain vector clocks, a conflict needs two \
+            connected primary replicas as coordinators. Restart nodes, heal the network or raise \
+            N.",
+        )?,
     };
     let request = |client: usize, kind| {
         Command::Operation(OperationCommand {

@@ -4,7 +4,6 @@ use dynamo_core::{Change, Strategy};
 use dynamo_sim::script::{SettingGroup, SettingSpec};
 use dynamo_sim::settings::Settings;
 use dynamo_sim::{Command, Setup, View};
-use dynamo_words as say;
 
 use super::forms::{self, SetupError};
 use super::offers::requested_strategy;
@@ -62,7 +61,7 @@ pub fn repartition(
     let (mut setup, mut edited) = (current.clone(), None);
     for (name, text) in edits.iter().filter(|(name, _)| PARTITIONING.contains(name)) {
         if let Some(field) = SettingSpec::find(name).and_then(|spec| spec.field.as_ref()) {
-            field.enter(&mut setup, text).map_err(|wrong| (*name, say::form::expected(wrong)))?;
+            field.enter(&mut setup, text).map_err(|wrong| (*name, format!("Expected {wrong}.")))?;
             if (field.show)(&setup) != (field.show)(current) {
                 edited = Some(*name);
             }

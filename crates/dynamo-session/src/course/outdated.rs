@@ -2,7 +2,7 @@
 //! their authors are told what to revise.
 
 use dynamo_lessons::{Act, Lesson, Problem, Step};
-use dynamo_sim::{Moment, Run, Time};
+use dynamo_sim::{Moment, Run, Time, english};
 
 use crate::trace::shared::SharedRun;
 use crate::trace::{rerouted, stops};
@@ -49,7 +49,7 @@ pub fn of_markdown(text: &str) -> Option<String> {
     Some(notice(&match &numbers.collect::<Vec<_>>()[..] {
         [] => return None,
         [only] => format!("Step {only} no longer matches the run"),
-        all => format!("Steps {} no longer match the run", dynamo_words::listed(all)),
+        all => format!("Steps {} no longer match the run", english::listed(all)),
     }))
 }
 

@@ -8,7 +8,6 @@ use dynamo_lab::health::variant::Variant;
 use dynamo_scene::steps::notes::Note;
 use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::{BranchError, Command, Moment, Place, Script, Time, Tree};
-use dynamo_words as say;
 
 use super::comparison::Comparison;
 use super::{Contents, Document, branching, simulate};
@@ -110,7 +109,7 @@ impl Document {
             Edit::Adopt(activity, opened) => (next.0.activity, next.0.opened) = (activity, opened),
             Edit::Show(place) => next.show(place),
             // The trunk has this name in every list.
-            Edit::Rename(_, name) if name.trim() == say::runs::ORIGINAL => {
+            Edit::Rename(_, name) if name.trim() == "Original run" => {
                 return Err(words::unfit(BranchError::Name));
             }
             Edit::Rename(index, name) => {
@@ -127,7 +126,11 @@ impl Document {
                 let text = variant.apply(&self.tree.script(self.place)).to_string();
                 let checked = text.parse::<Script>();
                 checked.map_err(|wrong| {
-                    say::health::impossible(variant.name(), wrong.expectation())
+                    format!(
+                        "This run is not possible with {}: {}",
+                        variant.name(),
+                        wrong.expectation()
+                    )
                 })?;
                 next.0.comparison =
                     Some(Comparison::of(&self.tree, self.place, false, Some(variant)));

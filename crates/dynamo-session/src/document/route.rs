@@ -5,13 +5,12 @@ use std::rc::Rc;
 use dynamo_lab::health::variant::Variant;
 use dynamo_lab::tune::Inputs;
 use dynamo_sim::link::{BadLink, Link, MAX_CHARACTERS, pack, unpack};
-use dynamo_words as say;
 
 use crate::document::activity::Activity;
 use crate::selection::tool::Tool;
 use crate::tour::chapter::Chapter;
 use crate::tour::famous::{Famous, RUNS};
-use crate::words::{slug, text};
+use crate::words::{link_not_opened, slug, text};
 
 const PAGES: [(&str, Tool); 6] = [
     ("lessons", Tool::Lessons),
@@ -75,20 +74,18 @@ impl Route {
         let fragment = &*parts.join("&");
         let part = |name| part(fragment, name);
         let step = part("step").and_then(|it| it.parse().ok()).unwrap_or(1_usize).saturating_sub(1);
-        let boxed = |link: Result<Link, BadLink>| link.map(Box::new).map_err(say::link::not_opened);
+        let boxed = |link: Result<Link, BadLink>| link.map(Box::new).map_err(link_not_opened);
         Some(if let Some(name) = part("page") {
             let page = PAGES.iter().find(|it| it.0 == name).map(|it| Route::Page(it.1));
             page.ok_or_else(|| unknown("page", name, &PAGES.map(|it| it.0)))
         } else if let Some(inputs) = Inputs::from_fragment(fragment) {
-            inputs.map(|_| Route::Page(Tool::Laboratory)).map_err(say::link::not_opened)
+            inputs.map(|_| Route::Page(Tool::Laboratory)).map_err(link_not_opened)
         } else if part("practice").is_some() || fragment.split('&').any(|it| it == "practice") {
             Ok(Route::Practice(fragment.into(), step))
         } else if let Some(name) = part("lesson") {
             Ok(Route::Lesson(name.into(), step))
         } else if let Some(packed) = part("md") {
-            markdown(packed)
-                .map(|it| Route::Markdown(it.into(), step))
-                .map_err(say::link::not_opened)
+            markdown(packed).map(|it| Route::Markdown(it.into(), step)).map_err(link_not_opened)
         } else if let Some(name) = part("term") {
             Ok(Route::Term(name.into()))
         } else if let Some(name) = part("chapter").filter(|_| part("run").is_none()) {
@@ -100,7 +97,10 @@ impl Route {
             match RUNS.into_iter().find(|it| it.name == name) {
                 Some(it) => boxed(Link::of(it.script().parse().ok()?, fragment))
                     .map(|link| Route::Example(it, Some(link))),
-                None => Err(say::link::no_such_run(name, RUNS.map(|it| it.name).join(", "))),
+                None => Err(format!(
+                    "There is no example “{name}”. Available examples: {}.",
+                    RUNS.map(|it| it.name).join(", ")
+                )),
             }
         } else if let Some(link) = Link::read(fragment) {
             boxed(link).map(Route::Run)
@@ -118,11 +118,19 @@ impl Route {
             }
             Route::Chapter(chapter) => format!("chapter={}", chapter.name()),
             Route::Example(example, _) => format!("open={}", example.name),
-            Route::Run(link) => link.fragment().map_err(say::link::too_long)?,
+            Route::Run(link) => {
+                link.fragment().map_err(|long| format!("Cannot create a link: {long}."))?
+            }
             Route::Lesson(name, step) => format!("lesson={name}&step={}", step + 1),
             Route::Markdown(text, step) => match format!("1.{}", pack(text)) {
                 it if it.len() <= MAX_CHARACTERS => format!("md={it}&step={}", step + 1),
-                it => return Err(say::author::too_long(it.len(), MAX_CHARACTERS)),
+                it => {
+                    return Err(format!(
+                        "This lesson is too long for a link: it needs {} characters, and the \
+                         limit is {MAX_CHARACTERS}. Use Share to download it as an HTML file.",
+                        it.len()
+                    ));
+                }
             },
             Route::Practice(set, step) => format!("{set}&step={}", step + 1),
             Route::Term(name) => format!("term={name}"),

@@ -11,6 +11,7 @@ use super::lists::List;
 use super::replacements::Fork;
 use super::row::{Cell, Row};
 use super::table::Table;
+use crate::words::value_too_long;
 
 /// Siblings side by side. Their columns are followed by a typed value and by earlier versions.
 pub struct Comparison {
@@ -161,7 +162,7 @@ impl Comparison {
             }
             (None, subject) => format!("Choose what to keep for {subject}."),
         })?;
-        text.map(Value::new).transpose().map_err(dynamo_words::siblings::too_long)
+        text.map(Value::new).transpose().map_err(value_too_long)
     }
 }
 

@@ -1,7 +1,5 @@
 //! The tools: everything that the first screen does without.
 
-use dynamo_words as say;
-
 /// A tool beside the ring, or one tab of it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "`name` says it")]
@@ -29,19 +27,19 @@ impl Tool {
     /// Its title, or the label of its tab.
     pub fn name(self) -> &'static str {
         match self {
-            Tool::All => say::top::TOOLS,
-            Tool::Faults => say::tool::FAULTS,
-            Tool::Settings => say::tool::SETTINGS,
-            Tool::Log => say::tool::LOG,
-            Tool::Checks => say::tool::CHECKS,
-            Tool::Lessons => say::lesson::LESSONS,
+            Tool::All => "Tools",
+            Tool::Faults => "Faults and partitions",
+            Tool::Settings => "Settings",
+            Tool::Log => "Log",
+            Tool::Checks => "Checks",
+            Tool::Lessons => "Lessons",
             Tool::Practice => "Practice",
-            Tool::Glossary => say::glossary::GLOSSARY,
+            Tool::Glossary => "Glossary",
             Tool::Work => "Your work",
             Tool::Steps => "Edit steps",
-            Tool::Branches => say::toolbox::BRANCHES,
+            Tool::Branches => "Branches and comparison",
             Tool::Risks => "What can go wrong?",
-            Tool::Laboratory => say::lab::NAME,
+            Tool::Laboratory => "Laboratory",
         }
     }
 

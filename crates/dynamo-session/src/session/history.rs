@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use dynamo_sim::{Bookmark, Saved};
-use dynamo_words as say;
 
 use super::{Pending, Session};
 use crate::document::activity::Activity;
@@ -62,23 +61,23 @@ impl Session {
     pub(super) fn undo(&mut self) {
         let later = self.document.clone();
         if !(self.can_undo() && self.travel(Way::Back)) {
-            return self.say_briefly(say::act::NOTHING_TO_UNDO.into());
+            return self.say_briefly("Nothing to undo.".into());
         }
         let change =
             self.trail.history.action(Way::Forward).or_else(|| later.change_since(&self.document));
         let text = change.map(|change| format!("Undone: {change}."));
-        self.say_briefly(text.unwrap_or(say::act::UNDONE.into()));
+        self.say_briefly(text.unwrap_or("Last action undone.".into()));
     }
 
     pub(super) fn redo(&mut self) {
         let earlier = self.document.clone();
         if !(self.can_redo() && self.travel(Way::Forward)) {
-            return self.say_briefly(say::controls::NOTHING_TO_REDO.into());
+            return self.say_briefly("There is nothing to redo.".into());
         }
         let change =
             self.trail.history.action(Way::Back).or_else(|| self.document.change_since(&earlier));
         let text = change.map(|change| format!("Redone: {change}."));
-        self.say_briefly(text.unwrap_or(say::controls::REDONE.into()));
+        self.say_briefly(text.unwrap_or("Redone.".into()));
     }
 
     fn travel(&mut self, way: Way) -> bool {

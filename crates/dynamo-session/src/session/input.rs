@@ -126,7 +126,12 @@ impl Session {
             self.note_attempt();
         }
         if has_rewound && self.notice.is_none() {
-            self.say(dynamo_words::exercise::REWOUND.into(), false);
+            self.say(
+                "Returned to the start of the exercise, because it cannot be solved from \
+                      that time."
+                    .into(),
+                false,
+            );
         }
         Ok(())
     }

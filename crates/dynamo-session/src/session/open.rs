@@ -6,7 +6,6 @@ use dynamo_core::Key;
 use dynamo_sim::link::Link;
 use dynamo_sim::recorded::Recorded;
 use dynamo_sim::{Bookmark, Moment, Saved, Script, Setup};
-use dynamo_words as say;
 
 use super::presentation::Presentation;
 use super::{Action, Pending, Session, User};
@@ -144,7 +143,7 @@ impl Session {
         if is_same || self.notice.as_ref().is_some_and(|it| it.is_error) {
             next.notice = self.notice.clone();
         } else {
-            next.say(say::page::RESUMED.to_string(), false);
+            next.say("Your last run was restored.".to_string(), false);
         }
         // An empty cluster is nothing to go back to.
         if is_same || self.document.run.get().script().lines.is_empty() {

@@ -8,7 +8,6 @@ use dynamo_lab::health::{Interval, Timeline, interval_for};
 use dynamo_sim::explain::Question;
 use dynamo_sim::script::{Trigger, Workload};
 use dynamo_sim::{Command, EventId, Moment, Script, Time};
-use dynamo_words as say;
 
 use crate::document::Document;
 use crate::selection::step_view::StepView;
@@ -151,7 +150,7 @@ impl Report {
         script.until = Some(end);
         let own = step.variant.and_then(|it| it.in_script(&script));
         let other = step.variant.map(|it| (it.name(), it.apply(&script)));
-        let first = (own.map_or(say::health::THIS_RUN.into(), Variant::name), script);
+        let first = (own.map_or("this run".into(), Variant::name), script);
         let (mut runs, mut of) = (Vec::new(), Vec::new());
         for (name, script) in [first].into_iter().chain(other) {
             let run = SharedRun::play(script);
@@ -210,7 +209,7 @@ impl Report {
     pub fn summary(&self) -> String {
         let of = |(name, run): &(String, Timeline)| match self.runs.len() {
             1 => run.summary(),
-            _ => say::health::named(name, run.summary()),
+            _ => format!("With {name}: {}", run.summary()),
         };
         self.runs.iter().map(of).collect::<Vec<_>>().join(" ")
     }

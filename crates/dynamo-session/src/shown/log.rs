@@ -5,9 +5,8 @@ use dynamo_core::{Message, Operation, Outcome, RequestId, Sibling, Slot, Store, 
 use dynamo_scene::words::{ended_after, label, refusal};
 use dynamo_sim::script::MessageFault;
 use dynamo_sim::trace::{Access, Ended};
-use dynamo_sim::transcript::Row;
+use dynamo_sim::transcript::{Row, unknown_outcome};
 use dynamo_sim::{Command, TraceEvent, hold};
-use dynamo_words as say;
 
 use super::phrase::{Detail, Phrase, puts_of, verb};
 use super::{Shown, is_put};
@@ -90,7 +89,7 @@ fn reworded(shown: &Shown, row: &Row) -> Option<Entry> {
                 };
             }
             if slots.len() > MOST_SLOTS {
-                note = note.words(&say::row::and_more("", slots.len() - MOST_SLOTS));
+                note = note.words(&format!(", and {} more", slots.len() - MOST_SLOTS));
             }
             return Some(Entry { what: Phrase::new(&row.what), note });
         }
@@ -195,9 +194,9 @@ pub fn context<'a>(shown: &'a Shown, message: &Message) -> Option<&'a [RequestId
 pub fn outcome(message: &Message) -> Option<String> {
     let why = match message {
         Message::PutReply(reply) => match &reply.outcome {
-            PutOutcome::Stored(_) => return Some(say::outcome::OK.into()),
+            PutOutcome::Stored(_) => return Some("ok".into()),
             PutOutcome::Unknown { answers, needed } => {
-                return Some(say::outcome::unknown(answers, needed));
+                return Some(unknown_outcome(answers, needed));
             }
             PutOutcome::Failed(why) => why,
         },
@@ -207,7 +206,7 @@ pub fn outcome(message: &Message) -> Option<String> {
         },
         _ => return None,
     };
-    Some(say::outcome::failed(refusal(why)))
+    Some(format!("failed: {}", refusal(why)))
 }
 
 /// The puts that wrote the siblings of a response.

@@ -1,11 +1,13 @@
 //! What the ring cannot show of a node: why it suspects another, and what it waits for.
 
+use std::fmt::Display;
+
 use dynamo_core::{Endpoint, Fact, NodeId, Operation, RequestId, Subject, TaskKind, Timer};
+use dynamo_scene::stage::{FLUSHES_BUFFER, SCANS_FOR_HINTS};
 use dynamo_scene::words::{instant, length};
 use dynamo_sim::account::Account;
 use dynamo_sim::view::NodeView;
 use dynamo_sim::{EventId, Moment, Time, TraceEvent};
-use dynamo_words as say;
 use itertools::Itertools;
 
 use super::Shown;
@@ -111,7 +113,11 @@ fn missing_responses(shown: &Shown, id: NodeId, request: RequestId) -> Option<Ph
 pub fn timers(shown: &Shown, node: &NodeView) -> Vec<Phrase> {
     let mut all = Vec::new();
     for (_, operation, due) in node.disk_queue.values() {
-        all.push(Phrase::new(&say::node_card::disk_does(disk_work(operation), instant(*due))));
+        all.push(Phrase::new(&format!(
+            "disk: {}, done at {}",
+            disk_work(operation),
+            instant(*due)
+        )));
     }
     for (timer, (_, due)) in node.timers.iter() {
         all.push(
@@ -122,40 +128,42 @@ pub fn timers(shown: &Shown, node: &NodeView) -> Vec<Phrase> {
 }
 
 fn disk_work(operation: &Operation) -> String {
-    use say::node_card as card;
     match operation {
-        Operation::Update { slot, .. } => card::write(text(slot.key.as_str())),
-        Operation::Merge { slot, .. } => card::merge(text(slot.key.as_str())),
-        Operation::Read { key } => card::read(text(key.as_str())),
-        Operation::ReadSlot { slot } => card::read(text(slot.key.as_str())),
-        Operation::Examine { key } => card::examine(text(key.as_str())),
-        Operation::Remove { slot, .. } => card::forget(text(slot.key.as_str())),
-        Operation::ScanHints { .. } => card::LOOK_THROUGH_THE_HINTS.into(),
-        Operation::ScanKeys { .. } => card::LOOK_THROUGH_ITS_KEYS.into(),
-        Operation::ScanAll { .. } => card::LOOK_THROUGH_ALL.into(),
-        Operation::Keep { .. } => card::KEEP_WHAT_IT_KNOWS.into(),
-        Operation::Sync => card::STORE_THE_WRITE_BUFFER.into(),
+        Operation::Update { slot, .. } => format!("write {}", text(slot.key.as_str())),
+        Operation::Merge { slot, .. } => format!("merge {}", text(slot.key.as_str())),
+        Operation::Read { key } => node_card_read(text(key.as_str())),
+        Operation::ReadSlot { slot } => node_card_read(text(slot.key.as_str())),
+        Operation::Examine { key } => format!("check for a tombstone of {}", text(key.as_str())),
+        Operation::Remove { slot, .. } => format!("delete {}", text(slot.key.as_str())),
+        Operation::ScanHints { .. } => "scan hints".into(),
+        Operation::ScanKeys { .. } => "scan keys".into(),
+        Operation::ScanAll { .. } => "scan all data".into(),
+        Operation::Keep { .. } => "persist the membership history".into(),
+        Operation::Sync => "flush the write buffer".into(),
     }
 }
 
 fn timer_work(shown: &Shown, timer: &Timer) -> Phrase {
-    use say::node_card as card;
     let about = |start, request: &RequestId| Phrase::new(start).request(shown, *request);
     Phrase::new(match timer {
         Timer::Silence(request) => return about("replica timeout for ", request),
         Timer::Deadline(request) => return about("stops waiting for ", request),
         Timer::Stragglers(request) => return about("read repair after ", request),
         Timer::Handover(request) => return about("forwarding timeout for ", request),
-        Timer::Probe(other) => return Phrase::new(&card::probe(shown.view.name(*other))),
-        Timer::HintScan => say::ring::LOOKS_THROUGH_ITS_HINTS,
-        Timer::Gossip => say::ring::GOSSIPS,
-        Timer::Transfer => card::GOES_ON_GIVING_RANGES,
-        Timer::Flush => say::ring::STORES_ITS_WRITE_BUFFER,
-        Timer::Heartbeat => card::JUDGES_SILENCE,
-        Timer::RingPoll => card::ASKS_FOR_THE_RING,
-        Timer::Reap => card::ASKS_ABOUT_TOMBSTONES,
-        Timer::Fence => card::LIFTS_FENCE,
-        Timer::Repair => card::CHECKS_REPAIR,
-        Timer::Exchange => card::COMPARES_TREES,
+        Timer::Probe(other) => return Phrase::new(&format!("probes {}", shown.view.name(*other))),
+        Timer::HintScan => SCANS_FOR_HINTS,
+        Timer::Gossip => "gossips",
+        Timer::Transfer => "resumes range transfers",
+        Timer::Flush => FLUSHES_BUFFER,
+        Timer::Heartbeat => "checks heartbeats",
+        Timer::RingPoll => "polls the ring",
+        Timer::Reap => "checks tombstones for garbage collection",
+        Timer::Fence => "lifts its fence",
+        Timer::Repair => "checks the progress of its repair",
+        Timer::Exchange => "starts anti-entropy",
     })
+}
+
+fn node_card_read(key: impl Display) -> String {
+    format!("read {key}")
 }

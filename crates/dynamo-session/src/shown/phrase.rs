@@ -6,7 +6,6 @@ use dynamo_core::{Key, RequestId, Versions};
 use dynamo_scene::excerpt;
 use dynamo_scene::letters::hue;
 use dynamo_sim::trace::{Access, Started};
-use dynamo_words as say;
 
 use super::Shown;
 use crate::sort::InOrder;
@@ -154,7 +153,7 @@ fn number(shown: &Shown, key: &Key, put: RequestId) -> Option<usize> {
 fn value(shown: &Shown, key: &Key, put: RequestId) -> String {
     let fits = excerpt::within_characters(MOST_CHARACTERS);
     match shown.value(put) {
-        None => say::common::DELETED.into(),
+        None => "(deleted)".into(),
         Some(value) if fits(&value) && !value.contains('\n') => text(&value),
         Some(value) => excerpt::of(&value, &excerpt::values(&shown.view, key), &fits),
     }

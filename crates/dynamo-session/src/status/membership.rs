@@ -6,7 +6,6 @@ use dynamo_scene::members;
 use dynamo_scene::steps::obstacles::{EVERY_MEMBER, failed_transfer};
 use dynamo_scene::words::Names;
 use dynamo_sim::{Command, View};
-use dynamo_words as say;
 
 use super::{Concern, Problem, Remedy, named};
 use crate::commands::offers::is_offered;
@@ -17,7 +16,7 @@ use crate::words::capital;
 pub(super) fn change(run: &SharedRun, in_turn: &View, on_screen: &View) -> Option<Problem> {
     blocked(run, in_turn).or_else(|| {
         let change = members::change(unfinished(on_screen)?, Names::of(on_screen));
-        Some(Problem::new(Concern::Changing, say::controls::in_progress(change), ""))
+        Some(Problem::new(Concern::Changing, format!("In progress: {change}."), ""))
     })
 }
 

@@ -5,8 +5,7 @@ use dynamo_scene::condition::{NodeFault, Obstacle};
 use dynamo_scene::steps::obstacles::repair_wait;
 use dynamo_scene::steps::versions;
 use dynamo_sim::trace::DiskFault;
-use dynamo_sim::{Command, Moment, TraceEvent, View};
-use dynamo_words as say;
+use dynamo_sim::{Command, Moment, TraceEvent, View, english};
 
 use super::survey::{Gap, Survey};
 use super::{Concern, Problem, Remedy, distinct, named, quoted};
@@ -131,7 +130,7 @@ fn lack(run: &SharedRun, view: &View, gap: &Gap<'_>, keys: usize, focus: Option<
     });
     if keys > 1 {
         let after = event.map(|event| format!(" after {event}")).unwrap_or_default();
-        return format!("is behind on {}{after}", say::number::keys(keys));
+        return format!("is behind on {}{after}", english::counted(keys, "key"));
     }
     let what = if Some(gap.key) == focus && !gap.puts.is_empty() {
         let alike = gap.puts.iter().zip(faults).filter(|(_, fault)| *fault == first);

@@ -4,11 +4,12 @@
 use dynamo_core::wire;
 use dynamo_lab::health::variant::Variant;
 use dynamo_sim::{Script, Time};
-use dynamo_words as say;
 
 use crate::selection::Mode;
 use crate::selection::look::Look;
 use crate::selection::tab::Tab;
+
+const ORIGINAL: &str = "Replay the original";
 
 /// An example.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -143,24 +144,24 @@ const UNLISTED: [&str; 6] = [
 /// its button. They have transcripts too, so their stories are checked like the others.
 const VARIATIONS: [(&str, Famous); 5] = [
     (
-        say::examples::TRY_UNLIMITED_WINDOW,
+        "Try an unlimited hint window",
         famous!("hint-window", "without-a-hint-window-a-replica-gets-every-write-that-it-missed"),
     ),
     (
-        say::examples::TRY_NO_HINTS,
+        "Try without hinted handoff",
         famous!("hint-window", "without-hinted-handoff-a-replica-misses-every-write-of-its-outage"),
     ),
     (
-        say::examples::TRY_CONFIRMED_COLLECTION,
+        "Try keeping tombstones until all replicas confirm",
         famous!("gc-grace", "without-gc-grace-a-tombstone-waits-for-the-replica-that-is-down"),
     ),
     (
-        say::examples::TRY_REMOVE_AND_ADD,
+        "Try removing n3, then adding n6",
         famous!("replace-a-node", "removing-a-dead-node-and-adding-another-moves-keys-twice")
             .staged(ALL_KEYS),
     ),
     (
-        say::examples::TRY_STRICT_MAJORITY,
+        "Try a strict quorum with R = W = 4",
         famous!(
             "two-data-centres",
             "a-strict-majority-waits-for-the-other-data-centre-and-fails-without-it"
@@ -256,7 +257,7 @@ impl Famous {
     /// What to try instead, with labels. The original takes the place of a variation that is open,
     /// so that the buttons stay where they are.
     pub fn alternatives(self) -> Vec<(&'static str, Famous)> {
-        let original = (say::examples::ORIGINAL, named(self.name).unwrap_or(self));
+        let original = (ORIGINAL, named(self.name).unwrap_or(self));
         let own = VARIATIONS.into_iter().filter(|(_, run)| run.name == self.name);
         own.map(|it| if it.1 == self { original } else { it }).collect()
     }
@@ -330,7 +331,7 @@ mod tests {
             assert_eq!(requests(variation), requests(example), "{label}");
             let offered = example.alternatives();
             let place = offered.iter().position(|it| *it == (label, variation)).expect(label);
-            assert_eq!(variation.alternatives()[place], (say::examples::ORIGINAL, example));
+            assert_eq!(variation.alternatives()[place], (ORIGINAL, example));
             assert_eq!(variation.next(), example.next());
         }
     }

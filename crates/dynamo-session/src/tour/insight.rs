@@ -10,9 +10,9 @@ mod writes;
 use dynamo_core::{Key, NodeId, RequestId, Versioning};
 use dynamo_scene::replicas::{Notation, merged};
 use dynamo_scene::steps::{Kind, Step, Subject, versions};
-use dynamo_sim::View;
 use dynamo_sim::account::{Account, Statement, Words};
 use dynamo_sim::view::RequestView;
+use dynamo_sim::{View, english};
 
 use crate::selection::Mode;
 use crate::tour::chapter::Chapter;
@@ -185,7 +185,7 @@ impl Scene<'_> {
 }
 
 fn listed(names: Vec<String>) -> String {
-    dynamo_words::listed(&names)
+    english::listed(&names)
 }
 
 /// The form of a word for one thing, or else for several.

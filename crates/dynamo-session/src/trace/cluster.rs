@@ -4,7 +4,6 @@ use dynamo_core::{NodeId, Operation, Store};
 pub use dynamo_sim::reach::{are_connected, is_running, unreachable};
 use dynamo_sim::script::Setting;
 use dynamo_sim::{Command, View};
-use dynamo_words as say;
 
 /// Whether a running member has yet to complete a membership change.
 pub fn is_changing(view: &View) -> bool {
@@ -69,9 +68,9 @@ pub fn check_quorum(view: &View, command: &Command) -> Result<(), String> {
     let members = view.ring.members().iter().filter(|it| is_running(view, it.node));
     let in_effect = members.map(|it| view.membership(it.node).ring.replicas(view.founding.n()));
     match (required_replicas(command), in_effect.min()) {
-        (Some(required), Some(n)) if n < required && required <= requested => {
-            Err(say::controls::n_is_pending(requested, n))
-        }
+        (Some(required), Some(n)) if n < required && required <= requested => Err(format!(
+            "N = {requested} is not in effect on all nodes yet. Until it is, choose at most {n}."
+        )),
         _ => Ok(()),
     }
 }

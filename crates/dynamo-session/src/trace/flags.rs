@@ -1,10 +1,11 @@
 //! The names of flags, as the result card, the ring and the time bar show them.
 
+use std::fmt::Display;
+
 use dynamo_check::audit::{Anomaly, Flag};
 use dynamo_core::RequestId;
 use dynamo_scene::words::Names;
 use dynamo_sim::View;
-use dynamo_words::result_card as say;
 
 use crate::trace::shared::SharedRun;
 
@@ -14,12 +15,12 @@ const LABEL: usize = 16;
 /// The name of an anomaly.
 pub fn title(anomaly: Anomaly) -> &'static str {
     match anomaly {
-        Anomaly::LostWrite => say::LOST_WRITE,
-        Anomaly::Resurrected(_) => say::RESURRECTED,
-        Anomaly::MissedOwnWrite => say::MISSED_OWN_WRITE,
-        Anomaly::MissedSibling => say::MISSED_SIBLING,
+        Anomaly::LostWrite => "Write lost",
+        Anomaly::Resurrected(_) => "Resurrected value",
+        Anomaly::MissedOwnWrite => "Read-your-writes violation",
+        Anomaly::MissedSibling => "Incomplete read",
         Anomaly::WentBack => "Read went back",
-        _ => say::STALE_READ,
+        _ => "Stale read",
     }
 }
 
@@ -35,14 +36,14 @@ pub fn subject(run: &SharedRun, flag: &Flag) -> String {
 pub fn label(run: &SharedRun, flag: &Flag) -> String {
     let version = subject(run, flag);
     let label = match flag.anomaly {
-        Anomaly::LostWrite => say::SHORT_LOST.to_string(),
-        Anomaly::Resurrected(_) => say::short_resurrected(&version),
-        Anomaly::MissedOwnWrite => say::short_own(&version),
-        Anomaly::MissedSibling => say::short_sibling(&version),
+        Anomaly::LostWrite => "write lost".to_string(),
+        Anomaly::Resurrected(_) => format!("resurrected {version}"),
+        Anomaly::MissedOwnWrite => format!("stale: missed {version}"),
+        Anomaly::MissedSibling => short_sibling(&version),
         Anomaly::WentBack => "went back".into(),
-        _ => say::short_stale(&version),
+        _ => format!("stale: missed {version}"),
     };
-    if label.chars().count() <= LABEL { label } else { say::short_sibling(version) }
+    if label.chars().count() <= LABEL { label } else { short_sibling(version) }
 }
 
 /// The label of a request in the message diagram, which has less room.
@@ -66,4 +67,8 @@ pub fn severity(anomaly: Anomaly) -> &'static str {
         Anomaly::LostWrite | Anomaly::Resurrected(_) => "is-bad",
         _ => "is-warn",
     }
+}
+
+fn short_sibling(version: impl Display) -> String {
+    format!("missed {version}")
 }

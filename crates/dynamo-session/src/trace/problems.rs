@@ -4,12 +4,10 @@ use dynamo_sim::recorded::Recorded;
 use dynamo_sim::script::{MAX_TIME, printed_misreading};
 use dynamo_sim::timeline::MAX_BYTES;
 use dynamo_sim::world::{Limit, MAX_RECORDS, MAX_WORK, Truncation};
-use dynamo_sim::{ParseError, Time, TraceEvent, idle, transcript};
-use dynamo_words as say;
+use dynamo_sim::{ParseError, Time, TraceEvent, english, idle, transcript};
 
 use crate::trace::shared::SharedRun;
-use crate::words::text;
-use crate::words::{differs, search};
+use crate::words::{differs, search, text};
 
 /// A line of a script that was refused.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -48,13 +46,13 @@ pub fn newly_refused(old: &SharedRun, new: &SharedRun) -> Vec<RefusedLine> {
 /// Says why a command was refused.
 pub fn refused(refused: &RefusedLine) -> String {
     let RefusedLine { act, why, .. } = refused;
-    say::act::refused(text(act), why)
+    format!("“{}” was rejected: {why}. Nothing has changed.", text(act))
 }
 
 /// Says why a command of a branch cannot be applied.
 pub fn does_not_apply(refused: &RefusedLine) -> String {
     let RefusedLine { act, why, .. } = refused;
-    say::act::does_not_apply(text(act), why)
+    format!("“{}” does not apply: {why}.", text(act))
 }
 
 /// Lists the commands that are refused because of an earlier one.
@@ -63,7 +61,14 @@ pub fn no_longer_apply(acts: &[RefusedLine]) -> String {
     let act = |RefusedLine { act, why, .. }: &RefusedLine| format!("“{}”: {why}", text(act));
     let told = acts.iter().take(MOST).map(act).collect::<Vec<_>>().join("; ");
     let end = if acts.len() > MOST { "; …" } else { "." };
-    format!("{}: {told}{end}", say::act::no_longer_apply(acts.len()))
+    format!(
+        "{}: {told}{end}",
+        english::counted_as(
+            acts.len(),
+            "later action in this branch no longer applies",
+            "later actions in this branch no longer apply"
+        )
+    )
 }
 
 /// Lists the lines of a run that did nothing up to its horizon.
@@ -81,7 +86,13 @@ pub fn cut_short(run: &SharedRun) -> Option<String> {
     (run.index().full && stopped < end).then(|| match is_overworked(run) {
         true => Truncation { at: stopped, horizon: end, limit: Limit::Work }.to_string(),
         false => {
-            say::page::run_cut_short(stopped, end, search::thousands(MAX_RECORDS), MAX_BYTES >> 20)
+            format!(
+                "The run stopped at {stopped} instead of {end}: it reached the limit of {} \
+                     events or {} MB. Nothing after that was played or checked. Use fewer nodes, \
+                     fewer requests or a shorter run.",
+                search::thousands(MAX_RECORDS),
+                MAX_BYTES >> 20
+            )
         }
     })
 }
@@ -120,13 +131,17 @@ fn is_overworked(run: &SharedRun) -> bool {
 }
 
 fn run_is_long() -> String {
-    say::page::run_is_long(MAX_TIME)
+    format!("The run has reached the time limit of {MAX_TIME}. Start a new run, or rewind.")
 }
 
 /// Says that a run has the maximum size, and where it ends.
 fn run_is_full(known_until: Time) -> String {
     let records = search::thousands(MAX_RECORDS);
-    say::page::run_is_full(records, MAX_BYTES >> 20, known_until)
+    format!(
+        "The run reached the limit of {records} events or {} MB at {known_until}. Start a new \
+         run, or rewind.",
+        MAX_BYTES >> 20
+    )
 }
 
 #[cfg(test)]

@@ -3,16 +3,14 @@
 use dynamo_core::Quorum;
 use dynamo_lab::Goal;
 use dynamo_sim::swarm::FaultKind;
-use dynamo_words as say;
 
 /// The allowed faults and the number of runs, shown while these settings are folded away.
 pub fn means(troubles: &[FaultKind], bound: &str) -> String {
     let names = FaultKind::ALL.iter().filter(|it| troubles.contains(it)).map(|it| trouble(*it).0);
     let names: Vec<_> = names.collect();
-    let names =
-        if names.is_empty() { say::search::NO_TROUBLES.to_string() } else { names.join(", ") };
+    let names = if names.is_empty() { "No faults".to_string() } else { names.join(", ") };
     let bound: String = bound.trim().chars().take(12).collect();
-    say::search::means(super::capital(&names.to_ascii_lowercase()), bound)
+    format!("{}; at most {bound} runs", super::capital(&names.to_ascii_lowercase()))
 }
 
 /// The maximum number of runs in a search.
@@ -21,29 +19,44 @@ pub const MOST: u32 = 100_000;
 /// The name of a goal, and what it means.
 pub fn goal(goal: Goal) -> (&'static str, &'static str) {
     match goal {
-        Goal::StaleRead => (say::goal::STALE_READ, say::goal::STALE_READ_ABOUT),
-        Goal::ThreeSiblings => (say::goal::THREE_SIBLINGS, say::goal::THREE_SIBLINGS_ABOUT),
-        Goal::LostWrite => (say::goal::LOST_WRITE, say::goal::LOST_WRITE_ABOUT),
-        Goal::LostHint => (say::goal::LOST_HINT, say::goal::LOST_HINT_ABOUT),
-        Goal::ResurrectedValue => (say::goal::RISEN_VALUE, say::goal::RISEN_VALUE_ABOUT),
+        Goal::StaleRead => (
+            "A stale read although R + W > N",
+            "A read misses a write that was acknowledged before the read began.",
+        ),
+        Goal::ThreeSiblings => ("Three siblings", "A read returns three concurrent versions."),
+        Goal::LostWrite => (
+            "An acknowledged write is lost",
+            "A put succeeded, but no disk stores that version or a descendant of it.",
+        ),
+        Goal::LostHint => {
+            ("A hint is lost", "The fallback loses its disk before the hint is delivered.")
+        }
+        Goal::ResurrectedValue => (
+            "A deleted value reappears",
+            "A delete succeeded, but a later read returns the deleted value.",
+        ),
     }
 }
 
 /// The name of a kind of fault, and what it does.
 pub fn trouble(trouble: FaultKind) -> (&'static str, &'static str) {
     match trouble {
-        FaultKind::Crashes => (say::trouble::CRASHES, say::trouble::CRASHES_ABOUT),
-        FaultKind::Links => (say::trouble::LINKS, say::trouble::LINKS_ABOUT),
-        FaultKind::Messages => (say::trouble::MESSAGES, say::trouble::MESSAGES_ABOUT),
-        FaultKind::Machines => (say::trouble::MACHINES, say::trouble::MACHINES_ABOUT),
-        FaultKind::Disks => (say::trouble::DISKS, say::trouble::DISKS_ABOUT),
+        FaultKind::Crashes => ("Crashes", "nodes crash and restart"),
+        FaultKind::Links => ("Links", "temporarily partitioned, one-way, slow, lossy or congested"),
+        FaultKind::Messages => ("Single messages", "lost, delayed or duplicated"),
+        FaultKind::Machines => ("Machines", "pauses, slowdowns, clock skew or full disks"),
+        FaultKind::Disks => ("Disks", "wiped, corrupted, or restored from a backup"),
     }
 }
 
 /// Says why no run can reach the goal with this quorum.
 pub fn void(quorum: Quorum) -> String {
     let (n, r, w) = quorum.into();
-    say::search::nothing_to_find(r + w, n)
+    format!(
+        "R + W = {} does not exceed N = {n}, so any read may be stale. Raise R or W under \
+         “Settings” first.",
+        r + w
+    )
 }
 
 /// A number with its thousands separated.
@@ -51,7 +64,7 @@ pub fn thousands(number: u32) -> String {
     match number {
         0..1_000 => number.to_string(),
         _ => {
-            format!("{}{}{:03}", thousands(number / 1_000), say::number::THOUSANDS, number % 1_000)
+            format!("{},{:03}", thousands(number / 1_000), number % 1_000)
         }
     }
 }
@@ -59,35 +72,34 @@ pub fn thousands(number: u32) -> String {
 /// Says how far a search has come.
 pub fn progress(tried: u32, bound: u32, rate: u32) -> String {
     let (tried, bound, rate) = (thousands(tried), thousands(bound), thousands(rate));
-    say::search::progress(tried, bound, rate)
+    format!("{tried} of {bound} runs, {rate} per second")
 }
 
 /// Says that no run was found.
 pub fn not_found(bound: u32) -> String {
-    say::search::not_found(worlds(bound))
+    format!(
+        "Not found in {}. It may still be possible: try more runs or more faults.",
+        worlds(bound)
+    )
 }
 
 /// Says that a search was stopped.
 pub fn stopped(tried: u32) -> String {
-    say::search::stopped(worlds(tried))
+    format!("Stopped after {}: not found.", worlds(tried))
 }
 
 fn worlds(count: u32) -> String {
-    if count == 1 {
-        say::number::ONE_WORLD.to_string()
-    } else {
-        say::number::worlds(thousands(count))
-    }
+    if count == 1 { "1 run".to_string() } else { format!("{} runs", thousands(count)) }
 }
 
 /// Says that a run was found and opened.
 pub fn found(tried: u32) -> String {
-    say::search::found(thousands(tried + 1))
+    format!("Found in run {}. Undo (Ctrl Z) returns to your own run.", thousands(tried + 1))
 }
 
 /// The title of a found run, as a comment of its script.
 pub fn title(sought: Goal) -> String {
-    format!("# {}", say::search::title(goal(sought).0))
+    format!("# {}: a counterexample", goal(sought).0)
 }
 
 #[cfg(test)]

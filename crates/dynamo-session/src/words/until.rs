@@ -5,11 +5,10 @@ use dynamo_scene::words::until::until;
 use dynamo_sim::Time;
 use dynamo_sim::transcript::Row;
 use dynamo_sim::until::Condition;
-use dynamo_words as say;
 
 /// Says that the event must involve this node.
 pub fn with_node(node: impl std::fmt::Display) -> String {
-    say::run_until::with_node(node)
+    format!("involving {node}")
 }
 
 fn said(condition: &Condition) -> String {
@@ -20,16 +19,25 @@ fn said(condition: &Condition) -> String {
 
 /// Says how far a search has come.
 pub fn searching(known: Time, bound: Time) -> String {
-    say::run_until::searching(instant(known), instant(bound))
+    format!("No match up to {} of {}", instant(known), instant(bound))
 }
 
 /// Says that the event has happened.
 pub fn reached(condition: &Condition, at: Time, row: Option<&Row>) -> String {
     let event = row.map(|row| format!(" ({} {})", super::who(&row.who), row.what));
-    say::run_until::reached(instant(at), said(condition), event.unwrap_or_default())
+    format!(
+        "{at}: {condition}{event}.",
+        at = instant(at),
+        condition = said(condition),
+        event = event.unwrap_or_default()
+    )
 }
 
 /// Says that the event did not happen before the end of the search.
 pub fn not_before(condition: &Condition, bound: Time) -> String {
-    say::run_until::not_before(instant(bound), said(condition), say::run_until::RUN)
+    format!(
+        "No match for “{}” up to {}. Press “Run” to search further.",
+        said(condition),
+        instant(bound)
+    )
 }

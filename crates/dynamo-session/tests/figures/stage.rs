@@ -124,7 +124,7 @@ fn the_fallbacks_of_a_batch_are_part_of_its_step() {
 fn a_departed_node_is_named_as_its_tile_says() {
     for mode in Mode::ALL {
         let name = words(&items(&with_keys("at 1s leave n5", mode), Size::default()), "stop.n5");
-        let expected = format!("n5: {}", dynamo_words::members::HAS_LEFT);
+        let expected = String::from("n5: has left");
         assert!(name.starts_with(&expected) && !name.contains("0 keys"), "{name}");
     }
 }

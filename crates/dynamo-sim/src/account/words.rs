@@ -6,12 +6,16 @@ mod route;
 mod sentences;
 
 use dynamo_core::{BadContext, Change, Endpoint, MessageKind, NodeId, Refusal, Strictness};
-use dynamo_words::{listed, refusal};
 
 use super::{
     Account, Claim, Detour, Discount, Failure, Fault, Halt, Obstacle, RingCount, Skip, Statement,
     Unhinted,
 };
+use crate::account::refusals::{
+    BAD_CONTEXT_AHEAD, BAD_CONTEXT_DAMAGED, BAD_CONTEXT_OTHER_KEY, NO_ROOM, too_few_answers,
+    too_few_primaries, too_few_reachable,
+};
+use crate::english;
 use crate::trace::{Access, Loss};
 use crate::view::View;
 
@@ -72,7 +76,7 @@ impl Words<'_> {
         match nodes.len() {
             0 => "no node".into(),
             count if count > MOST_NAMED => format!("{count} nodes"),
-            _ => listed(&nodes.iter().map(|node| self.name(*node)).collect::<Vec<_>>()),
+            _ => english::listed(&nodes.iter().map(|node| self.name(*node)).collect::<Vec<_>>()),
         }
     }
 
@@ -117,18 +121,14 @@ impl Words<'_> {
 
     fn refusal(self, why: Refusal) -> String {
         match why {
-            Refusal::TooFewReachable { reachable, needed } => {
-                refusal::too_few_reachable(reachable, needed)
-            }
-            Refusal::TooFewPrimaries { reachable, needed } => {
-                refusal::too_few_primaries(reachable, needed)
-            }
-            Refusal::TooFewAnswers { answers, needed } => refusal::too_few_answers(answers, needed),
-            Refusal::BadContext(BadContext::Damaged) => refusal::BAD_CONTEXT_DAMAGED.into(),
-            Refusal::BadContext(BadContext::OtherKey) => refusal::BAD_CONTEXT_OTHER_KEY.into(),
-            Refusal::BadContext(BadContext::Ahead) => refusal::BAD_CONTEXT_AHEAD.into(),
-            Refusal::NoAnswer => dynamo_words::ended::NO_ANSWER.into(),
-            Refusal::NoRoom => refusal::NO_ROOM.into(),
+            Refusal::TooFewReachable { reachable, needed } => too_few_reachable(reachable, needed),
+            Refusal::TooFewPrimaries { reachable, needed } => too_few_primaries(reachable, needed),
+            Refusal::TooFewAnswers { answers, needed } => too_few_answers(answers, needed),
+            Refusal::BadContext(BadContext::Damaged) => BAD_CONTEXT_DAMAGED.into(),
+            Refusal::BadContext(BadContext::OtherKey) => BAD_CONTEXT_OTHER_KEY.into(),
+            Refusal::BadContext(BadContext::Ahead) => BAD_CONTEXT_AHEAD.into(),
+            Refusal::NoAnswer => "no response".into(),
+            Refusal::NoRoom => NO_ROOM.into(),
         }
     }
 
@@ -358,7 +358,7 @@ impl Words<'_> {
             Claim::Rejected { why: why @ Refusal::BadContext(_), .. } => self.refusal(*why),
             Claim::TooFewReplicas { count, .. } => match self.account.started.strictness {
                 Strictness::Local => format!("the zone had only {count} of the replicas"),
-                _ => format!("the ring had only {}", dynamo_words::number::replicas(*count)),
+                _ => format!("the ring had only {}", english::counted(*count, "replica")),
             },
             Claim::Waiting { by, nodes } => {
                 format!("{} was still waiting for {}", self.name(*by), self.nodes(nodes))

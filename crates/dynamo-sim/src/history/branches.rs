@@ -8,7 +8,6 @@ mod rewrite;
 use crate::script::{Command, Line, MAX_COMMANDS, MAX_TIME, Script, Trigger};
 use crate::time::Moment;
 use dynamo_core::{Duration, Shared};
-use dynamo_words as say;
 
 /// The most branches of a run.
 pub const MAX_BRANCHES: usize = 64;
@@ -52,13 +51,13 @@ pub enum Place {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BranchError {
     /// It has the most branches that it may have.
-    #[error("{}", say::act::too_many_branches(MAX_BRANCHES))]
+    #[error("{}", format!("at most {MAX_BRANCHES} branches (delete one first)"))]
     TooMany,
     /// The run has the most commands that it may have.
-    #[error("{}", say::act::too_many_acts(MAX_COMMANDS))]
+    #[error("{}", format!("at most {MAX_COMMANDS} actions in a run"))]
     TooManyActs,
     /// The name is empty, too long, or taken.
-    #[error("{}", say::act::branch_name(MAX_NAME))]
+    #[error("{}", format!("a unique branch name of 1 to {MAX_NAME} characters"))]
     Name,
 }
 

@@ -6,7 +6,6 @@
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use dynamo_core::Key;
-use dynamo_words as say;
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 
@@ -34,7 +33,8 @@ pub struct Link {
 
 /// A run that is too long for a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("{}", say::link::run_too_long(.characters, MAX_CHARACTERS))]
+#[error("{}", format!("this run needs {} characters and the limit for a link is {MAX_CHARACTERS}; \
+    save it as a file instead", .characters))]
 pub struct TooLong {
     /// The characters that it would take.
     pub characters: usize,
@@ -44,22 +44,23 @@ pub struct TooLong {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BadLink {
     /// It is longer than any link that is written.
-    #[error("{}", say::link::link_too_long(.0, MAX_CHARACTERS))]
+    #[error("{}", format!("the link has {} characters and the limit is {MAX_CHARACTERS}", .0))]
     TooLong(usize),
     /// It has another version of the coding.
-    #[error("{}", say::link::other_version(format_args!("{:?}", .0), VERSION))]
+    #[error("{}", format!("the link has format version {}, but this playground reads version \
+        {VERSION}", format_args!("{:?}", .0)))]
     Version(String),
     /// Part of it is missing or changed.
-    #[error("{}", say::link::DAMAGED)]
+    #[error("{}", "the link is truncated or corrupted; copy it again")]
     Damaged,
     /// It unpacks to more than a run text may have.
-    #[error("{}", say::link::too_large(MAX_TEXT_BYTES))]
+    #[error("{}", format!("the link decompresses to more than {MAX_TEXT_BYTES} bytes"))]
     TooLarge,
     /// It holds a text that is not a run.
-    #[error("{}", say::link::no_run(.0))]
+    #[error("{}", format!("the link contains no valid script: {}", .0))]
     Script(#[source] ParseError),
     /// A part beside the run is wrong.
-    #[error("{}", say::link::wrong_part(.0))]
+    #[error("{}", format!("the link has an invalid parameter: {}", .0))]
     Part(&'static str),
 }
 
@@ -124,7 +125,7 @@ impl Link {
         let bookmark = &mut self.bookmark;
         match name {
             "t" => {
-                let moment = moment(text).ok_or(say::link::T_PART)?;
+                let moment = moment(text).ok_or("t (simulation time)")?;
                 bookmark.get_or_insert_default().moment = moment;
             }
             // People write the key as it is.
@@ -136,10 +137,9 @@ impl Link {
                 bookmark.get_or_insert_default().pick = Some(PickName::new(text).ok_or("pick")?);
             }
             "eyes" => {
-                bookmark.get_or_insert_default().eyes =
-                    Some(node(text).ok_or(say::link::EYES_PART)?);
+                bookmark.get_or_insert_default().eyes = Some(node(text).ok_or("eyes (a node)")?);
             }
-            "by" => self.recorded = Some(text.parse().map_err(|()| say::link::BY_PART)?),
+            "by" => self.recorded = Some(text.parse().map_err(|()| "by (recording information)")?),
             // The page reads the other parts.
             _ => {}
         }

@@ -19,7 +19,6 @@ use std::str::FromStr;
 
 use dynamo_core::collections::Set;
 use dynamo_core::{Key, RequestId, wire};
-use dynamo_words as say;
 
 use super::bookmark::{Bookmark, PickName};
 use super::branches::{Branch, BranchError, Place, Tree};
@@ -193,7 +192,7 @@ impl Reader {
                 self.comments.push(comment.to_string());
                 Ok(())
             }
-            first if self.ended => Err(error(number, first, say::script::NOTHING_BEHIND_SHOW)),
+            first if self.ended => Err(error(number, first, "nothing after the show line")),
             "branch" => self.branch(number, source),
             "show" => self.show(number, source),
             _ => self.line(number, source),
@@ -206,7 +205,7 @@ impl Reader {
         self.complete(number)?;
         let mut words = Words::read(number, source)?;
         words.exactly("branch")?;
-        let name = words.take(say::script::NAME)?.written;
+        let name = words.take("a name")?.written;
         words.exactly("at")?;
         words.moment()?;
         let parent = self.of(number, &mut words)?;
@@ -231,9 +230,9 @@ impl Reader {
             return Ok(Place::Trunk);
         }
         words.exactly("of")?;
-        let name = words.take(say::script::BRANCH)?.written;
+        let name = words.take("the name of a branch")?.written;
         let place = self.saved.tree.named(&name);
-        place.ok_or_else(|| error(number, &name, say::script::BRANCH_ABOVE))
+        place.ok_or_else(|| error(number, &name, "the name of a branch defined earlier"))
     }
 
     fn line(&mut self, number: usize, source: &str) -> Result<(), ParseError> {
@@ -241,13 +240,13 @@ impl Reader {
         if let Some(request) = line.command.request()
             && !self.taken.insert(request)
         {
-            let expected = say::script::FREE_NUMBER_IN_BRANCH;
+            let expected = "a request number that is unused in this branch";
             return Err(error(number, &request.to_string(), expected));
         }
         self.comments.extend(line.comments);
         let line = Line { comments: std::mem::take(&mut self.comments), ..line };
         let added = self.saved.tree.add_line(line);
-        added.map_err(|wrong: BranchError| error(number, say::script::ONE_MORE, &wrong.to_string()))
+        added.map_err(|wrong: BranchError| error(number, "one more", &wrong.to_string()))
     }
 
     fn show(&mut self, number: usize, source: &str) -> Result<(), ParseError> {
@@ -258,7 +257,7 @@ impl Reader {
         let mut bookmark = Bookmark { moment: words.moment()?, ..Bookmark::default() };
         self.saved.shown = self.of(number, &mut words)?;
         while let Some(token) = words.next() {
-            let expected = say::script::SHOW_PART;
+            let expected = "key=KEY, pick=NAME, such as pick=n3, or eyes=NODE, such as eyes=n3";
             let read = match token.text.split_once('=') {
                 Some(("key", _)) => {
                     Key::new(token.value()).ok().map(|key| bookmark.key = Some(key))
@@ -286,7 +285,9 @@ impl Reader {
         let last = Place::Branch(tree.branches().len().saturating_sub(1));
         match tree.branch(last).filter(|it| it.lines.is_empty() && tree.replacing(last).is_none()) {
             None => Ok(()),
-            Some(branch) => Err(error(number, "", &say::script::at_least_one_act(&branch.name))),
+            Some(branch) => {
+                Err(error(number, "", &format!("at least one action in branch {}", branch.name)))
+            }
         }
     }
 

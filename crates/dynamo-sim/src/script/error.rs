@@ -1,8 +1,10 @@
 //! What is wrong with a run text, and what its author may have meant.
 
 use std::fmt;
+use std::fmt::Display;
 
-use dynamo_words as say;
+/// What an error has found or expected where a line ends.
+pub const END_OF_LINE: &str = "the end of the line";
 
 /// Why a text is not a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -25,7 +27,7 @@ const EXAMPLE: &str = ". Example: `";
 impl ParseError {
     /// “Did you mean ...?”, if a right word is near.
     pub fn suggestion(&self) -> Option<String> {
-        self.meant.as_ref().map(|meant| say::script::did_you_mean(&self.found, meant))
+        self.meant.as_ref().map(|meant| did_you_mean(&self.found, meant))
     }
 
     /// What was expected, without the example.
@@ -52,10 +54,13 @@ impl ParseError {
 impl fmt::Display for ParseError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let ParseError { line, column, found, meant, .. } = self;
-        let found = if found.is_empty() { say::script::END_OF_LINE } else { found };
+        let found = if found.is_empty() { END_OF_LINE } else { found };
         f.write_str(&match self.suggestion() {
-            Some(suggestion) => say::script::at(line, column, suggestion),
-            None => say::script::wrong(line, column, self.expectation(), found),
+            Some(suggestion) => format!("line {line}, column {column}: {suggestion}"),
+            None => format!(
+                "line {line}, column {column}: expected {}, found {found}",
+                self.expectation()
+            ),
         })?;
         let stop = if meant.is_some() { "" } else { "." };
         self.example().map_or(Ok(()), |example| write!(f, "{stop} Example: `{example}`"))
@@ -83,7 +88,7 @@ pub fn nearest<'n>(word: &str, names: impl IntoIterator<Item = &'n str>) -> Opti
             nearest.clear();
         }
         least = distance;
-        let or = if nearest.is_empty() { "" } else { say::script::OR };
+        let or = if nearest.is_empty() { "" } else { " or " };
         nearest += &format!("{or}`{name}`");
     }
     (!nearest.is_empty()).then_some(nearest)
@@ -110,4 +115,9 @@ pub fn edit_distance(from: &[u8], to: &[u8]) -> usize {
         rows = [above, row];
     }
     rows[1][to.len()]
+}
+
+/// Suggests the word that was probably meant.
+pub fn did_you_mean(found: impl Display, meant: impl Display) -> String {
+    format!("{found} is not recognized, did you mean {meant}?")
 }

@@ -1,12 +1,14 @@
 //! The setup fields of textbook rings: `names`, `scale`, `positions` and `key-positions`.
 
+use std::fmt::Display;
+
 use dynamo_core::ring::Layout;
 use dynamo_core::{Key, NodeId};
-use dynamo_words::layout as say;
 
 use super::limits::MAX_NODES;
 use super::setup::Setup;
 use super::values::{count, endpoint, named_node, node};
+use crate::script::words::{key_within, list_of_at_most};
 
 /// Longer names would not fit on a drawn node.
 const MAX_NAME_CHARS: usize = 8;
@@ -30,16 +32,22 @@ fn add_name(names: &mut Vec<String>, name: &str) -> Result<(), String> {
     let is_word = name.starts_with(char::is_alphabetic)
         && name.chars().all(|c| c.is_alphanumeric() || c == '_');
     if !is_word || name.chars().count() > MAX_NAME_CHARS {
-        return Err(say::name(excerpt(name), MAX_NAME_CHARS));
+        return Err(format!(
+            "names such as \"A B C\": a letter, then letters, digits or _, at most \
+             {MAX_NAME_CHARS} characters (`{}` is not one)",
+            excerpt(name)
+        ));
     }
     if endpoint(name, &[]).is_some() || RESERVED.iter().any(|it| it.eq_ignore_ascii_case(name)) {
-        return Err(say::reserved(name));
+        return Err(format!(
+            "names other than keywords, node IDs and client IDs (`{name}` is one)"
+        ));
     }
     if named_node(name, names).is_some() {
-        return Err(say::repeated(name));
+        return Err(repeated(name));
     }
     if names.len() == MAX_NODES.into() {
-        return Err(say::at_most(MAX_NODES));
+        return Err(list_of_at_most(MAX_NODES));
     }
     names.push(name.to_string());
     Ok(())
@@ -51,7 +59,7 @@ pub(super) fn read_scale(setup: &mut Setup, text: &str) -> Result<(), String> {
     let range = text.split_once("..").and_then(|(first, last)| signed(first).zip(signed(last)));
     let range = range.filter(|(first, last)| first < last);
     if size.is_none() && range.is_none() && text != "auto" {
-        return Err(dynamo_words::token_map::scale(MAX_SIZE));
+        return Err(format!("auto, a number from 2 to {MAX_SIZE}, or a range such as -8..7"));
     }
     setup.layout.set_scale(size, range);
     Ok(())
@@ -77,17 +85,22 @@ pub(super) fn read_positions(setup: &mut Setup, text: &str) -> Result<(), String
     let mut tokens: Vec<(NodeId, i64)> = Vec::new();
     for (name, all) in list {
         let node = named_node(name, &layout.names).filter(|node| node.0 <= MAX_NODES);
-        let node = node.ok_or_else(|| say::unknown_node(excerpt(name)))?;
+        let node = node.ok_or_else(|| {
+            format!(
+                "a list of nodes from n1 to n64 or from names= (`{}` is neither)",
+                excerpt(name)
+            )
+        })?;
         if tokens.iter().any(|(other, _)| *other == node) {
-            return Err(say::repeated(name));
+            return Err(repeated(name));
         }
         for word in all {
             let at = position(word, layout)?;
             if tokens.iter().any(|(_, other)| *other == at) {
-                return Err(say::repeated(at));
+                return Err(repeated(at));
             }
             if tokens.len() == MAX_POSITIONS {
-                return Err(say::at_most(MAX_POSITIONS));
+                return Err(list_of_at_most(MAX_POSITIONS));
             }
             tokens.push((node, at));
         }
@@ -118,12 +131,12 @@ pub(super) fn show_positions(setup: &Setup) -> String {
 pub(super) fn read_keys(setup: &mut Setup, text: &str) -> Result<(), String> {
     let mut keys: Vec<(Key, i64)> = Vec::new();
     for (name, at) in key_entries(text)? {
-        let key = Key::new(name).map_err(|long| dynamo_words::script::key_within(long.most))?;
+        let key = Key::new(name).map_err(|long| key_within(long.most))?;
         if keys.iter().any(|(other, _)| *other == key) {
-            return Err(say::repeated(excerpt(name)));
+            return Err(repeated(excerpt(name)));
         }
         if keys.len() == MAX_POSITIONS {
-            return Err(say::at_most(MAX_POSITIONS));
+            return Err(list_of_at_most(MAX_POSITIONS));
         }
         keys.push((key, position(at, &setup.layout)?));
     }
@@ -141,7 +154,9 @@ fn key_entries(text: &str) -> Result<Vec<(&str, &str)>, String> {
     let mut entries = Vec::new();
     for entry in text.split(',').map(str::trim).filter(|entry| !entry.is_empty()) {
         match entry.rsplit_once([':', '=']) {
-            None | Some(("", _) | (_, "")) => return Err(say::KEY_POSITIONS.to_string()),
+            None | Some(("", _) | (_, "")) => {
+                return Err("a list such as \"cart: 50, basket: 7\"".to_string());
+            }
             Some((name, value)) => entries.push((name.trim(), value.trim())),
         }
     }
@@ -160,7 +175,7 @@ fn token_lists(text: &str) -> Result<Vec<(&str, Vec<&str>)>, String> {
             Some((name, tokens)) if !name.is_empty() && !entry.is_empty() => {
                 tokens.extend(entry.split_whitespace());
             }
-            _ => return Err(say::POSITIONS.to_string()),
+            _ => return Err("even, hashed, or a list such as \"A: 10, B: 45, C: 72\"".to_string()),
         }
     }
     Ok(lists)
@@ -175,10 +190,19 @@ fn position(text: &str, layout: &Layout) -> Result<i64, String> {
     let (first, last) =
         layout.given_bounds().map_or((i64::MIN, i64::MAX), |it| (it.first, it.last));
     let at = signed(text).filter(|at| (first..=last).contains(at));
-    at.ok_or_else(|| dynamo_words::token_map::position(excerpt(text), first, last))
+    at.ok_or_else(|| {
+        format!(
+            "whole numbers from {first} to {last} (`{}` is not one; scale= sets the range)",
+            excerpt(text)
+        )
+    })
 }
 
 /// Enough of a user's text to find it again.
 fn excerpt(text: &str) -> String {
     text.chars().filter(|c| !super::print::is_control(*c)).take(24).collect()
+}
+
+fn repeated(item: impl Display) -> String {
+    format!("a list without duplicates (`{item}` appears twice)")
 }

@@ -1,8 +1,9 @@
 //! Consistency levels: `one`, `quorum` and `all` as values of R and W.
 
+use std::fmt::Display;
+
 use dynamo_core::collections::Set;
 use dynamo_core::{Change, Strictness};
-use dynamo_words as say;
 
 use super::command::Command;
 use super::setting::Setting;
@@ -72,7 +73,7 @@ pub(super) fn read(text: &str, levels: Option<Levels>) -> Result<u8, String> {
         ("quorum", Some(replicas)) => Ok(replicas / 2 + 1),
         ("all", Some(replicas)) => Ok(replicas),
         _ if let Some(expected) = unsupported(text) => Err(expected),
-        (_, Some(_)) => quorum_number(text).map_err(say::terms::or_level),
+        (_, Some(_)) => quorum_number(text).map_err(or_level),
         (_, None) => quorum_number(text),
     }
 }
@@ -91,9 +92,16 @@ pub(super) fn relative(field: &Token) -> Option<&'static str> {
 /// The error for a level of Cassandra that R and W cannot express.
 pub(super) fn unsupported(text: &str) -> Option<String> {
     match text {
-        "each_quorum" | "each-quorum" | "any" | "serial" | "local_serial" => {
-            Some(say::terms::unmodelled_level(text.to_ascii_uppercase()))
-        }
-        _ => text.starts_with("local").then(|| say::terms::LOCAL_LEVEL.to_string()),
+        "each_quorum" | "each-quorum" | "any" | "serial" | "local_serial" => Some(format!(
+            "a number, one, quorum or all ({} is not modelled)",
+            text.to_ascii_uppercase()
+        )),
+        _ => text.starts_with("local").then(|| {
+            "one, quorum or all (mode=local-quorum counts them within a zone)".to_string()
+        }),
     }
+}
+
+pub(crate) fn or_level(number: impl Display) -> String {
+    format!("{number}, or one, quorum or all")
 }

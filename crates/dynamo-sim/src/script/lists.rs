@@ -5,12 +5,16 @@ use std::fmt;
 
 use dynamo_core::collections::Map;
 use dynamo_core::{ClientId, Endpoint, MessageKind, MessageName, NodeId, Zone};
-use dynamo_words as say;
 use serde::{Deserialize, Serialize};
 
 use super::limits::{MAX_LATENCY_RULES, MAX_LISTED, MAX_NODES};
 use super::values::{client, endpoint, named_node, zone};
 use crate::latency::Latency;
+use crate::script::words::list_of_at_most;
+
+const SEEDS: &str = "up to 8 nodes, such as \"n1 n2\"";
+const LATENCIES: &str = "message types or links and their latencies, such as \"write: \
+    exponential-6ms, n1 to n3: constant-40ms, read n1 to n2: constant-9ms\"";
 
 /// The largest weight of a node.
 pub const MAX_WEIGHT: u8 = 16;
@@ -63,7 +67,7 @@ fn parts<'a>(text: &'a str, most: usize, form: &str) -> Result<Vec<(&'a str, &'a
     let mut parts = Vec::new();
     for part in text.split(',').filter(|_| !text.trim().is_empty()) {
         if parts.len() == most {
-            return Err(say::layout::at_most(most));
+            return Err(list_of_at_most(most));
         }
         let (left, right) = part.split_once(':').ok_or(form)?;
         parts.push((left.trim(), right.trim()));
@@ -84,7 +88,7 @@ pub(super) trait Listed: Copy + Ord + fmt::Display {
 }
 
 impl Listed for NodeId {
-    const ZONES: &str = say::script::ZONES;
+    const ZONES: &str = "zones and their nodes, such as \"east: n1-n3, west: n4 n5\"";
 
     fn read(text: &str, names: &[String]) -> Option<Self> {
         named_node(text, names)
@@ -100,7 +104,7 @@ impl Listed for NodeId {
 }
 
 impl Listed for ClientId {
-    const ZONES: &str = say::script::CLIENT_ZONES;
+    const ZONES: &str = "zones and their clients, such as \"east: c1 c2, west: c3\"";
 
     fn read(text: &str, _: &[String]) -> Option<Self> {
         client(text)
@@ -131,7 +135,7 @@ fn ids<T: Listed>(text: &str, names: &[String], form: &str) -> Result<Vec<T>, St
             }
         }
         if ids.len() > MAX_LISTED {
-            return Err(say::layout::at_most(MAX_LISTED));
+            return Err(list_of_at_most(MAX_LISTED));
         }
     }
     if ids.is_empty() { Err(form.into()) } else { Ok(ids) }
@@ -150,19 +154,20 @@ pub(super) fn show_ids<T: Listed>(ids: &[T]) -> String {
 }
 
 pub(super) fn seeds(text: &str, names: &[String]) -> Result<Vec<NodeId>, String> {
-    let seeds = ids(text, names, say::script::SEEDS).ok().filter(|seeds| seeds.len() <= 8);
-    seeds.ok_or_else(|| say::script::SEEDS.to_string())
+    let seeds = ids(text, names, SEEDS).ok().filter(|seeds| seeds.len() <= 8);
+    seeds.ok_or_else(|| SEEDS.to_string())
 }
 
 pub(super) fn weights(text: &str, names: &[String]) -> Result<Map<NodeId, u8>, String> {
-    let wrong = || say::script::weights(MAX_WEIGHT);
+    let wrong =
+        || format!("nodes and their weights from 1 to {MAX_WEIGHT}, such as \"n1: 2, n4-n6: 3\"");
     let mut weights = Map::new();
     for (left, right) in parts(text, MAX_LISTED, &wrong())? {
         let weight = right.parse().ok().filter(|weight| (1..=MAX_WEIGHT).contains(weight));
         let weight = weight.ok_or_else(wrong)?;
         for node in ids::<NodeId>(left, names, &wrong())? {
             if weights.insert(node, weight).is_some() {
-                return Err(say::script::only_once(node));
+                return Err(format!("{node} only once"));
             }
         }
     }
@@ -179,11 +184,11 @@ pub(super) fn zones<T: Listed>(text: &str, names: &[String]) -> Result<Map<T, Zo
     for (left, right) in parts(text, MAX_LISTED, T::ZONES)? {
         let zone = zone(left).ok_or_else(|| zone_rule(left))?;
         if zones.values().any(|other| *other == zone) {
-            return Err(say::script::only_once(zone));
+            return Err(format!("{zone} only once"));
         }
         for node in ids::<T>(right, names, T::ZONES)? {
             if zones.insert(node, zone.clone()).is_some() {
-                return Err(say::script::only_once(node));
+                return Err(format!("{node} only once"));
             }
         }
     }
@@ -219,7 +224,7 @@ fn show_groups<T: Listed, V: PartialEq>(
 }
 
 pub(super) fn rules(text: &str, names: &[String]) -> Result<Vec<LatencyRule>, String> {
-    let wrong = || say::script::LATENCIES.to_string();
+    let wrong = || LATENCIES.to_string();
     let read = |(left, right): (&str, &str)| {
         let mut words: Vec<&str> = left.split_whitespace().collect();
         // In `put to n2`, `put` is a display name.
@@ -238,7 +243,7 @@ pub(super) fn rules(text: &str, names: &[String]) -> Result<Vec<LatencyRule>, St
         };
         Ok(LatencyRule { kind, link, latency: right.parse()? })
     };
-    parts(text, MAX_LATENCY_RULES, say::script::LATENCIES)?.into_iter().map(read).collect()
+    parts(text, MAX_LATENCY_RULES, LATENCIES)?.into_iter().map(read).collect()
 }
 
 pub(super) fn show_rules(rules: &[LatencyRule]) -> String {

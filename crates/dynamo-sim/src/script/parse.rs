@@ -4,12 +4,10 @@ use std::str::FromStr;
 
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{ClientId, Duration, Fact, RequestId};
-use dynamo_words as say;
 
 use super::aliases::{self, event_name};
 use super::command::{Command, OperationCommand};
 use super::error::ParseError;
-use super::examples;
 use super::levels::{Levels, quorum_fields};
 use super::limits::{MAX_COMMANDS, MAX_TEXT_BYTES, MAX_TIME};
 use super::names::NODE_FIELDS;
@@ -23,10 +21,10 @@ use super::values::{named_node, node};
 use super::varied::{self, Varied};
 use super::verbs::{command, commands};
 use super::words::Words;
-use super::{Expectation, Line, Pattern, Script, Trigger};
+use super::{Expectation, Line, Pattern, Script, Trigger, examples};
 
 fn pattern(words: &mut Words) -> Result<Pattern, ParseError> {
-    let expected = say::terms::EVENT;
+    let expected = "a protocol event, such as hint-stored or suspected";
     let token = words.take(expected)?;
     let Some(fact) = event_name(&token.text) else {
         return Err(words.unknown_keyword(&token, &Fact::NAMES, aliases::EVENTS, expected));
@@ -64,7 +62,9 @@ fn read_expectations(expect: &mut Vec<Expectation>, words: &mut Words) -> Result
         let known = ["ok", "not-yet-due", "counted", "excused", "violated"];
         if !known.contains(&status) {
             let note = " (`expect` compares no values: the transcript shows what a get returned)";
-            return Err(words.error(&token, say::script::check(known.join(", ")) + note));
+            return Err(
+                words.error(&token, format!("CHECK or CHECK=STATUS: {}", known.join(", ")) + note)
+            );
         }
         expect.push(Expectation { check: check.to_string(), status: status.to_string() });
     }
@@ -85,7 +85,7 @@ const LINES: [&str; 7] = ["dynamo", "setup", "at", "when", "wait", "until", "exp
 /// Splits a text into lines, unless it is too long.
 pub(crate) fn lines(text: &str) -> Result<Vec<&str>, ParseError> {
     if text.len() > MAX_TEXT_BYTES {
-        let expected = say::script::run_within(MAX_TEXT_BYTES);
+        let expected = format!("a script of at most {MAX_TEXT_BYTES} bytes");
         let found = format!("{} bytes", text.len());
         return Err(ParseError { line: 1, column: 1, found, expected, meant: None });
     }
@@ -117,7 +117,7 @@ pub(crate) fn read_script(lines: &[&str], varied: &Varied) -> Result<Script, Par
     }
     if !reader.has_header && !reader.has_settings && reader.script.lines.is_empty() {
         let is_empty = lines.iter().all(|line| line.chars().all(is_space));
-        let found = if is_empty { say::script::NOTHING } else { "none" }.to_string();
+        let found = if is_empty { "empty input" } else { "none" }.to_string();
         let (line, expected) = (lines.len() + 1, "a command".to_string());
         let error = ParseError { line, column: 1, found, expected, meant: None };
         return Err(error.with_example(examples::ANY));
@@ -195,7 +195,7 @@ impl<'a> Reader<'a> {
     ) -> Result<Part, ParseError> {
         match keyword {
             Some("dynamo") if self.part == Part::Version => {
-                let expected = say::script::VERSION.to_owned();
+                let expected = "1, the script format version that this playground reads".to_owned();
                 words.exactly("1").map_err(|error| ParseError { expected, ..error })?;
                 self.has_header = true;
                 return Ok(Part::Setup);
@@ -209,7 +209,13 @@ impl<'a> Reader<'a> {
                 self.levels = Levels::of(&self.script.setup).in_sweep(self.varied);
                 self.roster = Roster::of(&self.script.setup);
             }
-            Some("setup") => return Err(words.error(first, say::script::SETUP)),
+            Some("setup") => {
+                return Err(words.error(
+                    first,
+                    "only one `setup` line, above all \
+                commands (`set` changes a setting later)",
+                ));
+            }
             Some("expect") => {
                 read_expectations(&mut self.script.expect, words)?;
                 return Ok(Part::End);
@@ -218,7 +224,13 @@ impl<'a> Reader<'a> {
                 self.script.until = Some(words.moment()?.time);
                 return Ok(Part::End);
             }
-            _ if self.part == Part::End => return Err(words.error(first, say::script::EXPECT)),
+            _ if self.part == Part::End => {
+                return Err(words.error(
+                    first,
+                    "an `expect` line or the \
+                end of the script (commands go before `until` and `expect`)",
+                ));
+            }
             Some("wait") => self.pace.wait(words.length()?),
             Some("at") => self.add(Trigger::At(words.moment()?), first, words, &[])?,
             Some("when") => self.add(Trigger::When(pattern(words)?), first, words, &[])?,
@@ -245,13 +257,13 @@ impl<'a> Reader<'a> {
         self.doubt = self.roster.expand(words, &trigger, &self.script.setup)?;
         for command in commands(words, others)? {
             if self.script.lines.len() == MAX_COMMANDS {
-                return Err(words.error(first, say::script::at_most_commands(MAX_COMMANDS)));
+                return Err(words.error(first, format!("at most {MAX_COMMANDS} commands")));
             }
             if let Some(request) = command.request()
                 && request.operation > 0
                 && !self.taken.insert(request)
             {
-                return Err(words.error_at(1, &request.to_string(), say::script::FREE_NUMBER));
+                return Err(words.error_at(1, &request.to_string(), "an unused request number"));
             }
             self.levels.follow(&command);
             self.roster.follow(&command, &trigger, &self.script.setup);
@@ -318,7 +330,7 @@ pub(crate) fn read_branch_line(
         && operation.request.operation == 0
     {
         let name = operation.request.client.to_string();
-        return Err(words.error_at(1, &name, say::script::NUMBERED_OPERATION));
+        return Err(words.error_at(1, &name, "an operation with a request ID, such as c1.2"));
     }
     words.finish()?;
     Ok(Line { comments: words.comment.take().into_iter().collect(), trigger, command })

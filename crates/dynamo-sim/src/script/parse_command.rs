@@ -1,7 +1,6 @@
 //! Reads the arguments of commands that have more than a node.
 
 use dynamo_core::{Change, ClientId, Endpoint, Member, NotFound, RequestId, Zone};
-use dynamo_words as say;
 
 use super::command::{Command, ContextChoice, Cut, LinkCommand, OperationCommand, OperationKind};
 use super::error::ParseError;
@@ -14,6 +13,10 @@ use super::values::{named_node, number, one_of, strictness, zone};
 use super::words::Words;
 use super::workload::{MAX_WORKLOAD, Workload};
 use crate::rate::Rate;
+use crate::script::words::{A_NODE, A_ZONE};
+
+const JOIN_POSITION: &str = "the position of a joining node in the setup line, such as \
+    positions=\"A: 10, B: 45, C: 72, D: 60\"";
 
 /// The operations of clients.
 pub(super) const OPERATIONS: [&str; 3] = ["put", "get", "delete"];
@@ -88,7 +91,7 @@ pub(super) fn misplace(words: &mut Words) -> Result<Command, ParseError> {
             let token = words.tokens.peek().cloned();
             let over = words.key()?;
             match token.filter(|_| over == key) {
-                Some(same) => return Err(words.error(&same, say::script::ANOTHER_KEY)),
+                Some(same) => return Err(words.error(&same, "another key")),
                 None => Some(over),
             }
         }
@@ -108,7 +111,7 @@ pub(super) fn link(words: &mut Words) -> Result<Command, ParseError> {
             Some(("copies" | "duplicates", text)) => {
                 Rate::parse(text).map(|it| link.copies = Some(it))
             }
-            _ => Err(say::script::LINK_RULE.to_string()),
+            _ => Err("latency=constant-5ms, loss=0.05 or duplicates=0.05".to_string()),
         };
         let names = ["latency", "loss", "duplicates"];
         read.map_err(|expected| words.unknown(&token, names, expected))?;
@@ -122,34 +125,40 @@ pub(super) fn join(words: &mut Words) -> Result<Command, ParseError> {
         match token.text.split_once('=') {
             Some(("weight", weight)) => {
                 let weight = weight.parse().ok().filter(|it| (1..=MAX_WEIGHT).contains(it));
-                let expected = || say::script::weight(MAX_WEIGHT);
+                let expected = || format!("a weight from 1 to {MAX_WEIGHT}");
                 member.weight = weight.ok_or_else(|| words.error(&token, expected()))?;
             }
             Some(("zone", _)) => {
-                let expected = say::script::ZONE;
+                let expected = A_ZONE;
                 member.zone = zone(token.value()).ok_or_else(|| words.error(&token, expected))?;
             }
             Some(("at" | "position" | "token", _)) => {
-                return Err(words.error(&token, say::layout::JOIN_POSITION));
+                return Err(words.error(&token, JOIN_POSITION));
             }
-            _ => return Err(words.unknown(&token, ["weight", "zone"], say::script::JOIN)),
+            _ => {
+                return Err(words.unknown(
+                    &token,
+                    ["weight", "zone"],
+                    "weight=2, zone=east or via NODE",
+                ));
+            }
         }
     }
     if let Some(token) = words.tokens.next_if(|token| token.text == "at") {
-        return Err(words.error(&token, say::layout::JOIN_POSITION));
+        return Err(words.error(&token, JOIN_POSITION));
     }
     let change = Change::Join(member);
     Ok(Command::Membership { change, via: words.via()? })
 }
 
 pub(super) fn replicas(words: &mut Words) -> Result<Command, ParseError> {
-    let n = words.read_as(say::script::N, |text| number(text, 1, 64).ok())?;
+    let n = words.read_as("N, a number from 1 to 64", |text| number(text, 1, 64).ok())?;
     Ok(Command::Membership { change: Change::Replicas(n), via: words.via()? })
 }
 
 /// T and Q are those of a default setup unless they are given.
 pub(super) fn strategy(words: &mut Words) -> Result<Command, ParseError> {
-    let strategy = words.read_as(say::script::STRATEGY, |text| number(text, 1, 3).ok())?;
+    let strategy = words.read_as("a strategy: 1, 2 or 3", |text| number(text, 1, 3).ok())?;
     let mut setup = Setup { strategy, ..Setup::default() };
     let takes = match strategy {
         1 => &["tokens"][..],
@@ -161,7 +170,7 @@ pub(super) fn strategy(words: &mut Words) -> Result<Command, ParseError> {
         let field = FIELDS.iter().find(|field| field.name == name && takes.contains(&name));
         let read = match field {
             Some(field) => (field.read)(&mut setup, value),
-            None => Err(say::script::ring_field(takes.join("=NUMBER, "))),
+            None => Err(format!("{}=NUMBER or via NODE", takes.join("=NUMBER, "))),
         };
         read.map_err(|expected| words.error(&token, expected))?;
     }
@@ -191,7 +200,7 @@ fn operation_as_written(
     number: u32,
 ) -> Result<Command, ParseError> {
     let verb = words
-        .read_as(say::script::VERB, |text| OPERATIONS.into_iter().find(|verb| *verb == text))?;
+        .read_as("put, get or delete", |text| OPERATIONS.into_iter().find(|verb| *verb == text))?;
     let is_write = verb != "get";
     let key = words.key()?;
     let mut context = ContextChoice::Held;
@@ -205,8 +214,10 @@ fn operation_as_written(
         strictness: None,
     };
     let (quorum, expected) = match is_write {
-        true => ("w", say::script::PUT_OPTION),
-        false => ("r", say::script::GET_OPTION),
+        true => {
+            ("w", "via NODE, context none, context forged, context of REQUEST, w=2 or mode=strict")
+        }
+        false => ("r", "via NODE, r=2, mode=strict or not-found=waits"),
     };
     let (mut not_found, mut needed) = (None, None);
     let names = ["via", "mode", if is_write { "context" } else { "not-found" }];
@@ -219,7 +230,7 @@ fn operation_as_written(
                     Some("forged") => words.exactly("forged").map(|()| ContextChoice::Forged)?,
                     _ => {
                         words.exactly("of").map_err(|error| ParseError {
-                            expected: say::script::CONTEXT.to_owned(),
+                            expected: "none, forged, or of REQUEST".to_owned(),
                             ..error
                         })?;
                         ContextChoice::Of(words.request()?)
@@ -228,7 +239,7 @@ fn operation_as_written(
             }
             Some(("via", name)) => {
                 let node = named_node(name, &words.names);
-                operation.via = Some(node.ok_or_else(|| words.error(&token, say::script::NODE))?);
+                operation.via = Some(node.ok_or_else(|| words.error(&token, A_NODE))?);
             }
             Some((name, level)) if name == quorum => {
                 needed = Some((level.to_string(), token.clone()))
@@ -266,7 +277,7 @@ pub(super) fn workload(words: &mut Words) -> Result<Command, ParseError> {
     let mut given: Vec<Token> = Vec::new();
     while let Some(token) = words.next() {
         if given.iter().any(|other| other.name() == token.name()) {
-            return Err(words.error(&token, say::script::EACH_FIELD_ONCE));
+            return Err(words.error(&token, "each field once"));
         }
         let names = ["clients", "rate", "reads", "keys", "skew", "length", "deletes"];
         workload.read(&token.text).map_err(|expected| words.unknown(&token, names, expected))?;
@@ -275,7 +286,9 @@ pub(super) fn workload(words: &mut Words) -> Result<Command, ParseError> {
     // The limit is on rate times length, in whatever order they come.
     let field = |name| given.iter().find(|token| token.name() == name);
     match field("length").or(field("rate")).filter(|_| workload.most() > MAX_WORKLOAD) {
-        Some(token) => Err(words.error(token, say::script::workload_within(MAX_WORKLOAD))),
+        Some(token) => {
+            Err(words.error(token, format!("rate x length of at most {MAX_WORKLOAD} operations")))
+        }
         None => Ok(Command::Workload(workload)),
     }
 }

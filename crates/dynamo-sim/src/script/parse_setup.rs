@@ -1,6 +1,6 @@
 //! Reads the fields of the `setup` line.
 
-use dynamo_words as say;
+use std::fmt::Display;
 
 use super::aliases;
 use super::error::{ParseError, nearest};
@@ -9,6 +9,7 @@ use super::setting_table::read_n;
 use super::setup::Setup;
 use super::token::Token;
 use super::words::Words;
+use crate::script::setting::fact_field;
 
 /// Selects [`Setup::textbook`] in place of the defaults.
 pub(super) const TEXTBOOK: &str = "textbook";
@@ -25,9 +26,15 @@ pub(super) fn read_setup(words: &mut Words) -> Result<Setup, ParseError> {
         let name = token.text.split_once('=').map_or("", |(name, _)| name);
         let keyword = aliases::keyword(name, &names, aliases::SETTINGS);
         let Some(field) = FIELDS.iter().find(|field| Some(field.name) == keyword) else {
-            let expected = say::script::fact_field("nodes=5, n=3 or mode=strict");
+            let expected = fact_field("nodes=5, n=3 or mode=strict");
             return Err(match aliases::setting_name(name) {
-                Some(_) => words.error(&token, say::terms::only_in_set(&token.written)),
+                Some(_) => words.error(
+                    &token,
+                    format!(
+                        "a field of the setup (write this one as `at 0s set {}`)",
+                        token.written
+                    ),
+                ),
                 None if name == TEXTBOOK => words.error(&token, "`textbook` without a value"),
                 None if let Some(meant) = nearest(&token.text, [TEXTBOOK]) => {
                     ParseError { meant: Some(meant), ..words.error(&token, expected) }
@@ -36,7 +43,7 @@ pub(super) fn read_setup(words: &mut Words) -> Result<Setup, ParseError> {
             });
         };
         if given.iter().any(|(_, other)| other.name == field.name) {
-            return Err(words.error(&token, say::script::only_once(name)));
+            return Err(words.error(&token, format!("{name} only once")));
         }
         given.push((token, field));
     }
@@ -53,7 +60,7 @@ pub(super) fn read_setup(words: &mut Words) -> Result<Setup, ParseError> {
             false => token.text.split_once('=').unwrap_or_default().1.to_ascii_lowercase(),
         };
         (field.read)(&mut setup, &value)
-            .map_err(|expected| words.error(token, say::script::to_be(token.name(), expected)))?;
+            .map_err(|expected| words.error(token, to_be(token.name(), expected)))?;
         // A small cluster lowers the default N, as a small N lowers R and W.
         if field.name == "nodes" && setup.nodes < setup.quorum.n().into() && !is_given("n") {
             read_n(&mut setup, &value).map_err(|expected| words.error(token, expected))?;
@@ -64,16 +71,21 @@ pub(super) fn read_setup(words: &mut Words) -> Result<Setup, ParseError> {
     }
     // The list may include nodes that join later, so it does not tell the size of the cluster.
     if !setup.layout.tokens.is_empty() && !is_given("nodes") {
-        return Err(words.error_at(words.end, "", say::layout::NODES));
+        return Err(words.error_at(
+            words.end,
+            "",
+            "nodes=NUMBER with these positions, to say how \
+            many of the nodes are members at the start",
+        ));
     }
     if let Some((name, expected)) = setup.contradiction() {
         let blamed = given.iter().find(|(_, field)| field.name == name);
         return Err(match blamed {
-            Some((token, _)) => words.error(token, say::script::to_be(token.name(), expected)),
+            Some((token, _)) => words.error(token, to_be(token.name(), expected)),
             None => {
                 let field = FIELDS.iter().find(|field| field.name == name);
-                let default = field.map(|it| say::terms::default(name, (it.show)(&setup)));
-                let expected = say::script::to_be(name, expected);
+                let default = field.map(|it| format!("the default {name}={}", (it.show)(&setup)));
+                let expected = to_be(name, expected);
                 words.error_at(words.end, &default.unwrap_or_default(), expected)
             }
         });
@@ -92,4 +104,8 @@ fn fit_textbook_ring(setup: &mut Setup, is_given: &dyn Fn(&str) -> bool) {
             setup.tokens = Setup::default().tokens;
         }
     }
+}
+
+fn to_be(field: impl Display, expected: impl Display) -> String {
+    format!("{field} to be {expected}")
 }

@@ -4,9 +4,9 @@
 //! the kind of versions hold for a whole run.
 
 use std::fmt;
+use std::fmt::Display;
 
 use dynamo_core::{Duration, Knob, NotFound, Strictness};
-use dynamo_words as say;
 use serde::{Deserialize, Serialize};
 
 use super::aliases::setting_name;
@@ -99,7 +99,7 @@ pub(super) fn names(only_live: bool) -> Vec<&'static str> {
 
 /// What an error says should follow `set`.
 pub(super) fn expected() -> String {
-    say::script::fact_field("r=1, mode=strict or detector=phi")
+    fact_field("r=1, mode=strict or detector=phi")
 }
 
 /// Reads NAME=VALUE. The error is none if the name is unknown or the value is missing.
@@ -110,9 +110,17 @@ pub(super) fn read(text: &str, levels: Option<Levels>) -> Result<Setting, Option
         (_, "r") => levels::read(value.ok_or(None)?, levels).map(Setting::R),
         (_, "w") => levels::read(value.ok_or(None)?, levels).map(Setting::W),
         (Some(live), _) => (live.read)(value.ok_or(None)?),
-        (_, "n") => Err(say::script::not_n(expected())),
-        (_, "strategy" | "tokens" | "partitions") => Err(say::script::not_ring(expected())),
-        _ => Err(say::script::not_changing(name, expected())),
+        (_, "n") => Err(format!(
+            "a setting other than N (use the replicas command to change N): {}",
+            expected()
+        )),
+        (_, "strategy" | "tokens" | "partitions") => {
+            Err(format!("a setting (use the strategy command to change the ring): {}", expected()))
+        }
+        _ => Err(format!(
+            "a setting that can change during a run ({name} is fixed at setup): {}",
+            expected()
+        )),
     };
     read.map_err(Some)
 }
@@ -122,4 +130,8 @@ impl fmt::Display for Setting {
         let (spec, value) = self.describe();
         write!(f, "{}={value}", spec.name)
     }
+}
+
+pub(crate) fn fact_field(names: impl Display) -> String {
+    format!("NAME=VALUE, such as {names}")
 }

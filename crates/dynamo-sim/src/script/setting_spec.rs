@@ -2,8 +2,6 @@
 
 use std::fmt;
 
-use dynamo_words as say;
-
 use super::print::Word;
 use super::setting::Setting;
 use super::setting_table::SETTINGS;
@@ -36,14 +34,14 @@ pub enum SettingGroup {
 impl SettingGroup {
     /// Every group with its title, in the order of the forms.
     pub const ALL: &[(SettingGroup, &str)] = &[
-        (Self::Cluster, say::settings::CLUSTER),
-        (Self::Requests, say::settings::REQUESTS),
-        (Self::Network, say::settings::NETWORK),
-        (Self::Detection, say::settings::WHO_SEEMS_DOWN),
-        (Self::Intervals, say::settings::INTERVALS),
-        (Self::Background, say::settings::BACKGROUND),
-        (Self::Storage, say::new_run::STORAGE),
-        (Self::Placement, say::settings::RING),
+        (Self::Cluster, "Cluster"),
+        (Self::Requests, "Requests"),
+        (Self::Network, "Network"),
+        (Self::Detection, "Failure detection"),
+        (Self::Intervals, "Intervals"),
+        (Self::Background, "Background tasks"),
+        (Self::Storage, "Storage"),
+        (Self::Placement, "Partitioning"),
     ];
 }
 
@@ -81,7 +79,7 @@ impl SettingSpec {
 
     /// Its label in forms.
     pub fn label(&self) -> &'static str {
-        say::setting(self.name).map_or(self.label, |(label, _)| label)
+        self.label
     }
 
     /// Its name in scripts, and the aliases of that.
@@ -93,7 +91,7 @@ impl SettingSpec {
 
     /// What it does, what the paper says, and its default.
     pub fn help(&self) -> String {
-        say::setting(self.name).map_or_else(|| [self.help, self.paper].join(" "), |it| it.1.into())
+        [self.help, self.paper].join(" ")
     }
 
     /// The values that a form offers; empty if the value is typed.
@@ -198,7 +196,9 @@ macro_rules! live {
     };
 }
 
-pub(super) use {live, set_only, setting};
+pub(super) use live;
+pub(super) use set_only;
+pub(super) use setting;
 
 /// One field of the setup as text.
 pub struct Field {

@@ -8,7 +8,6 @@ use dynamo_core::{
     ClientId, Config, Duration, Endpoint, Member, MessageName, NodeId, NotFound, Quorum, Ring,
     Strategy, Strictness, Zone,
 };
-use dynamo_words as say;
 use serde::{Deserialize, Serialize};
 
 use super::lists::LatencyRule;
@@ -170,10 +169,7 @@ impl Setup {
     pub fn contradiction(&self) -> Option<(&'static str, String)> {
         if let Err(bad) = self.config.validate() {
             let spec = SettingSpec::find(&bad.field().replace('_', "-"));
-            return Some((
-                spec.map_or(bad.field(), |spec| spec.name),
-                say::script::POSITIVE.into(),
-            ));
+            return Some((spec.map_or(bad.field(), |spec| spec.name), "greater than zero".into()));
         }
         CONSTRAINTS.iter().find_map(|(name, check)| Some((*name, check(self)?)))
     }

@@ -1,7 +1,5 @@
 //! From the bytes of a file to text, and from text to lines.
 
-use dynamo_words as say;
-
 use super::error::ParseError;
 
 /// Reads the bytes of a file: UTF-8, or UTF-16 as some editors and shells save it. Other encodings
@@ -36,7 +34,13 @@ pub fn decode(bytes: &[u8]) -> Result<String, ParseError> {
 fn undecodable(read: &str, found: String) -> ParseError {
     let line = read.matches('\n').count() + 1;
     let column = read.rsplit('\n').next().map_or(0, |line| line.chars().count()) + 1;
-    ParseError { line, column, found, expected: say::script::ENCODING.to_string(), meant: None }
+    ParseError {
+        line,
+        column,
+        found,
+        expected: "UTF-8 text (save the file with this encoding)".to_string(),
+        meant: None,
+    }
 }
 
 /// The lines of a text, whichever system saved it. If there are line feeds, other line ends are part

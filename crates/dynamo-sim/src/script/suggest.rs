@@ -1,7 +1,5 @@
 //! What the author of an unknown word may have meant, by meaning or by spelling.
 
-use dynamo_words as say;
-
 use super::aliases::{self, Aliases};
 use super::error::{LONGEST_NAME, edit_distance};
 
@@ -74,7 +72,7 @@ pub(super) fn closest(word: &str, keywords: &[&'static str], aliases: Aliases) -
         left.retain(|it| it.2 != keyword);
     }
     let last = found.pop()?;
-    Some(if found.is_empty() { last } else { found.join(", ") + say::script::OR + &last })
+    Some(if found.is_empty() { last } else { found.join(", ") + " or " + &last })
 }
 
 /// The closest names of events, among these.

@@ -4,7 +4,6 @@ use std::fmt::Display;
 
 use dynamo_core::collections::Map;
 use dynamo_core::{Config, Duration, Strictness, Zone};
-use dynamo_words as say;
 
 use super::lists::{self, Listed};
 use super::values::{MODES, count, interval, number, one_of, strictness};
@@ -83,7 +82,7 @@ impl Syntax for Span {
         let Span(from, to, example) = *self;
         let length = duration(text).ok().filter(|it| (from..=to).contains(it));
         let to: &dyn Display = if to == LONGEST { &"3650d" } else { &to };
-        length.ok_or_else(|| say::script::duration_within(from, to, example))
+        length.ok_or_else(|| format!("a duration from {from} to {to}, such as {example}"))
     }
 
     fn show(&self, value: &Duration) -> String {
@@ -99,7 +98,7 @@ impl<S: Syntax> Syntax for Or<S> {
 
     fn read(&self, text: &str, names: &[String]) -> Result<Self::Value, String> {
         let value = (text != self.0).then(|| self.1.read(text, names));
-        value.transpose().map_err(|expected| [self.0, say::script::OR, &expected].concat())
+        value.transpose().map_err(|expected| [self.0, " or ", &expected].concat())
     }
 
     fn show(&self, value: &Self::Value) -> String {
@@ -115,7 +114,7 @@ impl Syntax for Optional {
 
     fn read(&self, text: &str, names: &[String]) -> Result<Self::Value, String> {
         let value = (text != "never" && text != self.0).then(|| self.1.read(text, names));
-        value.transpose().map_err(|expected| [self.0, say::script::OR, &expected].concat())
+        value.transpose().map_err(|expected| [self.0, " or ", &expected].concat())
     }
 
     fn show(&self, value: &Self::Value) -> String {
@@ -233,7 +232,7 @@ pub(super) const fn zones<T: Listed>() -> Custom<Map<T, Zone>> {
 pub(super) const DISK: Custom<Latency> = custom(
     |text, _| {
         let latency = interval(text).map(Latency::from).or_else(|_| text.parse());
-        latency.map_err(|_| say::script::length_or(FORMS))
+        latency.map_err(|_| format!("a duration, such as 1ms, or a distribution: {FORMS}"))
     },
     |latency| latency.constant().map_or_else(|| latency.to_string(), |it| it.to_string()),
 );
@@ -243,7 +242,7 @@ pub(super) const CAPACITY: Custom<u16> = custom(
     |text, _| {
         let most = count(text).and_then(|it| u16::try_from(it).ok()).filter(|it| *it > 0);
         most.or(matches!(text, "any" | "unlimited").then_some(0))
-            .ok_or_else(|| say::script::CAPACITY.to_string())
+            .ok_or_else(|| "any, or a number of messages from 1 to 65535".to_string())
     },
     |most| if *most == 0 { "any".to_string() } else { most.to_string() },
 );
@@ -251,5 +250,5 @@ pub(super) const CAPACITY: Custom<u16> = custom(
 /// A number of partitions.
 pub(super) const POWER_OF_TWO: Parsed<u16> = Parsed(|text| {
     let count = number::<u16>(text, 2, 1024).ok().filter(|count| count.is_power_of_two());
-    count.ok_or_else(|| say::script::POWER_OF_TWO.to_string())
+    count.ok_or_else(|| "a power of two from 2 to 1024".to_string())
 });

@@ -1,7 +1,5 @@
 //! One word of a line, with or without quotes, as keyboards and word processors write it.
 
-use dynamo_words as say;
-
 use super::error::ParseError;
 use super::print::is_control;
 use super::source::{is_invisible, is_space};
@@ -191,13 +189,13 @@ pub(super) fn read_token(
         at += 1;
         loop {
             match characters.get(at) {
-                None => return Err(error(at, say::script::CLOSING_QUOTE)),
+                None => return Err(error(at, "a closing quote")),
                 Some('"') if closing == "\"" => break at += 1,
                 // Nor does it close one.
                 Some(c) if closing.contains(*c) && is_gap(characters, at + 1) => break at += 1,
                 Some('\\') => {
                     let (c, next) = read_escape(characters, at + 1)
-                        .ok_or_else(|| error(at, say::script::ESCAPE))?;
+                        .ok_or_else(|| error(at, "a JSON escape, such as \\n or \\u00e9"))?;
                     quoted.push(c);
                     at = next;
                 }
@@ -216,7 +214,14 @@ pub(super) fn read_token(
     }
     let is_digit = |at: usize| characters.get(at).is_some_and(char::is_ascii_digit);
     let is_decimal = characters[at] == ',' && at > start && is_digit(at - 1) && is_digit(at + 1);
-    Err(error(at, if is_decimal { say::script::DECIMAL_POINT } else { say::script::WORD }))
+    Err(error(
+        at,
+        if is_decimal {
+            "a decimal point, as in 0.05"
+        } else {
+            "a word of letters, digits and _.+=-, or text in quotes"
+        },
+    ))
 }
 
 fn read_escape(characters: &[char], at: usize) -> Option<(char, usize)> {

@@ -4,7 +4,6 @@
 use std::fmt::Display;
 
 use dynamo_core::{ClientId, Duration, Endpoint, NodeId, RequestId, Strictness, Zone};
-use dynamo_words as say;
 
 use super::limits::{MAX_CLIENTS, MAX_TIME};
 use crate::time::{Moment, Time, duration};
@@ -20,19 +19,19 @@ pub(super) fn number<T: TryFrom<u64>>(text: &str, from: u64, to: u64) -> Result<
     let is_plain = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
     let value = text.parse().ok().filter(|value| is_plain && (from..=to).contains(value));
     let value = value.and_then(|value| T::try_from(value).ok());
-    value.ok_or_else(|| say::script::number(from, to))
+    value.ok_or_else(|| format!("a number from {from} to {to}"))
 }
 
 /// Reads R or W.
 pub(super) fn quorum_number(text: &str) -> Result<u8, String> {
     let number = count(text).and_then(|number| u8::try_from(number).ok()).filter(|it| *it > 0);
-    number.ok_or_else(|| say::script::NUMBER_OF_NODES.to_string())
+    number.ok_or_else(|| "a node count of at least 1".to_string())
 }
 
 /// Reads an interval: from 1us to 60s.
 pub(super) fn interval(text: &str) -> Result<Duration, String> {
     let length = duration(text).ok().filter(|it| (1..=60_000_000).contains(&it.as_micros()));
-    length.ok_or_else(|| say::script::LENGTH.to_string())
+    length.ok_or_else(|| "a duration from 1us to 60s, such as 25ms".to_string())
 }
 
 /// Reads a place in time: `2s`, or `2.0004s+3` for after the third event of that microsecond.
@@ -111,6 +110,6 @@ pub(super) fn one_of<T: Copy + Display>(all: &[T], text: &str) -> Result<T, Stri
 fn position(mut names: Vec<String>, text: &str) -> Result<usize, String> {
     names.iter().position(|name| name == text).ok_or_else(|| {
         let last = names.pop().unwrap_or_default();
-        [&names.join(", "), say::script::OR, &last].concat()
+        [&names.join(", "), " or ", &last].concat()
     })
 }

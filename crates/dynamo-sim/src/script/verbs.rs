@@ -1,7 +1,6 @@
 //! Selects a command by its first word, and expands lines that stand for several commands.
 
 use dynamo_core::ClientId;
-use dynamo_words as say;
 
 use super::aliases::{self, setting_name, standard_term};
 use super::command::Command;
@@ -13,6 +12,9 @@ use super::setting;
 use super::token::Token;
 use super::values::{client, named_node, request};
 use super::words::Words;
+use crate::script::words::a_client;
+
+const SCRIPT_LINE: &str = "a command, such as put, get, crash, restart, partition, heal or set";
 
 /// The first words of all commands.
 pub(super) fn names() -> Vec<&'static str> {
@@ -49,7 +51,7 @@ pub(super) fn command(words: &mut Words, others: &[&'static str]) -> Result<Comm
     if words.peek().is_some_and(|word| OPERATIONS.contains(&word)) {
         return operation(words, ClientId(1), 0);
     }
-    let token = words.take(say::script::LINE)?;
+    let token = words.take(SCRIPT_LINE)?;
     if let Some(request) = request(&token.text) {
         return operation(words, request.client, request.operation);
     }
@@ -84,18 +86,18 @@ fn unknown(words: &mut Words, token: &Token, others: &[&'static str]) -> ParseEr
         words.error(token, "`at` before a time")
     } else if words.peek().is_some_and(|next| OPERATIONS.contains(&next)) {
         match token.text.split_once('.').and_then(|(name, _)| client(name)) {
-            Some(_) => words.error(token, say::terms::REQUEST),
-            None => words.error(token, say::terms::client(MAX_CLIENTS)),
+            Some(_) => words.error(token, "a request number of at least 1, as in c1.1"),
+            None => words.error(token, a_client(MAX_CLIENTS)),
         }
     } else if let Some(setting) = live.filter(|_| !token.value().is_empty()) {
         let meant = Some(format!("`set {}={}`", standard_term(setting), token.value()));
-        ParseError { meant, ..words.error(token, say::script::LINE) }
+        ParseError { meant, ..words.error(token, SCRIPT_LINE) }
     } else if named_node(&token.text, &words.names).is_some() {
-        words.error(token, say::terms::command_first(&token.written))
+        words.error(token, format!("the command before its node, as in `crash {}`", token.written))
     } else if setting_name(token.name()).is_some() {
         words.error(token, "`setup` or `set` before a setting")
     } else {
         let keywords = [&names(), others].concat();
-        words.unknown_keyword(token, &keywords, aliases::COMMANDS, say::script::LINE)
+        words.unknown_keyword(token, &keywords, aliases::COMMANDS, SCRIPT_LINE)
     }
 }

@@ -1,9 +1,9 @@
 //! The words of one line, read as nodes, times, keys and other values.
 
+use std::fmt::Display;
 use std::iter::Peekable;
 
 use dynamo_core::{Duration, Endpoint, Key, MessageKind, NodeId, RequestId, Value, Zone};
-use dynamo_words as say;
 
 use super::aliases::{self, Aliases};
 use super::command::MessageRef;
@@ -18,11 +18,15 @@ use super::values::{any_moment, count, endpoint, named_node, request, zone};
 use crate::machine::{Drift, MAX_DRIFT, MAX_SKEW, MAX_SLOWNESS};
 use crate::time::{Moment, duration, unit};
 
+pub(crate) const A_ZONE: &str = "the name of a zone, such as east";
+pub(crate) const A_NODE: &str = "a node, such as n3";
+const NOTHING_MORE: &str = "the end of the line";
+
 /// The words of one line, read from left to right.
 #[derive(Clone)]
 pub(crate) struct Words {
     line: usize,
-    pub(crate) tokens: Peekable<vec::IntoIter<Token>>,
+    pub(crate) tokens: Peekable<std::vec::IntoIter<Token>>,
     /// The comment at the end of the line, with its #.
     pub(crate) comment: Option<String>,
     /// The column behind the last word.
@@ -211,7 +215,7 @@ impl Words {
     pub(super) fn check_room(&mut self, listed: usize) -> Result<(), ParseError> {
         match self.tokens.next_if(|_| listed >= MAX_LISTED) {
             None => Ok(()),
-            Some(token) => Err(self.error(&token, say::layout::at_most(MAX_LISTED))),
+            Some(token) => Err(self.error(&token, list_of_at_most(MAX_LISTED))),
         }
     }
 
@@ -221,9 +225,9 @@ impl Words {
             None => Ok(()),
             Some(token) if token.text == "for" => {
                 let note = " (to end a fault, add lines such as `wait 10s` and `restart n1`)";
-                Err(self.error(&token, [say::script::NOTHING_MORE, note].concat()))
+                Err(self.error(&token, [NOTHING_MORE, note].concat()))
             }
-            Some(token) => Err(self.error(&token, say::script::NOTHING_MORE)),
+            Some(token) => Err(self.error(&token, NOTHING_MORE)),
         }
     }
 
@@ -246,7 +250,7 @@ impl Words {
         let token = self.take(expected)?;
         read(&token.text, &self.names).ok_or_else(|| match self.names.is_empty() {
             true => self.error(&token, expected),
-            false => self.error(&token, say::layout::or_name(expected, self.names.join(", "))),
+            false => self.error(&token, format!("{expected}, or one of {}", self.names.join(", "))),
         })
     }
 
@@ -256,11 +260,11 @@ impl Words {
     }
 
     pub(super) fn node(&mut self) -> Result<NodeId, ParseError> {
-        self.read_named(say::script::NODE, named_node)
+        self.read_named(A_NODE, named_node)
     }
 
     pub(super) fn other_node(&mut self, than: NodeId) -> Result<NodeId, ParseError> {
-        self.read_named(say::script::OTHER_NODE, |text, names| {
+        self.read_named("another node, such as n3", |text, names| {
             named_node(text, names).filter(|it| *it != than)
         })
     }
@@ -268,9 +272,14 @@ impl Words {
     /// The node that replaces a dead one.
     pub(super) fn replacement(&mut self, dead: NodeId) -> Result<NodeId, ParseError> {
         match self.tokens.peek().cloned() {
-            Some(token) if named_node(&token.text, &self.names) == Some(dead) => {
-                Err(self.error(&token, say::terms::new_name(&token.written)))
-            }
+            Some(token) if named_node(&token.text, &self.names) == Some(dead) => Err(self.error(
+                &token,
+                format!(
+                    "a new name for the replacement (to rebuild {node} \
+                    under its own name, use `wipe {node}`, `restart {node}` and `repair {node}`)",
+                    node = token.written
+                ),
+            )),
             _ => self.node(),
         }
     }
@@ -281,9 +290,9 @@ impl Words {
             return Ok(None);
         }
         self.exactly("zone")?;
-        let token = self.take(say::script::ZONE)?;
+        let token = self.take(A_ZONE)?;
         let zone = zone(&token.written);
-        zone.map(Some).ok_or_else(|| self.error(&token, say::script::ZONE))
+        zone.map(Some).ok_or_else(|| self.error(&token, A_ZONE))
     }
 
     /// A node behind the word `via`, if that follows.
@@ -298,24 +307,24 @@ impl Words {
     pub(super) fn endpoint(&mut self) -> Result<Endpoint, ParseError> {
         let number = self.peek().and_then(|it| it.strip_prefix('c')).and_then(count);
         match number {
-            Some(_) => self.read_named(&say::terms::client(MAX_CLIENTS), endpoint),
-            None => self.read_named(say::script::ENDPOINT, endpoint),
+            Some(_) => self.read_named(&a_client(MAX_CLIENTS), endpoint),
+            None => self.read_named("a node or a client, such as n3 or c1", endpoint),
         }
     }
 
     pub(super) fn request(&mut self) -> Result<RequestId, ParseError> {
-        self.read_as(say::script::REQUEST, request)
+        self.read_as("a request, such as c1.2", request)
     }
 
     pub(super) fn bytes(&mut self) -> Result<u32, ParseError> {
-        self.read_as(say::script::BYTES, count)
+        self.read_as("a number of bytes, such as 12", count)
     }
 
     pub(super) fn length(&mut self) -> Result<Duration, ParseError> {
-        let token = self.take_with_unit(say::script::TIME)?;
+        let token = self.take_with_unit("a time, such as 25ms")?;
         let length = duration(&token.text).map_err(|expected| self.error(&token, expected))?;
         if length.as_micros() > MAX_TIME.as_micros() {
-            return Err(self.error(&token, say::script::at_most(MAX_TIME)));
+            return Err(self.error(&token, at_most(MAX_TIME)));
         }
         Ok(length)
     }
@@ -330,7 +339,7 @@ impl Words {
         if self.tokens.next_if(|token| token.text == "off").is_some() {
             return Ok(1);
         }
-        let expected = say::script::slowness(MAX_SLOWNESS);
+        let expected = format!("a slowdown factor from 1 to {MAX_SLOWNESS}");
         let fits = |times: &u16| (1..=MAX_SLOWNESS).contains(times);
         self.read_as(&expected, |text| {
             u16::try_from(count(text.strip_suffix('x').unwrap_or(text))?).ok().filter(fits)
@@ -339,7 +348,7 @@ impl Words {
 
     /// A signed time, and a drift if that follows.
     pub(super) fn drift(&mut self) -> Result<Drift, ParseError> {
-        let expected = say::script::CLOCK;
+        let expected = "a clock offset of at most a day, such as +2s or -25ms";
         let read = |text: &str| {
             let (sign, length) = match text.strip_prefix('-') {
                 Some(length) => (-1, length),
@@ -353,36 +362,36 @@ impl Words {
         let Some(token) = self.field() else { return Ok(Drift { ahead, gains: 0 }) };
         let fits = |gains: &i32| gains.unsigned_abs() <= MAX_DRIFT.unsigned_abs();
         let gains = token.text.strip_prefix("drift=").and_then(|text| text.parse().ok());
-        let expected = || self.error(&token, say::script::drift(MAX_DRIFT));
+        let expected =
+            || self.error(&token, format!("drift=PPM, from -{MAX_DRIFT} to {MAX_DRIFT}"));
         Ok(Drift { ahead, gains: gains.filter(fits).ok_or_else(expected)? })
     }
 
     pub(crate) fn moment(&mut self) -> Result<Moment, ParseError> {
-        let expected = say::script::PLACE_IN_TIME;
+        let expected = "a simulation time, such as 2s or 2.0004s+3";
         let token = self.take_with_unit(expected)?;
         let moment = any_moment(&token.text).ok_or_else(|| self.error(&token, expected))?;
         if moment.time > MAX_TIME {
-            return Err(self.error(&token, say::script::at_most(MAX_TIME)));
+            return Err(self.error(&token, at_most(MAX_TIME)));
         }
         Ok(moment)
     }
 
     pub(super) fn key(&mut self) -> Result<Key, ParseError> {
-        let token = self.take(say::script::KEY)?;
-        Key::new(token.written.as_str())
-            .map_err(|long| self.error(&token, say::script::key_within(long.most)))
+        let token = self.take("a key, such as cart or \"shopping list\"")?;
+        Key::new(token.written.as_str()).map_err(|long| self.error(&token, key_within(long.most)))
     }
 
     pub(super) fn value(&mut self) -> Result<Value, ParseError> {
-        let token = self.take(say::script::VALUE)?;
+        let token = self.take("a value in quotes, such as \"milk\"")?;
         Value::new(token.written.as_str())
-            .map_err(|long| self.error(&token, say::script::value_within(long.most)))
+            .map_err(|long| self.error(&token, format!("a value of at most {} bytes", long.most)))
     }
 
     /// A message by its kind, request, sender and receiver.
     pub(super) fn message(&mut self) -> Result<MessageRef, ParseError> {
         let kinds = MessageKind::ALL.map(|kind| kind.name());
-        let expected = say::script::message_kind("write, write-ack, read, read-reply and so on");
+        let expected = String::from("a message type: write, write-ack, read, read-reply and so on");
         let token = self.take(&expected)?;
         let kind = MessageKind::ALL.into_iter().find(|kind| kind.name() == token.text);
         let kind = kind.ok_or_else(|| self.unknown_keyword(&token, &kinds, &[], expected))?;
@@ -401,4 +410,20 @@ impl Words {
             }
         })
     }
+}
+
+pub(crate) fn list_of_at_most(most: impl Display) -> String {
+    format!("a list of at most {most} entries")
+}
+
+pub(crate) fn key_within(most: impl Display) -> String {
+    format!("a key of at most {most} bytes")
+}
+
+pub(crate) fn a_client(most: impl Display) -> String {
+    format!("a client (clients are called c1, c2 and so on, up to c{most})")
+}
+
+fn at_most(most: impl Display) -> String {
+    format!("at most {most}")
 }

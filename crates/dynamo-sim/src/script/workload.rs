@@ -3,7 +3,6 @@
 use std::fmt;
 
 use dynamo_core::Duration;
-use dynamo_words as say;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::limits::MAX_CLIENTS;
@@ -144,10 +143,10 @@ impl Workload {
     pub(super) fn read(&mut self, field: &str) -> Result<(), String> {
         let within = |text: &str, least: u16, most: u16| {
             let number = text.parse::<u16>().ok().filter(|it| (least..=most).contains(it));
-            number.ok_or_else(|| say::script::whole_number(least, most))
+            number.ok_or_else(|| format!("a whole number from {least} to {most}"))
         };
         if self.is_off() || field == "off" && *self != Workload::default() {
-            return Err(say::traffic::OFF_ALONE.into());
+            return Err("either `workload off` or fields such as rate=20, not both".into());
         }
         match field.split_once('=') {
             None if field == "off" => *self = Workload::off(),
@@ -159,7 +158,12 @@ impl Workload {
             Some(("reads", text)) => self.reads = Rate::share(text)?,
             Some(("deletes", text)) => self.deletes = Rate::share(text)?,
             Some(("length", text)) => self.length = duration(text)?,
-            _ => return Err(say::script::WORKLOAD.into()),
+            _ => {
+                return Err(
+                    "clients=3, rate=20, reads=0.5, keys=5, skew=1, length=10s, deletes=0.1 or off"
+                        .into(),
+                );
+            }
         }
         Ok(())
     }

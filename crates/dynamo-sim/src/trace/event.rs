@@ -390,7 +390,7 @@ impl QuorumKind {
         match self {
             QuorumKind::Read => "R",
             QuorumKind::Write => "W",
-            QuorumKind::Primaries => dynamo_words::mismatch::PRIMARIES,
+            QuorumKind::Primaries => "the number of required primaries",
         }
     }
 

@@ -100,7 +100,10 @@ impl Finding {
     #[doc(hidden)]
     pub fn sentence(&self) -> Option<String> {
         let cases = match self.status {
-            Status::Counted(cases) => dynamo_words::verdict::cases(cases),
+            Status::Counted(cases) => match cases {
+                1 => "".to_string(),
+                _ => format!(" (first of {cases} cases)"),
+            },
             _ => String::new(),
         };
         self.detail.as_ref().map(|detail| format!("{detail}{cases}."))

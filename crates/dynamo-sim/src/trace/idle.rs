@@ -3,7 +3,6 @@
 
 use dynamo_core::collections::Set;
 use dynamo_core::{Fact, MessageName, Subject};
-use dynamo_words as say;
 
 use crate::script::{Command, Line, MessageRef, Script, Trigger};
 use crate::time::Time;
@@ -40,15 +39,23 @@ pub fn idle(script: &Script, trace: &Trace, until: Time) -> Vec<String> {
     let idle = script.lines.iter().enumerate().filter_map(|(index, line)| {
         let is_missed = || faults.iter().any(|line| line.index == index && !line.is_found);
         match &line.trigger {
-            _ if given.contains(&index) => is_missed().then(|| say::idle::no_message(line)),
+            _ if given.contains(&index) => is_missed().then(|| {
+                format!("“{line}” had no effect: no matching message was in flight then or later.")
+            }),
             Trigger::When(pattern) => Some(match pattern.unknown_field() {
-                None => say::idle::no_fact(line, until),
+                None => format!(
+                    "“{line}” had no effect: no matching protocol event occurred by {until}."
+                ),
                 Some(name) => {
                     let known = Fact::field_names(&pattern.fact).join(", ");
-                    say::idle::no_field(line, &pattern.fact, name, known)
+                    format!(
+                        "“{line}” had no effect: {} has no field {name}. Its fields are: {known}.",
+                        pattern.fact
+                    )
                 }
             }),
-            Trigger::At(at) => (at.time > until).then(|| say::idle::behind_the_end(line, until)),
+            Trigger::At(at) => (at.time > until)
+                .then(|| format!("“{line}” had no effect: the run ends earlier, at {until}.")),
         }
     });
     idle.collect()

@@ -1,8 +1,9 @@
 //! Warns when local quorums are impossible or need not overlap. N is fixed for the cluster and not
 //! for each zone, so every membership change can alter the number of replicas in a zone.
 
+use std::fmt::Display;
+
 use dynamo_core::{Membership, Operation, Ring, Shared, Strictness, Zone};
-use dynamo_words::local_quorum as say;
 
 use super::{Access, Trace, TraceEvent};
 use crate::script::{Command, Driven, Setting, Setup};
@@ -64,10 +65,23 @@ impl Warnings {
     fn check(&mut self, extremes: &Option<[Replicas; 2]>, r: u8, w: u8, cause: &str) {
         let Some([(fewest, small), (most, large)]) = extremes else { return };
         if *fewest < r.max(w) {
-            self.add(cause, &|when| say::impossible(when, r.max(w), small, fewest));
+            self.add(cause, &|when| {
+                format!(
+                    "{when}, a local quorum needs {} replicas, but some \
+                keys have {fewest} in {small}, so their requests fail there although all nodes \
+                are up. Add nodes to {small}, raise N, lower R and W, or use another mode.",
+                    r.max(w)
+                )
+            });
         }
         if r + w <= *most {
-            self.add(cause, &|when| say::disjoint(when, r, w, large, most));
+            self.add(cause, &|when| {
+                format!(
+                    "{when}, some keys have {most} replicas in {large}, \
+                so local quorums of R = {r} and W = {w} need not overlap and a read can miss a \
+                write from the same zone. Raise R or W, or lower N."
+                )
+            });
         }
     }
 
@@ -100,7 +114,7 @@ pub(super) fn warnings(setup: &Setup, trace: &Trace, until: Time) -> Vec<String>
     let mut membership = Membership::founding(setup.ring().into(), setup.quorum.n());
     let mut known = Vec::new();
     let mut replicas = extremes(&membership, setup, &mut known);
-    let (mut found, mut cause) = (Warnings::default(), String::from(say::AT_START));
+    let (mut found, mut cause) = (Warnings::default(), String::from("In this setup"));
     let (mut last_change, mut last_command) = (String::new(), None);
     // Commands of one instant are judged together, since R, W and the mode are set one by one.
     let mut unchecked: Option<Time> = None;
@@ -114,15 +128,15 @@ pub(super) fn warnings(setup: &Setup, trace: &Trace, until: Time) -> Vec<String>
             TraceEvent::CommandApplied { command, .. } => {
                 settings.apply(command);
                 match command {
-                    Command::Membership { change, .. } => last_change = say::after(change, now),
+                    Command::Membership { change, .. } => last_change = after(change, now),
                     Command::Set(Setting::R(_) | Setting::W(_) | Setting::Mode(_)) => {
-                        (cause, unchecked) = (say::after(command, now), Some(now));
+                        (cause, unchecked) = (after(command, now), Some(now));
                     }
                     Command::Operation(operation) => {
                         let has_options =
                             operation.needed.is_some() || operation.strictness.is_some();
                         last_command =
-                            has_options.then(|| (operation.request, say::after(command, now)));
+                            has_options.then(|| (operation.request, after(command, now)));
                     }
                     _ => {}
                 }
@@ -154,4 +168,8 @@ pub(super) fn warnings(setup: &Setup, trace: &Trace, until: Time) -> Vec<String>
     });
     found.check_settings(&replicas, &settings, &cause);
     found.sentences
+}
+
+fn after(command: impl Display, time: impl Display) -> String {
+    format!("After `{command}` at {time}")
 }

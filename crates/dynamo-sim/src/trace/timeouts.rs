@@ -2,7 +2,6 @@
 
 use dynamo_core::collections::{Map, sorted};
 use dynamo_core::{Duration, Endpoint, MessageKind, RequestId, Subject};
-use dynamo_words::mismatch as say;
 
 use super::{EventId, Record, Trace, TraceEvent, local_quorums};
 use crate::script::{Script, unused_settings};
@@ -198,7 +197,7 @@ impl RoundTrips {
                 (format!("replica-timeout={}", replicas.timeout), format!("deadline={deadline}"));
             let short = match deadline {
                 _ if deadline == replicas.timeout => second,
-                _ if deadline < ms(trip) => say::both(first, second),
+                _ if deadline < ms(trip) => format!("{first} and {second}"),
                 _ => first,
             };
             let late =

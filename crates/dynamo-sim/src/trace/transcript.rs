@@ -20,8 +20,9 @@ use crate::time::{Moment, Time};
 use arrivals::Arrival;
 pub use dot_names::DotNames;
 use events::RowWriter;
+pub use facts::stores_hint;
 pub use filter::RowFilter;
-pub use reasons::refused;
+pub use reasons::{refused, unknown_outcome};
 
 /// The line between a script and its transcript.
 pub const RULE: &str = "----";

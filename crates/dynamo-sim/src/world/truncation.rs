@@ -2,8 +2,6 @@
 
 use std::fmt;
 
-use dynamo_words::truncation as say;
-
 use super::clients::MAX_PUTS_PER_KEY;
 use super::{Actor, World};
 use crate::script::MAX_TIME;
@@ -56,7 +54,11 @@ impl Truncation {
     pub fn qualify(&self, findings: &mut [Finding]) {
         for finding in findings.iter_mut().filter(|it| it.status == Status::Holds) {
             *finding = Finding::plain(finding.check, Status::NotYetDue(Wait::Mending));
-            finding.detail = Some(say::checked_until(self.at));
+            finding.detail = Some(format!(
+                "there was no violation up to {}, where the run reached a limit; shorten the run \
+                 to check all of it",
+                self.at
+            ));
         }
     }
 }
@@ -65,10 +67,16 @@ impl fmt::Display for Truncation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Truncation { at, horizon, limit } = *self;
         f.write_str(&match limit {
-            Limit::Events(most) => say::events(at, horizon, most),
-            Limit::Bytes(most) => say::bytes(at, horizon, most >> 20),
-            Limit::Time => say::time(at, horizon),
-            Limit::Puts => say::puts(at, MAX_PUTS_PER_KEY),
+            Limit::Events(most) => format!("The run stopped at {at} of {horizon}: it reached the \
+                limit of {most} events. Use fewer nodes, longer intervals or an earlier `until`."),
+            Limit::Bytes(most) => format!("The run stopped at {at} of {horizon}: its trace \
+                reached the limit of {} MB. Use fewer nodes, smaller values or an earlier \
+                `until`.", most >> 20),
+            Limit::Time => format!("The run stopped at {at} of {horizon}: simulated time is \
+                limited to one hour. Set `until` or give the commands earlier."),
+            Limit::Puts => format!("The run is incomplete from {at} on: a key reached the limit \
+                of {MAX_PUTS_PER_KEY} puts, and further puts were dropped. Use more keys or fewer \
+                puts."),
             Limit::Work => format!(
                 "The run stopped at {at} of {horizon}: it reached the limit on work. Use fewer tokens, \
                  membership changes, siblings or requests, or smaller values."

@@ -6,7 +6,7 @@ use crate::shell::{capture, command};
 /// The layers from the bottom up. Crates on one line do not see each other.
 const LAYERS: &[&[&str]] = &[
     &["dynamo-samples", "dynamo-seeds"],
-    &["dynamo-core", "dynamo-words"],
+    &["dynamo-core"],
     &["dynamo-sim"],
     &["dynamo-check"],
     &["dynamo-scene"],

@@ -5,7 +5,6 @@ use std::rc::Rc;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Action, Navigate, Select, Session};
 use dynamo_session::shown::Shown;
-use dynamo_words as say;
 
 use super::fit::is_exercise;
 use super::layout::{Layout, Situation};
@@ -100,7 +99,7 @@ fn free_play(situation: Situation<'_>, row: Row, dispatch: &Dispatch) -> Html {
             { cluster(Part::Rest) }
             <div class="actions">
                 { quiet_button(Tool::All.name(), dispatch.callback(Select::Tool(Some(Tool::All)))) }
-                { quiet_button(say::controls::RESET, reset(dispatch)) }
+                { quiet_button("Reset", reset(dispatch)) }
             </div>
         </Write>
     }

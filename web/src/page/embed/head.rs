@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use dynamo_session::session::Session;
-use dynamo_words as say;
 
 use crate::kit::prelude::*;
 use crate::lesson::score::Credit;
@@ -40,7 +39,7 @@ pub fn title(session: &Session, surface: Surface, authored: &Authored) -> Option
     } else if let Some(title) = session.document.tree.trunk().title() {
         title
     } else if surface.commands && session.is_own() {
-        say::lesson::FREE
+        "Try it yourself"
     } else {
         ""
     };
@@ -72,7 +71,7 @@ pub fn head(title: Option<String>, description: Option<&str>, buttons: Option<Ht
     }
     html! {
         <header class={classes!("embed-head", is_untitled.then_some("is-untitled"))}>
-            <h1 class={if title.is_some() { "title" } else { "hidden" }}>{ title.as_deref().unwrap_or(say::page::NAME) }</h1>
+            <h1 class={if title.is_some() { "title" } else { "hidden" }}>{ title.as_deref().unwrap_or("Dynamo Playground") }</h1>
             { buttons.unwrap_or_default() }
             if let Some(description) = description { <p class="embed-description" tabindex="0">{ description }</p> }
         </header>

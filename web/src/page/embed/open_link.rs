@@ -1,7 +1,6 @@
 //! The link from an embed to the whole playground.
 
 use dynamo_session::session::Action;
-use dynamo_words as say;
 use web_sys::HtmlAnchorElement;
 use yew::prelude::*;
 
@@ -42,7 +41,7 @@ pub fn OpenLink(&OpenLinkProps { is_graded, has_score }: &OpenLinkProps) -> Html
     let (text, name) = if has_score {
         ("Open without score", "Open without score in the playground")
     } else {
-        ("Open", say::page::OPEN_HERE)
+        ("Open", "Open in the playground")
     };
     html! {
         <a ref={node} class="button is-small is-quiet" href="./" target="_blank" rel="noopener" aria-label={name} title={name} onmousedown={aim.clone()} onclick={aim}>

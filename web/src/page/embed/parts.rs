@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use dynamo_session::selection::panel::Panel;
 use dynamo_session::session::{Action, Playback, Session};
-use dynamo_words as say;
 
 use super::actions::{quiet_button, reset};
 use super::figure;
@@ -50,9 +49,9 @@ impl Drawing<'_> {
                 <>
                     { self.stage_switch(switch) }
                     if surface.commands && session.can_undo() {
-                        { quiet_button(say::top::UNDO, self.dispatch.callback(Action::Undo)) }
+                        { quiet_button("Undo", self.dispatch.callback(Action::Undo)) }
                     }
-                    if surface.chosen.is_some() { { quiet_button(say::controls::RESET, reset(self.dispatch)) } }
+                    if surface.chosen.is_some() { { quiet_button("Reset", reset(self.dispatch)) } }
                     if !head::has_points_at_stake(session, self.credit) {
                         <OpenLink is_graded={self.credit != Credit::Private} has_score={head::has_private_score(session, self.credit)} />
                     }

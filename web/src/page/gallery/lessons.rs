@@ -4,7 +4,6 @@ use dynamo_session::course::progress::{Progress, lessons};
 use dynamo_session::course::topics::topics;
 use dynamo_session::document::route;
 use dynamo_session::tour::chapter::Chapter;
-use dynamo_words as say;
 
 use super::reset::use_reset_button;
 use super::search::use_search;
@@ -60,9 +59,9 @@ pub fn Lessons(props: &LessonsProps) -> Html {
             { tag::hint(ABOUT) }
             <div class="actions">
                 if surface.navigation { { tag::button("button is-small", CREATE, create) } }
-                { tag::button("button is-small", say::author::EDIT, props.on_edit.clone()) }
+                { tag::button("button is-small", "Edit lesson", props.on_edit.clone()) }
                 { forget }
-                <a class="link" href="?print" target="_blank" rel="noopener">{ say::paper::LINK }</a>
+                <a class="link" href="?print" target="_blank" rel="noopener">{ "For teachers: handouts, SCORM packages, embeds" }</a>
             </div>
         </div>
     }

@@ -1,7 +1,6 @@
 //! The question before the reader's progress is erased.
 
 use dynamo_session::session::Action;
-use dynamo_words as say;
 
 use crate::kit::dialog::Dialog;
 use crate::kit::hooks::use_window_event;
@@ -24,7 +23,7 @@ pub fn use_reset_button(dispatch: &Dispatch) -> Html {
     use_window_event(ERASURE, move |_| render.force_update());
     let dispatch = dispatch.clone();
     let ask = Callback::from(move |_: MouseEvent| dispatch.open_dialog(Open::ResetProgress));
-    tag::button("button is-small", say::lesson::FORGET, ask)
+    tag::button("button is-small", "Reset lesson progress", ask)
 }
 
 /// The dialog that asks it.

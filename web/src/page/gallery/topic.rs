@@ -11,7 +11,6 @@ use dynamo_session::document::route::Route;
 use dynamo_session::session::Navigate;
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::famous::Famous;
-use dynamo_words as say;
 use itertools::Itertools;
 
 use super::picture::Picture;
@@ -61,7 +60,7 @@ impl Cards<'_> {
 
     fn chapter(&self, chapter: Chapter) -> Html {
         let status = if self.progress.has_finished(chapter) {
-            Some(progress_badge(say::lesson::DONE.into(), true))
+            Some(progress_badge("done".into(), true))
         } else {
             let stop = self.progress.stop(chapter);
             stop.map(|question| progress_badge(format!("continue at “{question}”"), false))
@@ -136,7 +135,7 @@ fn status(Cards { dispatch, progress, .. }: &Cards, name: &str) -> Option<Html> 
     if let Some(step) = step
         && !is_complete
     {
-        parts.push(say::lesson::at_step(step + 1));
+        parts.push(format!("step {}", step + 1));
     }
     if let Some(score) = standing.text() {
         parts.push(format!("score {score}"));

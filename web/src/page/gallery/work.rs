@@ -3,16 +3,15 @@
 use dynamo_session::session::Session;
 use dynamo_session::storage::library::{Kind, Listed, Status};
 use dynamo_session::storage::workspace::Workspace;
-use dynamo_words as say;
 
 use crate::adapters::{files, library, upkeep};
 use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::platform::date;
-use crate::platform::presentation;
+use crate::platform::{date, presentation};
 use crate::state::dialogs::Open;
 use crate::state::store::{Dispatch, use_dispatch};
+use crate::words::{OPEN_A_FILE, SAVE_AS_A_FILE};
 
 pub(super) const CREATE: &str = "Create a lesson";
 
@@ -46,7 +45,7 @@ pub fn YourWork() -> Html {
             <div class="work-head">
                 { tag::hint("Stored in this browser only, which may clear it. Save a file of anything that matters.") }
                 <div class="work-actions">
-                    { button("button", say::tool::OPEN, files::choose) }
+                    { button("button", OPEN_A_FILE, files::choose) }
                     { button("button is-main", CREATE, create_lesson) }
                 </div>
             </div>
@@ -194,7 +193,7 @@ fn Row(RowProps { listed }: &RowProps) -> Html {
                 if !is_deleted {
                     { button("Open", if entry.kind == Kind::Draft { open_draft } else { open }) }
                     if entry.is_kept && entry.kind != Kind::Draft { { button("Present", present) } }
-                    { button(say::tool::SAVE, save) }
+                    { button(SAVE_AS_A_FILE, save) }
                 }
                 // One button for both, so that the focus stays on it.
                 { button(if is_deleted { "Undo" } else { "Delete" }, delete_or_restore) }

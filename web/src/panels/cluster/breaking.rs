@@ -10,9 +10,8 @@ use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Action, Select};
 use dynamo_session::shown::Shown;
 use dynamo_session::status::{Status, has_departed};
-use dynamo_sim::Command;
 use dynamo_sim::script::Workload;
-use dynamo_words as say;
+use dynamo_sim::{Command, english};
 use gloo_timers::callback::Timeout;
 
 use super::new_cluster::NewCluster;
@@ -25,6 +24,7 @@ use crate::kit::tag;
 use crate::panels::bar::Fault;
 use crate::panels::status::{ClusterStatus, Place};
 use crate::state::store::Dispatch;
+use crate::words::CREATE_A_CONFLICT;
 
 #[derive(PartialEq)]
 pub struct Breaking {
@@ -62,10 +62,10 @@ impl Breaking {
             all.push(partition(shown, key));
         }
         if has(Fault::Conflict) && *topic == Topic::OneKey {
-            all.push(preset(say::controls::CONFLICT, Preset::Conflict).shortened("Conflict"));
+            all.push(preset(CREATE_A_CONFLICT, Preset::Conflict).shortened("Conflict"));
         }
         if props.is_grouped() && *topic == Topic::OneKey {
-            all.push(preset(say::controls::ADD_NODE, Preset::AddNode));
+            all.push(preset("Add node", Preset::AddNode));
         }
         Breaking {
             offers: all,
@@ -97,7 +97,8 @@ impl Breaking {
 
     /// The rate of the running traffic. In free play it leads to the form that changes it.
     fn rate(&self, traffic: Workload, dispatch: &Dispatch) -> Html {
-        let whole = say::traffic::rate(traffic.rate, say::number::keys(traffic.keys));
+        let whole =
+            format!("{} requests/s, {}", traffic.rate, english::counted(traffic.keys, "key"));
         if !self.can_reset {
             return tag::hint(whole);
         }
@@ -108,13 +109,13 @@ impl Breaking {
             Timeout::new(0, show_traffic_form).forget();
         };
         html! {
-            <button type="button" class="link" aria-label={whole} title={say::traffic::CHANGE} {onclick}>{ traffic.rate }{ " requests/s" }</button>
+            <button type="button" class="link" aria-label={whole} title="Change the traffic" {onclick}>{ traffic.rate }{ " requests/s" }</button>
         }
     }
 }
 
 pub fn crash(shown: &Shown, key: &Key) -> Offer {
-    Offer::preset(say::controls::CRASH, shown, key, Preset::CrashReplica).shortened("Crash")
+    Offer::preset("Crash a replica", shown, key, Preset::CrashReplica).shortened("Crash")
 }
 
 pub fn restart(shown: &Shown) -> Offer {
@@ -124,15 +125,15 @@ pub fn restart(shown: &Shown) -> Offer {
         Some((id, _)) => Press::Do(Command::Restart(*id)),
         None => Press::Blocked("No node is down.".into()),
     };
-    Offer::new("Restart a node", press).shortened(say::faults::RESTART)
+    Offer::new("Restart a node", press).shortened("Restart")
 }
 
 /// Partition, or Heal while there is one.
 pub fn partition(shown: &Shown, key: &Key) -> Offer {
     if shown.view.links.cuts.is_empty() {
-        Offer::preset(say::controls::PARTITION, shown, key, Preset::Partition)
+        Offer::preset("Partition", shown, key, Preset::Partition)
     } else {
-        Offer::new(say::controls::HEAL, Press::Do(Command::Heal))
+        Offer::new("Heal", Press::Do(Command::Heal))
     }
 }
 
@@ -156,7 +157,7 @@ impl Traffic {
         let other = if is_on { Workload::off() } else { self.next };
         let onclick = dispatch.callback::<MouseEvent>(Action::in_turn(Command::Workload(other)));
         html! {
-            <button type="button" class="button" role="switch" aria-checked={is_on.to_string()} title={say::traffic::ABOUT} {onclick}>{ say::traffic::NAME }</button>
+            <button type="button" class="button" role="switch" aria-checked={is_on.to_string()} title="Steady gets and puts" {onclick}>{ "Traffic" }</button>
         }
     }
 }

@@ -9,13 +9,13 @@ use dynamo_session::session::{Action, Replaying, Select};
 use dynamo_session::shown::Shown;
 use dynamo_sim::Command;
 use dynamo_sim::script::Setting;
-use dynamo_words as say;
 
 use super::group;
 use crate::kit::fields::{NumberChoice, switch};
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::state::store::Dispatch;
+use crate::words::{N_LABEL, R_LABEL, W_LABEL};
 
 #[derive(PartialEq)]
 pub struct Settings {
@@ -75,7 +75,7 @@ impl Settings {
                 { offer }
             </>
         };
-        group(say::controls::QUORUM, risks, body)
+        group("Quorum", risks, body)
     }
 
     /// The lists for N, R and W.
@@ -90,17 +90,17 @@ impl Settings {
     }
 
     pub fn r(&self, dispatch: &Dispatch) -> Html {
-        html! { <NumberChoice label="R" about={say::controls::R} now={self.quorum.r()} most={self.most} on_choose={setter(dispatch, Setting::R)} /> }
+        html! { <NumberChoice label="R" about={R_LABEL} now={self.quorum.r()} most={self.most} on_choose={setter(dispatch, Setting::R)} /> }
     }
 
     pub fn w(&self, dispatch: &Dispatch) -> Html {
-        html! { <NumberChoice label="W" about={say::controls::W} now={self.quorum.w()} most={self.most} on_choose={setter(dispatch, Setting::W)} /> }
+        html! { <NumberChoice label="W" about={W_LABEL} now={self.quorum.w()} most={self.most} on_choose={setter(dispatch, Setting::W)} /> }
     }
 
     pub fn sloppy(&self, dispatch: &Dispatch) -> Html {
         let mode =
             |is_on| Setting::Mode(if is_on { Strictness::Sloppy } else { Strictness::Strict });
-        switch(say::controls::SLOPPY, self.is_sloppy, setter(dispatch, mode))
+        switch("Sloppy quorum", self.is_sloppy, setter(dispatch, mode))
     }
 }
 
@@ -135,7 +135,7 @@ impl Replicas {
     pub fn html(&self, dispatch: &Dispatch) -> Html {
         let dispatch = dispatch.clone();
         html! {
-            <NumberChoice label="N" about={say::controls::N} now={self.n} most={self.most} is_costly=true
+            <NumberChoice label="N" about={N_LABEL} now={self.n} most={self.most} is_costly=true
                 obstacle={self.obstacle.clone()} on_choose={move |n| dispatch.dispatch(Action::in_turn(Preset::Replicas(n)))} />
         }
     }

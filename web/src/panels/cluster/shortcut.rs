@@ -2,7 +2,6 @@
 
 use dynamo_core::Quorum;
 use dynamo_session::shown::Shown;
-use dynamo_words as say;
 
 use super::settings::Settings;
 use crate::kit::icons::Icon;
@@ -26,7 +25,7 @@ pub fn quorum_row(turn: &Shown, dispatch: &Dispatch) -> Html {
     let Some(key) = turn.form_key() else { return Html::default() };
     let settings = Settings::of(turn, &key, false);
     html! {
-        <div class="quorum-row" role="group" aria-label={say::controls::QUORUM}>
+        <div class="quorum-row" role="group" aria-label="Quorum">
             { settings.numbers(dispatch) }
             { settings.sloppy(dispatch) }
         </div>

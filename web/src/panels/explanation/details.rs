@@ -11,9 +11,9 @@ use dynamo_session::session::Explain;
 use dynamo_session::shown::{Shown, is_put};
 use dynamo_sim::Moment;
 use dynamo_sim::explain::Question;
+use dynamo_sim::script::NOT_FOUND_LABEL;
 use dynamo_sim::trace::Access;
 use dynamo_sim::view::RequestView;
-use dynamo_words as say;
 
 use crate::kit::prelude::*;
 use crate::kit::tag;
@@ -68,19 +68,16 @@ fn facts(shown: &Shown, dispatch: &Dispatch, request: &RequestView) -> Html {
         fact("Key", key(dispatch, &started.key)),
     ];
     if let Some(values) = values(shown, request, usize::MAX) {
-        all.push(fact(
-            if is_put(request) { say::operation_card::VALUE } else { "Returned" },
-            values,
-        ));
+        all.push(fact(if is_put(request) { "Value" } else { "Returned" }, values));
     }
     all.push(fact("Started at", time(request.at)));
     if let Some((at, ..)) = request.ended {
         all.push(fact("Ended at", time(at)));
     }
-    let via = started.via.map_or(say::caption::ITS_OWN_LIBRARY.into(), |via| node(dispatch, via));
-    all.push(fact(say::operation_card::ASKED, via));
+    let via = started.via.map_or("its client library".into(), |via| node(dispatch, via));
+    all.push(fact("Sent to", via));
     if let Access::Get { not_found } = started.access {
-        all.push(fact(say::settings::NOT_FOUND, words::not_found(not_found).into()));
+        all.push(fact(NOT_FOUND_LABEL, words::not_found(not_found).into()));
     }
     all.push(fact("ID in scripts", started.request.to_string().into()));
     html! { <dl class="facts">{ all }</dl> }
@@ -90,7 +87,7 @@ fn facts(shown: &Shown, dispatch: &Dispatch, request: &RequestView) -> Html {
 /// numbers of a story's events, and otherwise those of the steps.
 pub fn events(shown: &Shown, dispatch: &Dispatch, told: &[Told], has_numbers: bool) -> Html {
     if told.is_empty() {
-        return tag::hint(say::why::NO_CAUSES);
+        return tag::hint("The trace records no causes for this.");
     }
     let run = shown.run.get();
     let moment = |id| run.trace().get(id).map(|record| record.moment).unwrap_or_default();

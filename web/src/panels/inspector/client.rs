@@ -4,7 +4,6 @@ use dynamo_core::ClientId;
 use dynamo_scene::words::instant;
 use dynamo_session::shown::Shown;
 use dynamo_session::sort::InOrder;
-use dynamo_words as say;
 use itertools::Itertools;
 use yew::prelude::*;
 
@@ -29,11 +28,18 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: ClientId) -> Html {
     };
     let mut routing = Vec::new();
     if let Some(zone) = shown.run.get().script().setup.client_zones.get(&id) {
-        routing.push(say::client_card::zone(zone).into());
+        routing.push(
+            format!("This client is in zone {zone}, and uses its nodes while they are up.").into(),
+        );
     }
     if let Some((from, epoch, since)) = client.and_then(|client| client.ring) {
         routing.push(
-            say::client_card::goes_by_ring(shown.view.name(from), epoch, instant(since)).into(),
+            format!(
+                "Uses the ring fetched from {} at {} (epoch {epoch}).",
+                shown.view.name(from),
+                instant(since)
+            )
+            .into(),
         );
     }
     let (mut contexts, mut others) = (Vec::new(), Vec::new());
@@ -46,7 +52,7 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: ClientId) -> Html {
         contexts.push(tag::fold("Other keys", list(others)));
     }
     Html::from_iter([
-        title(say::client_card::title(id), &id.to_string(), remark.into()),
+        title(format!("Client {id}"), &id.to_string(), remark.into()),
         section("Routing", routing),
         section("Context for its next put", contexts),
         section(

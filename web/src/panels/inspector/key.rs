@@ -5,7 +5,6 @@ use dynamo_scene::Letters;
 use dynamo_scene::words::Tone;
 use dynamo_session::session::Select;
 use dynamo_session::shown::Shown;
-use dynamo_words as say;
 use yew::prelude::*;
 
 use super::layout::{facts, section, tile, tiles, title};
@@ -39,13 +38,13 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, key: &Key) -> Html {
             true if copies.lack(*id).is_some_and(|lack| !lack.is_on_its_way) => {
                 tile(dispatch, *id, "behind", Tone::Unknown)
             }
-            true => tile(dispatch, *id, say::common::UP, Tone::Good),
-            false => tile(dispatch, *id, say::common::DOWN, Tone::Bad),
+            true => tile(dispatch, *id, "up", Tone::Good),
+            false => tile(dispatch, *id, "down", Tone::Bad),
         }
     });
     let mut placement = vec![
-        fact(say::key_card::POSITION, html! { <code class="dot" title={hash}>{ on_ring }</code> }),
-        fact(say::key_card::PARTITION, shown.view.ring.partition_of(position).0.to_string().into()),
+        fact("Position", html! { <code class="dot" title={hash}>{ on_ring }</code> }),
+        fact("Partition", shown.view.ring.partition_of(position).0.to_string().into()),
     ];
     if !list.others().is_empty() {
         let others = list.others().iter().map(|id| node(dispatch, *id));
@@ -53,18 +52,18 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, key: &Key) -> Html {
     }
     let focus = (shown.focus.as_ref() != Some(key)).then(|| {
         let onclick = dispatch.callback::<MouseEvent>(Select::Focus(key.clone()));
-        tag::button("button", say::key_card::FOCUS, onclick)
+        tag::button("button", "Show its versions", onclick)
     });
     let name = text(key.as_str());
     Html::from_iter([
-        title(say::key_card::title(&name), &name, remark.into()),
+        title(format!("Key {name}"), &name, remark.into()),
         focus.unwrap_or_default(),
         section(
-            say::key_card::PREFERENCE_LIST,
+            "Preference list",
             vec![tiles(replicas.collect()), tag::fold("Position and fallbacks", facts(placement))],
         ),
         section(
-            say::key_card::PUTS,
+            "Puts, newest first",
             history(shown, dispatch, &puts, MOST, |started| {
                 format!("by {}", started.request.client)
             }),

@@ -16,7 +16,6 @@ use dynamo_session::trace::index::endpoint_pick;
 use dynamo_sim::script::MessageFault;
 use dynamo_sim::trace::TraceEvent;
 use dynamo_sim::{Command, EventId, Time, hold};
-use dynamo_words as say;
 use yew::prelude::*;
 
 use super::layout::{facts, title};
@@ -55,13 +54,13 @@ fn sent(shown: &Shown, id: EventId) -> Option<Sent> {
 
 pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: EventId) -> Html {
     let Some(sent) = sent(shown, id) else {
-        return html! { <p class="nothing">{ say::message_card::UNKNOWN }</p> };
+        return html! { <p class="nothing">{ "This run has no such message." }</p> };
     };
     let end = |endpoint: Endpoint| {
         link(dispatch, endpoint_pick(endpoint), shown.names().endpoint(endpoint))
     };
     let purpose = purpose(shown.run.get().trace(), id);
-    let is_copy = if sent.is_copy { say::message_card::A_COPY } else { "" };
+    let is_copy = if sent.is_copy { " (duplicate)" } else { "" };
     let route = woven([end(sent.name.from), end(sent.name.to)], |[from, to]| {
         format!("from {from} to {to}{is_copy}")
     });
@@ -75,15 +74,15 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: EventId) -> Html {
         let name = Phrase::default().request(shown, request).to_string();
         all.push(fact("Part of", link(dispatch, Pick::Request(request), name)));
     } else if let (Some(line), None) = (&line, log::message(shown, &sent.message)) {
-        all.push(fact(say::message_card::SAYS, line.into()));
+        all.push(fact("Content", line.into()));
     }
     all.push(fact("Sent at", time(sent.at)));
-    all.push(fact(say::message_card::FATE, fate(shown, id, &sent)));
-    all.push(fact(say::message_card::CAUSE, cause(shown, dispatch, sent.cause)));
+    all.push(fact("Status", fate(shown, id, &sent)));
+    all.push(fact("Cause", cause(shown, dispatch, sent.cause)));
     let transcript =
         line.map(|line| tag::fold("In a transcript", html! { <code class="dot">{ line }</code> }));
     Html::from_iter([
-        title(say::message_card::title(purpose, is_copy), &words::capital(purpose), route),
+        title(format!("Message {purpose}{is_copy}"), &words::capital(purpose), route),
         html! {
             <>
                 { faults(shown, dispatch, id, &sent.name) }
@@ -102,9 +101,9 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: EventId) -> Html {
 /// The key, the values and the context that a message carries.
 fn content(shown: &Shown, dispatch: &Dispatch, message: &Message) -> Vec<Html> {
     let Some(of) = message.key() else { return Vec::new() };
-    let mut all = vec![fact(say::common::KEY, key(dispatch, of))];
+    let mut all = vec![fact("Key", key(dispatch, of))];
     if let Some(puts) = log::carried(message) {
-        all.push(fact(say::operation_card::VALUE, chips(shown, of, &puts, usize::MAX)));
+        all.push(fact("Value", chips(shown, of, &puts, usize::MAX)));
     }
     if let Some(seen) = log::context(shown, message) {
         all.push(fact("Context", chips(shown, of, seen, usize::MAX)));
@@ -121,29 +120,27 @@ fn content(shown: &Shown, dispatch: &Dispatch, message: &Message) -> Vec<Html> {
 /// What has become of the message by the current moment.
 fn fate(shown: &Shown, id: EventId, sent: &Sent) -> Html {
     if id.0 as usize >= shown.events {
-        return html! { say::message_card::NOT_SENT };
+        return html! { "not sent yet" };
     }
     if let Some(flight) = shown.view.flights.get(&id) {
         if hold::is_held(flight.due) {
             return html! { "held until you release it" };
         }
-        return woven([time(flight.due)], |[time]| say::message_card::on_its_way(time));
+        return woven([time(flight.due)], |[time]| format!("in flight, due at {time}"));
     }
     let run = shown.run.get();
     let sent_at = id.0 as usize;
     let end = run.trace().iter_from(sent_at).take(shown.events.saturating_sub(sent_at));
     let mut end = end.filter_map(|(_, record)| match &record.event {
-        TraceEvent::MessageArrived { sent } if *sent == id => {
-            Some((record.moment.time, say::message_card::ARRIVED))
-        }
+        TraceEvent::MessageArrived { sent } if *sent == id => Some((record.moment.time, "arrived")),
         TraceEvent::MessageLost { sent, why } if *sent == id => {
             Some((record.moment.time, words::loss(*why)))
         }
         _ => None,
     });
     match end.next() {
-        Some((at, what)) => woven([time(at)], |[time]| say::message_card::ended_at(what, time)),
-        None => woven([time(sent.due)], |[time]| say::message_card::due_at(time)),
+        Some((at, what)) => woven([time(at)], |[time]| format!("{what} at {time}")),
+        None => woven([time(sent.due)], |[time]| format!("due at {time}")),
     }
 }
 
@@ -176,7 +173,7 @@ fn cause(shown: &Shown, dispatch: &Dispatch, cause: Option<EventId>) -> Html {
             None => None,
         };
     }
-    html! { say::message_card::ITS_OWN_TIMER }
+    html! { "a local timer" }
 }
 
 /// What can be done to the message. Only those of a request can be held.
@@ -230,8 +227,8 @@ fn acts(shown: &Shown, dispatch: &Dispatch, id: EventId, name: &MessageName) -> 
     };
     html! {
         <div class="actions">
-            { act(say::message_card::DELIVER, MessageFault::Deliver) }
-            { act(say::message_card::COPY, MessageFault::Copy(Duration::millis(10))) }
+            { act("Deliver it now", MessageFault::Deliver) }
+            { act("Duplicate it", MessageFault::Copy(Duration::millis(10))) }
         </div>
     }
 }

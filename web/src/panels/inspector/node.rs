@@ -10,8 +10,8 @@ use dynamo_scene::members::standing;
 use dynamo_scene::overview::share;
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::node::{timers, waits};
+use dynamo_sim::english;
 use dynamo_sim::view::NodeView;
-use dynamo_words as say;
 
 use super::layout::{facts, list, section, title};
 use crate::kit::prelude::*;
@@ -40,11 +40,11 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: NodeId, open: &Opened) ->
     if name != id.to_string() {
         name = format!("{name} ({id})");
     }
-    let title = |remark: String| title(say::node_card::title(&name), &name, remark.into());
+    let title = |remark: String| title(format!("Node {name}"), &name, remark.into());
     let Some(node) = shown.view.nodes.get(&id) else {
         return title("does not exist at this time".into());
     };
-    let state = if node.is_up() { say::common::UP } else { say::common::DOWN };
+    let state = if node.is_up() { "up" } else { "down" };
     let remark = match standing(&shown.view, id) {
         Some(standing) => format!("is {state} ({standing})"),
         None => format!("is {state}, and owns {}% of the ring", share(&shown.view.ring, id)),
@@ -53,7 +53,7 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: NodeId, open: &Opened) ->
     Html::from_iter([
         title(remark),
         actions::actions(shown, dispatch, id, &open.menu),
-        section(say::node_card::MACHINE, conditions.collect()),
+        section("Machine", conditions.collect()),
         beliefs::beliefs(shown, dispatch, id, node),
         section("On its disk", disk::rows(shown, dispatch, id, node, &open.all_keys)),
         beliefs::membership(shown, dispatch, id, node),
@@ -63,7 +63,6 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: NodeId, open: &Opened) ->
 }
 
 fn internals(shown: &Shown, id: NodeId, node: &NodeView) -> Html {
-    use say::node_card as card;
     let (ring, known) = (&shown.view.ring, &shown.view.membership(id).ring);
     let mut all = Vec::new();
     let mut add = |term, text: String| all.push(fact(term, text.into()));
@@ -74,20 +73,23 @@ fn internals(shown: &Shown, id: NodeId, node: &NodeView) -> Html {
         let owned = ring.marks_of(id).count();
         match ring.strategy() {
             Strategy::EqualShares { partitions } => {
-                add(say::settings::PARTITIONS, card::partitions_owned(owned, partitions))
+                add("Partitions", format!("{owned} of {partitions}"))
             }
-            _ => add(say::settings::TOKENS, owned.to_string()),
+            _ => add("Tokens", owned.to_string()),
         }
         if ring.members().iter().any(|other| other.weight != member.weight) {
-            add(card::WEIGHT, member.weight.to_string());
+            add("Weight", member.weight.to_string());
         }
         if ring.members().iter().any(|other| other.zone != member.zone) {
-            add(card::ZONE, member.zone.to_string());
+            add("Zone", member.zone.to_string());
         }
     }
-    add(card::BELIEVES_IN, card::ring(known.epoch(), say::number::members(known.members().len())));
-    add(card::STORAGE, engine(shown.view.engine, node));
-    add(card::STARTED, say::number::times(node.boots as usize));
+    add(
+        "Ring view",
+        format!("epoch {}, {}", known.epoch(), english::counted(known.members().len(), "member")),
+    );
+    add("Storage", engine(shown.view.engine, node));
+    add("Started", english::counted(node.boots as usize, "time"));
     let timers: Vec<Html> = timers(shown, node).iter().map(phrase).collect();
     if !timers.is_empty() {
         all.push(fact("Timers", list(timers)));
@@ -98,15 +100,18 @@ fn internals(shown: &Shown, id: NodeId, node: &NodeView) -> Html {
 /// The state of the storage engine.
 fn engine(kind: EngineKind, view: &NodeView) -> String {
     match (kind, &view.recovered) {
-        (EngineKind::Memory, _) => say::node_card::MEMORY_WRITTEN_THROUGH.to_string(),
+        (EngineKind::Memory, _) => "memory, write-through".to_string(),
         (EngineKind::Buffered, _) => {
-            let waiting = say::number::entries(view.unflushed.len());
-            say::node_card::only_in_its_write_buffer(waiting)
+            let waiting = english::counted_as(view.unflushed.len(), "entry", "entries");
+            format!("{waiting} not yet flushed")
         }
         (EngineKind::Log, found) => {
-            let records = say::number::records(view.records as usize);
+            let records = english::counted(view.records as usize, "record");
             let told = found.as_ref().and_then(dynamo_scene::words::recovery_found);
-            say::node_card::log(records, told.map_or_else(String::new, say::node_card::recovered))
+            format!(
+                "log of {records}{}",
+                told.map_or_else(String::new, |found| format!("; recovery {found}"))
+            )
         }
     }
 }

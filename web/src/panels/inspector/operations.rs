@@ -2,7 +2,7 @@
 
 use dynamo_core::{Key, RequestId};
 use dynamo_scene::Pick;
-use dynamo_scene::words::{Tone, ended_after, tone};
+use dynamo_scene::words::{Tone, WAITING, ended_after, tone};
 use dynamo_session::shown::log::writers;
 use dynamo_session::shown::phrase::{Phrase, verb};
 use dynamo_session::shown::{Shown, is_put};
@@ -11,7 +11,6 @@ use dynamo_session::trace::flags;
 use dynamo_sim::explain::Question;
 use dynamo_sim::trace::{Ended, Started};
 use dynamo_sim::view::RequestView;
-use dynamo_words as say;
 use yew::prelude::*;
 
 use super::layout::slot;
@@ -43,7 +42,7 @@ pub fn history(
         );
     }
     if all.len() > most {
-        rows.push(tag::hint(say::operations::older(all.len() - most)));
+        rows.push(tag::hint(format!("and {} more in the log.", all.len() - most)));
     }
     rows
 }
@@ -72,7 +71,7 @@ pub fn chips(shown: &Shown, key: &Key, puts: &[RequestId], most: usize) -> Html 
 
 /// How a request ended, and how long it took.
 pub fn outcome(shown: &Shown, dispatch: &Dispatch, view: &RequestView) -> Html {
-    let Some((at, ended, event)) = &view.ended else { return tag::hint(say::play::WAITING) };
+    let Some((at, ended, event)) = &view.ended else { return tag::hint(WAITING) };
     // The client sees a success even if its result is wrong.
     let flag = shown.run.audit().flag(view.started.request, shown.events).map(|flag| flag.anomaly);
     let (look, verdict) = match tone(ended) {

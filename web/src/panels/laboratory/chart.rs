@@ -5,7 +5,6 @@ use std::rc::Rc;
 use dynamo_lab::picture::Picture;
 use dynamo_scene::chart::{HEIGHT, series_items};
 use dynamo_scene::shape::{Item, Point, number};
-use dynamo_words as say;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
@@ -90,7 +89,7 @@ pub fn points(frame: &Frame, items: &[Item], height: f64, go: Rc<dyn Fn(usize)>)
         }
     };
     html! {
-        <svg width="100%" height={number(height)} role="group" aria-label={say::lab::CHART} {onkeydown}>
+        <svg width="100%" height={number(height)} role="group" aria-label="Chart: arrow keys move between points, Enter opens the run" {onkeydown}>
             { for items.iter().filter(|item| !is_point(item)).map(element) }
             { for items.iter().filter(is_point).enumerate().map(point) }
         </svg>

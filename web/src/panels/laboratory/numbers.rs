@@ -4,17 +4,18 @@ use dynamo_lab::experiment::name;
 use dynamo_lab::picture::{Picture, combination, percent, time};
 use dynamo_lab::questions::Published;
 use dynamo_lab::{CellResult, Measure};
-use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::tag;
+
+const PUBLISHED: &str = "Comparison with published results";
 
 /// Every point with what stands there.
 pub fn numbers(picture: &Picture) -> Html {
     html! {
         <table class="table">
-            <caption class="hidden">{ say::lab::NUMBERS }</caption>
-            <thead><tr><th scope="col">{ say::lab::LINE }</th><th scope="col">{ say::lab::POINT }</th></tr></thead>
+            <caption class="hidden">{ "Data table" }</caption>
+            <thead><tr><th scope="col">{ "Series" }</th><th scope="col">{ "Point" }</th></tr></thead>
             <tbody>
                 { for picture.chart.lines.iter().flat_map(|line| line.marks.iter().map(|mark| html! {
                     <tr>
@@ -34,11 +35,11 @@ pub fn published(results: &[CellResult], theirs: &[Published]) -> Html {
         let took = |measure, theirs: u64| {
             let point = ours.of(measure).estimate(999)?;
             let ours = point.value.map_or("∞".into(), |value| time(value as f64));
-            Some(say::lab::ours_theirs(ours, time(theirs as f64)))
+            Some(format!("{ours} / {}", time(theirs as f64)))
         };
         let fresh = it.fresh.map(|fresh| {
             let stale = ours.stale_after(fresh);
-            say::lab::fresh_then(time(fresh as f64), stale.map_or("–".into(), percent))
+            format!("{}: {} stale", time(fresh as f64), stale.map_or("–".into(), percent))
         });
         Some(html! {
             <tr key={it.cell}>
@@ -55,18 +56,18 @@ pub fn published(results: &[CellResult], theirs: &[Published]) -> Html {
     }
     html! {
         <section>
-            { tag::heading(say::lab::PUBLISHED) }
+            { tag::heading(PUBLISHED) }
             <div class="scroll-x"><table class="table">
-                <caption class="hidden">{ say::lab::PUBLISHED }</caption>
+                <caption class="hidden">{ PUBLISHED }</caption>
                 <thead><tr>
-                    <th scope="col">{ say::lab::COMBINATION }</th>
-                    <th scope="col">{ say::lab::GETS_P999 }</th>
-                    <th scope="col">{ say::lab::PUTS_P999 }</th>
-                    if theirs.iter().any(|it| it.fresh.is_some()) { <th scope="col">{ say::lab::FRESH }</th> }
+                    <th scope="col">{ "Combination" }</th>
+                    <th scope="col">{ "Reads, p99.9" }</th>
+                    <th scope="col">{ "Writes, p99.9" }</th>
+                    if theirs.iter().any(|it| it.fresh.is_some()) { <th scope="col">{ "Consistent after" }</th> }
                 </tr></thead>
                 <tbody>{ for rows }</tbody>
             </table></div>
-            { tag::hint(say::lab::OURS_THEIRS) }
+            { tag::hint("Simulated / published. Crosses in the chart mark published values.") }
         </section>
     }
 }

@@ -7,7 +7,6 @@ use dynamo_lab::Example;
 use dynamo_session::session::{Explain, Navigate};
 use dynamo_sim::explain::Question;
 use dynamo_sim::{Bookmark, EventId, Run, Saved, Script, Seed, Time, TraceEvent};
-use dynamo_words as say;
 
 use crate::state::store::Dispatch;
 
@@ -18,7 +17,7 @@ pub type Opener = Rc<dyn Fn(&str, Example, &str)>;
 pub fn open(run: &str, example: Example, title: &str, dispatch: &Dispatch) {
     let Ok(mut script) = run.parse::<Script>() else { return };
     script.setup.seed = Seed(example.seed);
-    script.about = vec![format!("# {}", say::lab::opened(title))];
+    script.about = vec![format!("# {title}: a sample run")];
     let event = EventId(example.event);
     // The last requests end behind the end of the run.
     let mut run = Run::begin(script.clone());

@@ -1,13 +1,17 @@
 //! The button that starts, stops and extends a study, and its progress.
 
 use std::cell::RefCell;
+use std::fmt::Display;
 
 use dynamo_lab::study::Study;
-use dynamo_words as say;
 use yew::prelude::*;
 
 use crate::kit::tag;
 use crate::words::search::thousands;
+
+pub(crate) const USE_CLUSTER: &str = "Use the current cluster";
+pub(crate) const ADD_RUNS: &str = "Add more runs";
+pub(crate) const STOPPED: &str = "Stopped. These are the results so far.";
 
 /// How far a study is, with the number of seeds that it should reach.
 #[derive(Clone, Copy)]
@@ -22,9 +26,9 @@ impl Phase<'_> {
     pub fn button(self, start: &'static str) -> Html {
         let label = match self {
             Phase::Ready => start,
-            Phase::Going(..) => say::lab::STOP,
-            Phase::Stopped(study, seeds) if study.borrow().seeds() >= seeds => say::lab::MORE,
-            Phase::Stopped(..) => say::lab::GO_ON,
+            Phase::Going(..) => "Stop",
+            Phase::Stopped(study, seeds) if study.borrow().seeds() >= seeds => ADD_RUNS,
+            Phase::Stopped(..) => "Resume",
         };
         let class = if matches!(self, Phase::Ready) { "button is-main" } else { "button" };
         html! { <button type="submit" {class}>{ label }</button> }
@@ -40,16 +44,20 @@ impl Phase<'_> {
                 let (played, cells) = (study.borrow().seeds(), study.borrow().results().len());
                 bar = html! {
                     <div class="search">
-                        <progress max={seeds.to_string()} value={played.to_string()} aria-label={say::lab::PROGRESS} />
-                        { tag::hint(say::lab::progress(count(played), count(seeds), cells)) }
+                        <progress max={seeds.to_string()} value={played.to_string()} aria-label="Runs completed" />
+                        { tag::hint(format!("{} of {} runs for each of {cells} combinations", count(played), count(seeds))) }
                     </div>
                 };
             }
             Phase::Stopped(study, seeds) if study.borrow().seeds() >= seeds => {
-                status = say::lab::ended(count(study.borrow().runs()));
+                status = based_on(count(study.borrow().runs()));
             }
-            Phase::Stopped(..) => status = say::lab::PAUSED.into(),
+            Phase::Stopped(..) => status = STOPPED.into(),
         }
         html! { <>{ bar }<p role="status">{ status }</p></> }
     }
+}
+
+pub(crate) fn based_on(runs: impl Display) -> String {
+    format!("Based on {runs} runs.")
 }

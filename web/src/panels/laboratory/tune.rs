@@ -12,7 +12,6 @@ use dynamo_lab::study::Study;
 use dynamo_lab::tune::{Depth, Input, Inputs, Tuning};
 use dynamo_session::shown::Shown;
 use dynamo_sim::script::half_width;
-use dynamo_words::{lab, share, tune as say};
 
 use super::phase::Phase;
 use super::runner::use_runner;
@@ -21,8 +20,10 @@ use crate::kit::fields::on_submit;
 use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
 use crate::kit::tag;
+use crate::panels::laboratory::phase::{ADD_RUNS, STOPPED, USE_CLUSTER, based_on};
 use crate::platform::{clipboard, location};
 use crate::state::store::use_dispatch;
+use crate::words::NOT_COPIED;
 use crate::words::search::thousands;
 use answer::Answer;
 
@@ -233,9 +234,9 @@ pub fn Tune(props: &TuneProps) -> Html {
         .map_or(0, |it| it.borrow().trials().iter().map(|it| it.result.runs()).sum());
     let (label, progress) = match &state.stage {
         _ if !is_current => ("Update", Phase::Ready.progress("")),
-        Some((study, end)) if state.is_going => (lab::STOP, Phase::Going(study, *end).progress("")),
-        Some(_) => (lab::GO_ON, Phase::Ready.progress(lab::PAUSED)),
-        None => (lab::MORE, Phase::Ready.progress(&lab::ended(thousands(runs as u32)))),
+        Some((study, end)) if state.is_going => ("Stop", Phase::Going(study, *end).progress("")),
+        Some(_) => ("Resume", Phase::Ready.progress(STOPPED)),
+        None => (ADD_RUNS, Phase::Ready.progress(&based_on(thousands(runs as u32)))),
     };
     let (submit, copy) = (store.callback(State::submit), store.clone());
     html! {
@@ -245,16 +246,16 @@ pub fn Tune(props: &TuneProps) -> Html {
                 if let Some((_, error)) = &state.error { <p id="tune-error" class="error" role="alert">{ error }</p> }
                 <div class="actions">
                     <button type="submit" class={classes!("button", (!is_current).then_some("is-main"))}>{ label }</button>
-                    { tag::button("button", say::COPY_LINK, move |_| copy.copy_link()) }
+                    { tag::button("button", "Copy link", move |_| copy.copy_link()) }
                     if state.is_pinned {
-                        { tag::button("link hint", say::USE_CLUSTER, store.callback(|it| it.is_pinned = false)) }
+                        { tag::button("link hint", USE_CLUSTER, store.callback(|it| it.is_pinned = false)) }
                     }
                     { progress }
                 </div>
                 if let Some((link, is_copied)) = &state.link {
                     <div class="entry">
-                        <input class="input mono" readonly=true aria-label={say::LINK} value={link.clone()} />
-                        <p class="hint" role="status">{ is_copied.map(|it| if it { share::COPIED } else { share::NOT_COPIED }) }</p>
+                        <input class="input mono" readonly=true aria-label="Link with these inputs" value={link.clone()} />
+                        <p class="hint" role="status">{ is_copied.map(|it| if it { "Copied." } else { NOT_COPIED }) }</p>
                     </div>
                 }
             </form>

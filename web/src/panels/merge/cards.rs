@@ -5,7 +5,6 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use dynamo_session::merge::{Comparison, Draft, Line, Rule, Start, folds};
-use dynamo_words as say;
 use yew::prelude::*;
 
 use super::layout::Layout;
@@ -187,14 +186,14 @@ impl Cards<'_> {
         let oninput = on_type(move |text| choose.emit(draft.starting(Start::Typed(text))));
         let (value, placeholder) = match self.comparison.text(self.draft) {
             Ok(Some(text)) => (text, ""),
-            Ok(None) => (String::new(), say::merge::DELETES),
+            Ok(None) => (String::new(), "Keeping the tombstone deletes the key."),
             Err(_) => (
                 self.comparison.settled_text(self.draft),
                 "Type the merged value, or start from a sibling with Keep.",
             ),
         };
         let field = html! {
-            <textarea id="merge-text" class="input mono" rows="6" spellcheck="false" autocapitalize="none" autocorrect="off" aria-label={say::siblings::THE_MERGED_VALUE} {placeholder} {value} {oninput} />
+            <textarea id="merge-text" class="input mono" rows="6" spellcheck="false" autocapitalize="none" autocorrect="off" aria-label="Merged value" {placeholder} {value} {oninput} />
         };
         let warnings = lines.iter().map(|line| self.warnings(line)).collect();
         let side = |column| self.value(column).map_or_else(|| one_line(None, &[], 0), wrapped);

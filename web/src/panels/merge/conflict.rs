@@ -4,13 +4,14 @@ use dynamo_core::Value;
 use dynamo_session::commands::conflict::conflicting_values;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::session::{Action, Input, Session};
-use dynamo_words as say;
+use dynamo_session::words::value_too_long;
 
 use crate::kit::dialog::Dialog;
 use crate::kit::fields::{Field, on_submit, on_type};
 use crate::kit::prelude::*;
 use crate::state::dialogs::{Open, Proposal};
 use crate::state::store::{Dispatch, use_dispatch};
+use crate::words::CREATE_A_CONFLICT;
 
 /// The props of [`CreateConflict`].
 #[derive(PartialEq, Properties)]
@@ -25,7 +26,7 @@ pub fn CreateConflict(props: &CreateConflictProps) -> Html {
     let dispatch = use_dispatch();
     let onclick = move |_: MouseEvent| propose(&dispatch);
     html! {
-        <button type="button" class={classes!("button", props.is_main.then_some("is-main"))} aria-label={say::controls::CONFLICT} title={say::controls::CONFLICT} {onclick}>{ "Conflict" }</button>
+        <button type="button" class={classes!("button", props.is_main.then_some("is-main"))} aria-label={CREATE_A_CONFLICT} title={CREATE_A_CONFLICT} {onclick}>{ "Conflict" }</button>
     }
 }
 
@@ -55,8 +56,7 @@ pub fn ConflictDialog(ConflictDialogProps { proposal, on_close }: &ConflictDialo
     let dispatch = use_dispatch();
     let render = use_force_update();
     let texts = dispatch.dialogs().conflict_values(proposal);
-    let values =
-        texts.each_ref().map(|text| Value::new(text.as_str()).map_err(say::siblings::too_long));
+    let values = texts.each_ref().map(|text| Value::new(text.as_str()).map_err(value_too_long));
     let field = |side: usize, id: &'static str, label| {
         let dispatch = dispatch.clone();
         let proposal = proposal.clone();
@@ -81,7 +81,7 @@ pub fn ConflictDialog(ConflictDialogProps { proposal, on_close }: &ConflictDialo
         }
     });
     html! {
-        <Dialog id="conflict" title={say::controls::CONFLICT} {on_close}>
+        <Dialog id="conflict" title={CREATE_A_CONFLICT} {on_close}>
             <form class="form" {onsubmit}>
                 <p>{ "Two clients write the key at the same time, and neither sees the other’s value. Edit what each of them puts." }</p>
                 <div class="conflict-sides">{ for fields }</div>

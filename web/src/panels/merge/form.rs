@@ -9,7 +9,6 @@ use dynamo_scene::letters::{hue, is_own_label};
 use dynamo_session::merge::{Comparison, Draft, Merging};
 use dynamo_session::session::{Action, Merge};
 use dynamo_session::shown::Shown;
-use dynamo_words as say;
 use itertools::Itertools;
 
 use super::cards::Cards;
@@ -164,7 +163,7 @@ pub fn MergeTable(MergeTableProps { shown, merging, brief }: &MergeTableProps) -
     let title =
         format!("{} merges {} siblings of “{}”", read.client, puts.len(), text(key.as_str()));
     html! {
-        <form id="merge-form" ref={node} class={classes!("merge", "pane", layout.class())} tabindex="-1" data-next={next} aria-label={say::merge::NAME} {onsubmit} {onkeydown}>
+        <form id="merge-form" ref={node} class={classes!("merge", "pane", layout.class())} tabindex="-1" data-next={next} aria-label="Merge siblings" {onsubmit} {onkeydown}>
             <div class="pane-body">
                 if let Some(brief) = brief {
                     <details class="fold merge-brief" open={height >= HEIGHT_FOR_BRIEF}><summary>{ &brief.heading }</summary>{ brief.text.clone() }</details>
@@ -184,8 +183,8 @@ pub fn MergeTable(MergeTableProps { shown, merging, brief }: &MergeTableProps) -
                 { div("merge-summary", None, vec![status, warnings.unwrap_or_default()]) }
                 <div class="merge-actions">
                     { button("button", edit, cards.switch_to(other)) }
-                    { button("button", say::merge::CANCEL, send.reform(|_| Merge::Cancel)) }
-                    <button type="submit" id="merge-put" class={put_class}>{ say::siblings::PUT_BACK }</button>
+                    { button("button", "Cancel", send.reform(|_| Merge::Cancel)) }
+                    <button type="submit" id="merge-put" class={put_class}>{ "Put merged value" }</button>
                 </div>
             </div>
         </form>
@@ -251,7 +250,7 @@ fn cautions(Cards { comparison, draft, chips, outlook, .. }: &Cards<'_>) -> Vec<
     let mut cautions = Vec::new();
     let typed = draft.typed().filter(|_| (0..chips.len()).all(is_json));
     if let Some(error) = typed.and_then(syntax_error) {
-        cautions.push(say::merge::not_json(error));
+        cautions.push(format!("The siblings are JSON, but this text is not: {error}."));
     }
     if outlook.is_some_and(|it| !it.replaces_all) {
         cautions.push("The new clock will not cover all siblings, so some will remain.".into());

@@ -5,7 +5,6 @@ use dynamo_scene::Pick;
 use dynamo_session::commands::offers::removable;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::shown::Shown;
-use dynamo_words as say;
 
 use super::Place;
 use crate::kit::prelude::*;
@@ -45,7 +44,7 @@ fn buttons(
 ) -> Vec<Html> {
     let mut all = Vec::new();
     if place.has(true) {
-        let add = Offer::preset(say::controls::ADD_NODE, shown, key, Preset::AddNode);
+        let add = Offer::preset("Add node", shown, key, Preset::AddNode);
         all.push(add.main_if(is_main).html(dispatch));
     }
     if let Some(node) = chosen(shown).filter(|_| place.has(false)) {

@@ -7,11 +7,11 @@ use dynamo_session::session::Action;
 use dynamo_session::shown::Shown;
 use dynamo_sim::Command;
 use dynamo_sim::script::Setting;
-use dynamo_words::controls as say;
 use yew::prelude::*;
 
 use crate::kit::fields::{NumberChoice, switch};
 use crate::state::store::Dispatch;
+use crate::words::{N_LABEL, R_LABEL, W_LABEL};
 
 pub fn controls(dispatch: &Dispatch, shown: &Shown) -> Html {
     let (dispatch, view) = (dispatch.clone(), &shown.view);
@@ -26,12 +26,12 @@ pub fn controls(dispatch: &Dispatch, shown: &Shown) -> Html {
     html! {
         <>
             <div class="quorum-numbers">
-                <NumberChoice label="N" about={say::N} now={n} most={most_n} is_costly=true {obstacle}
+                <NumberChoice label="N" about={N_LABEL} now={n} most={most_n} is_costly=true {obstacle}
                     on_choose={send.reform(|n| Action::in_turn(Preset::Replicas(n)))} />
-                <NumberChoice label="R" about={say::R} now={r} {most} on_choose={set.reform(Setting::R)} />
-                <NumberChoice label="W" about={say::W} now={w} {most} on_choose={set.reform(Setting::W)} />
+                <NumberChoice label="R" about={R_LABEL} now={r} {most} on_choose={set.reform(Setting::R)} />
+                <NumberChoice label="W" about={W_LABEL} now={w} {most} on_choose={set.reform(Setting::W)} />
             </div>
-            { switch(say::SLOPPY, is_sloppy, set.reform(mode)) }
+            { switch("Sloppy quorum", is_sloppy, set.reform(mode)) }
         </>
     }
 }

@@ -1,7 +1,6 @@
 //! The part of Share that builds an embed: its options, its code and a preview.
 
 use dynamo_session::selection::topic::Topic;
-use dynamo_words as say;
 use gloo_timers::callback::Timeout;
 
 use super::choices::choices;
@@ -62,8 +61,8 @@ pub fn Builder(BuilderProps { embedding, site, copied, is_run }: &BuilderProps) 
     let code = embedding.as_ref().map_err(String::clone).and_then(|it| it.code(site, &options));
     html! {
         <section class="share-embed">
-            { tag::heading(say::share::EMBED) }
-            { line(CODE, say::share::LINE_OF_HTML, &code, copied) }
+            { tag::heading("Embed in your page") }
+            { line(CODE, "Embed code", &code, copied) }
             if let Ok(embedding) = embedding {
                 <div class="embed-options">
                     { texts(&options, &on_text) }
@@ -94,7 +93,7 @@ fn use_texts(
     on_change.reform(move |next: Options| {
         if is_run {
             // The page's name stands in for a missing title.
-            let title = if next.title == say::page::NAME { "" } else { &next.title };
+            let title = if next.title == "Dynamo Playground" { "" } else { &next.title };
             let session = dispatch.session();
             dispatch.replace(session.with_title(title, &next.description, has_typed.replace(true)));
         } else {

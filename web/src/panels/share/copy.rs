@@ -1,11 +1,11 @@
 //! A field with a button that copies its text.
 
-use dynamo_words as say;
 use web_sys::HtmlInputElement;
 
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::platform::clipboard;
+use crate::words::NOT_COPIED;
 
 /// The field that was copied last, and whether the browser allowed that.
 pub type Copied = UseStateHandle<Option<(&'static str, bool)>>;
@@ -38,11 +38,11 @@ pub fn line(
         <>
             <div class="with-button">
                 <input {id} class="input mono" readonly=true aria-label={label} value={text} onfocus={select} />
-                { tag::button(if id == super::LINK { "button is-main" } else { "button" }, say::share::COPY, copy) }
+                { tag::button(if id == super::LINK { "button is-main" } else { "button" }, "Copy", copy) }
             </div>
             <p class="hint" role="status">{ match told {
-                Some(true) => say::share::COPIED,
-                Some(false) => say::share::NOT_COPIED,
+                Some(true) => "Copied.",
+                Some(false) => NOT_COPIED,
                 None => "",
             } }</p>
         </>

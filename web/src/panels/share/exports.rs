@@ -1,7 +1,5 @@
 //! The files that Share saves: a lesson's packages, the document, pictures and logs.
 
-use dynamo_words as say;
-
 use super::ShareProps;
 use super::subject::{LessonFile, Subject};
 use crate::adapters::address::{self, Form};
@@ -11,6 +9,7 @@ use crate::adapters::pictures::{EXPORTS, Export, take_along};
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::state::store::Dispatch;
+use crate::words::SAVE_AS_A_FILE;
 
 /// For a package that has the same tasks in each attempt.
 pub const LIMIT_ATTEMPTS: &str = "In Moodle, set “Number of attempts” to 1. The default is unlimited, so a student could see the answers and start again.";
@@ -27,10 +26,12 @@ pub fn lesson(subject: &Subject, dispatch: &Dispatch) -> Html {
     html! {
         <section>
             { tag::heading("Export the lesson") }
-            { tag::hint(subject.obstacle.as_deref().unwrap_or(say::author::LESSON_ABOUT)) }
+            { tag::hint(subject.obstacle.as_deref().unwrap_or("Each file contains the whole \
+                lesson. The HTML file works offline, and the SCORM package reports a grade to a \
+                learning platform.")) }
             <div class="actions">
-                { button(say::author::HTML, Package::Html.download(title, source, dispatch)) }
-                { button(say::author::SCORM, Package::Scorm.download(title, source, dispatch)) }
+                { button("HTML file", Package::Html.download(title, source, dispatch)) }
+                { button("SCORM package", Package::Scorm.download(title, source, dispatch)) }
                 { button("Markdown file", save_markdown(title, source, dispatch)) }
             </div>
             { tag::hint(LIMIT_ATTEMPTS) }
@@ -52,13 +53,13 @@ pub fn file(subject: &Subject, dispatch: &Dispatch) -> Html {
     } else if subject.is_authored() {
         WHOLE_DOCUMENT
     } else {
-        say::share::FILE_ABOUT
+        "The script with all its branches. Open it here, or run it in a terminal with “dynamo run”."
     };
     html! {
         <section>
-            { tag::heading(say::share::FILE) }
+            { tag::heading("File") }
             { tag::hint(explanation) }
-            { tag::button("button", say::share::SAVE_AS_A_FILE, save_document(dispatch)) }
+            { tag::button("button", SAVE_AS_A_FILE, save_document(dispatch)) }
         </section>
     }
 }
@@ -99,8 +100,9 @@ pub fn pictures(
     };
     html! {
         <section>
-            { tag::heading(if has_logs { say::share::PICTURES_AND_LOGS } else { "Images and handout" }) }
-            if has_logs { { tag::hint(say::share::EXPORTS_ABOUT) } }
+            { tag::heading(if has_logs { "Images and logs" } else { "Images and handout" }) }
+            if has_logs { { tag::hint("An image of the cluster at the current time, a text \
+                transcript of the run, or an event log with vector clocks for ShiViz.") } }
             <div class="actions">
                 { for offered.map(|(what, name)| tag::button("button", *name, export(*what))) }
                 if let Some(fragment) = fragment {

@@ -3,7 +3,6 @@
 use dynamo_session::address::left_out;
 use dynamo_session::document::route::Route;
 use dynamo_session::session::Session;
-use dynamo_words as say;
 
 use super::copy::{Copied, line};
 use super::subject::Subject;
@@ -70,14 +69,16 @@ impl Link {
         let length = url.as_ref().map_or(0, String::len);
         html! {
             <section>
-                { tag::heading(say::share::LINK) }
+                { tag::heading("Link") }
                 { local::warning(exports::save_for_others(subject, dispatch)) }
                 { tag::hint(self.explanation(subject)) }
                 if subject.lesson_file().is_some() { { tag::hint(CONTAINS_ANSWERS) } }
-                { line(LINK, say::share::LINK_TO_THIS_RUN, &url, copied) }
+                { line(LINK, "Link to this run", &url, copied) }
                 { tag::warnings(unlinked.as_slice()) }
                 if let Some(on_start) = self.on_start.clone() { { switch("Open at the current step", self.starts_here, on_start) } }
-                if length > SAFE { { tag::hint(say::share::long_link(length)) } }
+                if length > SAFE { { tag::hint(format!("This link has {length} characters. Some \
+                    applications, especially on Windows, truncate links after 2,000. If it does \
+                    not open, send the file instead.")) } }
             </section>
         }
     }
@@ -86,11 +87,12 @@ impl Link {
         if subject.session.is_slide_copy() {
             ONLY_THE_COPY
         } else if !subject.is_lesson() {
-            say::share::LINK_ABOUT
+            "The link contains the whole run and opens it at the current simulation time. Nothing \
+             is uploaded."
         } else if subject.is_authored() && !self.starts_here {
             FROM_THE_START
         } else {
-            say::author::LINK_ABOUT
+            "The link opens the whole lesson at the current step. Nothing is uploaded."
         }
     }
 }

@@ -5,7 +5,6 @@ use std::rc::Rc;
 use dynamo_session::address::practice_link;
 use dynamo_session::course::hand_in;
 use dynamo_session::course::task::Practice;
-use dynamo_words as say;
 
 use super::builder::Builder;
 use super::copy::line;
@@ -57,7 +56,7 @@ pub fn SharePractice(props: &SharePracticeProps) -> Html {
     };
     let embedding = Ok(Embedding::new(Kind::Practice, &fragment, TITLE));
     html! {
-        <Dialog id="share" title={say::header::SHARE} on_close={on_close.clone()}>
+        <Dialog id="share" title="Share" on_close={on_close.clone()}>
         <div class="share" aria-busy={site.is_pending.to_string()}>
             { teaching::section(&dispatch.session(), on_present.clone(), None) }
             <section>
@@ -65,7 +64,7 @@ pub fn SharePractice(props: &SharePracticeProps) -> Html {
                 { tag::hint(if *is_same { "On: Everyone gets the problems that are open now." } else { "Off: Each student gets different problems of these kinds." }) }
             </section>
             <section>
-                { tag::heading(say::share::LINK) }
+                { tag::heading("Link") }
                 { local::warning(Package::Html.download(TITLE, &format!("#{fragment}"), &dispatch)) }
                 { line(LINK, "Link to these problems", &Ok(format!("{}#{fragment}", site.address)), &copied) }
             </section>
@@ -74,8 +73,8 @@ pub fn SharePractice(props: &SharePracticeProps) -> Html {
                 { tag::heading("Files and paper") }
                 { tag::hint("The SCORM package reports each answer and the score to your platform; links and HTML files report nothing. A determined student can look up the answers, so use paper for exams.") }
                 <div class="actions">
-                    { package(say::author::SCORM, Package::Scorm) }
-                    { package(say::author::HTML, Package::Html) }
+                    { package("SCORM package", Package::Scorm) }
+                    { package("HTML file", Package::Html) }
                     <a class="button" href={address::with_fragment(Form::Paper, &practice.fragment())} target="_blank" rel="noopener">{ "Printable sheet and key" }</a>
                 </div>
                 { tag::hint(if *is_same { LIMIT_ATTEMPTS } else { NEW_PROBLEMS }) }

@@ -7,7 +7,6 @@ use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::document::activity::Activity;
 use dynamo_session::selection::tab::Tab;
 use dynamo_session::session::{Action, Session};
-use dynamo_words as say;
 
 use crate::adapters::embed_code::Embedding;
 
@@ -70,7 +69,10 @@ impl Subject {
 fn shared(session: &Rc<Session>) -> (Rc<Session>, Option<String>) {
     if let Some(study) = session.document.study() {
         let unsolved = study.text.as_deref().and_then(dynamo_lessons::unsolved);
-        return (session.clone(), unsolved.map(say::exercise::not_published));
+        return (
+            session.clone(),
+            unsolved.map(|problem| format!("Edit the lesson before you publish it: {problem}")),
+        );
     }
     match session.outline().has_questions().then(|| session.trial()) {
         Some(Ok(lesson)) => {

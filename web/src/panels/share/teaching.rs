@@ -2,7 +2,6 @@
 
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Interruption, Origin, Session};
-use dynamo_words as say;
 
 use crate::kit::prelude::*;
 use crate::kit::tag;
@@ -44,7 +43,7 @@ pub fn section(
 ) -> Html {
     let is_lesson = session.document.study().is_some();
     // A lesson may have more than the list of steps can show, and then opens as Markdown.
-    let editor = if is_lesson { say::author::EDIT } else { Tool::Steps.name() };
+    let editor = if is_lesson { "Edit lesson" } else { Tool::Steps.name() };
     html! {
         <section class="share-teaching">
             { tag::heading("Teach") }

@@ -4,7 +4,6 @@ use dynamo_core::{NodeId, Quorum};
 use dynamo_session::commands::forms::{OperationErrors, OperationForm, PutOptions};
 use dynamo_session::session::{Action, Merge};
 use dynamo_sim::View;
-use dynamo_words as say;
 
 use super::{FormState, change};
 use crate::kit::fields::{Field, on_choose, on_type};
@@ -13,7 +12,7 @@ use crate::state::store::use_dispatch;
 
 /// Each node with its name in the list.
 pub fn node_labels(view: &View) -> Vec<(NodeId, String)> {
-    let label = |name, is_up| if is_up { name } else { say::client::is_down(name) };
+    let label = |name, is_up| if is_up { name } else { format!("{name} (down)") };
     view.nodes.iter().map(|(id, node)| (*id, label(view.name(*id), node.is_up()))).collect()
 }
 
@@ -77,25 +76,25 @@ pub fn Options(props: &OptionsProps) -> Html {
     let is_set = form.forgets || [&form.via, &form.r, &form.w].iter().any(|text| !text.is_empty());
     html! {
         <details class={classes!("more", is_set.then_some("is-set"))} open={*is_open}>
-            <summary title={say::play::MORE}><span>{ say::play::MORE }</span></summary>
+            <summary title="More options"><span>{ "More options" }</span></summary>
             <div class="row">
-                { Field { id: "put-via", label: say::client::VIA, ..Field::default() }.around(html! {
+                { Field { id: "put-via", label: "Send to", ..Field::default() }.around(html! {
                     <select id="put-via" class="input" onchange={on_choose(change(form, |form, text| form.via = text))}>
-                        <option value="" selected={form.via.is_empty()}>{ say::client::ANY_NODE }</option>
+                        <option value="" selected={form.via.is_empty()}>{ "any node" }</option>
                         { for nodes.iter().map(|(node, label)| html! {
                             <option key={node.0} value={node.to_string()} selected={form.via == node.to_string()}>{ label }</option>
                         }) }
                     </select>
                 }) }
-                { number("put-r", say::client::R_FOR_GET, &form.r, quorum.r(), |form, text| form.r = text) }
-                { number("put-w", say::client::W_FOR_PUT, &form.w, quorum.w(), |form, text| form.w = text) }
+                { number("put-r", "R for get", &form.r, quorum.r(), |form, text| form.r = text) }
+                { number("put-w", "W for put", &form.w, quorum.w(), |form, text| form.w = text) }
             </div>
             <div id="put-needed-more" class="field-more">
                 if let Some(error) = &errors.needed { <p class="error" role="alert">{ error }</p> }
             </div>
             <label class="check">
                 <input type="checkbox" checked={form.forgets} onchange={forgets} />
-                <span>{ say::client::BLIND_WRITE }<span class="hint">{ say::client::BLIND_WRITE_ABOUT }</span></span>
+                <span>{ "Blind write" }<span class="hint">{ ": sends no context, so it can create siblings." }</span></span>
             </label>
         </details>
     }

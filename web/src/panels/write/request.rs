@@ -1,7 +1,6 @@
 //! The fields and buttons of a request.
 
 use dynamo_session::commands::forms::Verb;
-use dynamo_words as say;
 
 use super::Piece;
 use super::state::RequestState;
@@ -52,7 +51,7 @@ pub fn Request(RequestProps { pieces, state, is_main }: &RequestProps) -> Html {
         <>
             <div class={classes!("request-fields", has_long_fields(state).then_some("is-long"), has_long_key(state).then_some("has-long-key"), length.map(|_| "grows"), is_open.then_some("is-open"))}>
                 <Target pieces={pieces.clone()} known={known.clone()} client={client.clone()} form={form.clone()} error={errors.key.clone()} />
-                if has(Piece::Value) { { Field { id: "put-value", label: say::play::VALUE, error: errors.value.as_deref(), ..Field::default() }.around(html! {
+                if has(Piece::Value) { { Field { id: "put-value", label: "Value", error: errors.value.as_deref(), ..Field::default() }.around(html! {
                     <>
                     <textarea id="put-value" class="input" rows={lines.clamp(1, 5).to_string()} enterkeyhint="send" {onkeydown} {onblur} autocomplete="off" spellcheck="false"
                         autocapitalize="none" autocorrect="off" aria-describedby="put-value-more" value={value.clone()}
@@ -64,9 +63,9 @@ pub fn Request(RequestProps { pieces, state, is_main }: &RequestProps) -> Html {
                 }) } }
             </div>
             <div class="actions">
-                if has(Piece::Put) { <button type="submit" class={classes!("button", is_main.then_some("is-main"))} title={warning}>{ say::play::PUT }</button> }
-                if has(Piece::Get) { { button(say::play::GET, Verb::Get, *is_main && !has(Piece::Put)) } }
-                if has(Piece::Delete) { { button(say::play::DELETE, Verb::Delete, false) } }
+                if has(Piece::Put) { <button type="submit" class={classes!("button", is_main.then_some("is-main"))} title={warning}>{ "Put" }</button> }
+                if has(Piece::Get) { { button("Get", Verb::Get, *is_main && !has(Piece::Put)) } }
+                if has(Piece::Delete) { { button("Delete", Verb::Delete, false) } }
             </div>
         </>
     }

@@ -6,7 +6,6 @@ use dynamo_session::commands::forms::{OperationForm, Verb};
 use dynamo_session::selection::Mode;
 use dynamo_session::shown::Shown;
 use dynamo_sim::trace::Ended;
-use dynamo_words as say;
 
 use super::state::RequestState;
 use crate::kit::prelude::*;
@@ -68,7 +67,7 @@ fn read_first(client: ClientId, form: &OperationForm, onclick: Callback<MouseEve
     html! {
         <div class="answer read-first">
             if form.forgets {
-                <p role="alert">{ format!("A delete needs a context. Turn off “{}” under More options.", say::client::BLIND_WRITE) }</p>
+                <p role="alert">{ String::from("A delete needs a context. Turn off “Blind write” under More options.") }</p>
             } else {
                 <p role="alert">{ format!("{client} has seen no version of this key, and a delete removes only those that its client has seen.") }</p>
                 { tag::button("button is-small is-main", "Get it first", onclick) }

@@ -6,7 +6,6 @@ use dynamo_core::{ClientId, Key};
 use dynamo_session::session::Select;
 use dynamo_session::trace::index::clients;
 use dynamo_session::trace::shared::SharedRun;
-use dynamo_words as say;
 
 use super::{FormState, Piece, change};
 use crate::kit::fields::{Field, on_type, use_select};
@@ -70,7 +69,7 @@ pub fn Target(TargetProps { pieces, known, client, form, error }: &TargetProps) 
     let whole_key = if is_cut { text(&form.key) } else { String::new() };
     let key = Field {
         id: "put-key",
-        label: say::common::KEY,
+        label: "Key",
         error: error.as_deref(),
         hint: &whole_key,
         ..Field::default()
@@ -78,8 +77,8 @@ pub fn Target(TargetProps { pieces, known, client, form, error }: &TargetProps) 
     html! {
         <>
             if has_segments {
-                <div class="segments" role="radiogroup" aria-label={say::play::CLIENT}>
-                    <span aria-hidden="true">{ say::play::CLIENT }</span>
+                <div class="segments" role="radiogroup" aria-label="Client">
+                    <span aria-hidden="true">{ "Client" }</span>
                     { for known.clients.iter().map(|id| html! {
                         <label>
                             <input type="radio" name="client" value={id.to_string()} checked={*id == **client} onchange={onchange.clone()} />
@@ -89,7 +88,7 @@ pub fn Target(TargetProps { pieces, known, client, form, error }: &TargetProps) 
                 </div>
             } else if pieces.contains(&Piece::Client) {
                 <div class="entry is-client">
-                    <label for="put-client">{ say::play::CLIENT }</label>
+                    <label for="put-client">{ "Client" }</label>
                     <select ref={node} id="put-client" class="input" onchange={onchange.clone()}>
                         { for known.clients.iter().map(|id| html! {
                             <option key={id.0} value={id.to_string()} selected={*id == **client}>{ id.to_string() }</option>

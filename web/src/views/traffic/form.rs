@@ -6,16 +6,18 @@ use crate::kit::tag;
 use crate::state::store::use_dispatch;
 use dynamo_session::session::{Action, Input, Select};
 use dynamo_sim::Command;
-use dynamo_sim::script::Workload;
-use dynamo_sim::script::half_width;
-use dynamo_words as say;
+use dynamo_sim::script::{Workload, half_width};
 
 use crate::kit::hooks::find;
 use crate::words::LOAD_FIELDS;
 
 /// Name, label and hint of each field, in the order of a script.
 fn all_fields() -> impl Iterator<Item = (&'static str, &'static str, &'static str)> {
-    LOAD_FIELDS.into_iter().chain([("deletes", say::load::DELETES, say::load::DELETES_ABOUT)])
+    LOAD_FIELDS.into_iter().chain([(
+        "deletes",
+        "Delete fraction",
+        "The fraction of writes that are deletes, from 0 to 1.",
+    )])
 }
 
 #[derive(PartialEq, Properties)]
@@ -80,7 +82,7 @@ pub fn Form(FormProps { next, running }: &FormProps) -> Html {
                 })
             }) }
             <div class="actions">
-                <button type="submit" class="button is-main">{ if running.is_some_and(|it| it.is_unlimited()) { "Apply" } else { say::load::START } }</button>
+                <button type="submit" class="button is-main">{ if running.is_some_and(|it| it.is_unlimited()) { "Apply" } else { "Start" } }</button>
                 if running.is_some() { { tag::button("button", "Stop", stop) } }
             </div>
         </form>
@@ -93,14 +95,14 @@ fn read(fields: &[String]) -> Result<Command, (usize, String)> {
     let mut ends = Vec::new();
     for (index, ((name, _, hint), text)) in all_fields().zip(fields).enumerate() {
         if text.split_whitespace().count() != 1 {
-            return Err((index, say::load::expected_one_value(hint)));
+            return Err((index, format!("Expected one value. {hint}")));
         }
         line.push_str(&format!(" {name}={}", half_width(text).trim()));
         ends.push(line.chars().count());
     }
     line.parse::<Command>().map_err(|wrong| {
         let index = ends.iter().position(|end| wrong.column <= *end).unwrap_or(0);
-        (index, say::form::expected(wrong.expected))
+        (index, format!("Expected {}.", wrong.expected))
     })
 }
 

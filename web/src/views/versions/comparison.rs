@@ -3,7 +3,6 @@
 use dynamo_core::Versioning;
 use dynamo_scene::history::Version;
 use dynamo_scene::replicas::{Clock, Dotted, Entry};
-use dynamo_words as say;
 use itertools::Itertools;
 use yew::prelude::*;
 
@@ -16,7 +15,7 @@ pub fn of_versions(graph: &Graph<'_>, versions: [&Version; 2]) -> Html {
     if let Some(twins) = versions.iter().find_map(|it| with_same_dot(graph, it)) {
         let text =
             format!("{} have the same dot, so clocks cannot tell them apart.", graph.names(&twins));
-        return html! { <section class="clock-comparison" aria-label={say::views::COMPARISON}><p>{ text }</p></section> };
+        return html! { <section class="clock-comparison" aria-label="Clock comparison"><p>{ text }</p></section> };
     }
     let (names, [one, other]) = (versions.map(|it| graph.name(it)), versions);
     let has_seen = [graph.seen.has(one, other), graph.seen.has(other, one)];
@@ -61,17 +60,27 @@ fn verdict([a, b]: &[String; 2], [left, right]: &[Clock; 2], has_seen: [bool; 2]
         unseen.map(|it| &it.name).join(", ")
     };
     let replaces = |new, old, has_seen| match left.timestamp {
-        Some(_) => say::views::later(new, old),
-        None if has_seen => say::views::descends(new, old),
+        Some(_) => {
+            format!("{new} has the later timestamp, so it replaces {old} (last write wins).")
+        }
+        None if has_seen => format!(
+            "{new} descends from {old}: its clock includes every entry of {old}’s, so {new} \
+             replaces {old}."
+        ),
         None => format!(
             "{new} overwrites {old}: its clock includes every entry of {old}’s, although its client had not read {old}."
         ),
     };
     match (left.includes(right), right.includes(left)) {
-        (true, true) => say::views::same_clock(a, b),
+        (true, true) => format!("{a} and {b} have the same clock, so it cannot order them."),
         (true, false) => replaces(a, b, has_seen[0]),
         (false, true) => replaces(b, a, has_seen[1]),
-        (false, false) => say::views::concurrent(a, b, ahead(left, right), ahead(right, left)),
+        (false, false) => format!(
+            "{a} and {b} are concurrent: {a} has a write at {} that {b} has not seen, and {b} has \
+             one at {} that {a} has not seen.",
+            ahead(left, right),
+            ahead(right, left)
+        ),
     }
 }
 
@@ -82,7 +91,7 @@ pub fn comparison(letters: &[String; 2], clocks: &[Clock; 2]) -> Html {
 
 /// The same, given whether the client of each had seen the other.
 fn table(letters: &[String; 2], clocks: &[Clock; 2], has_seen: [bool; 2]) -> Html {
-    let label = format!("{}: {}", say::views::COMPARISON, letters.join(", "));
+    let label = format!("Clock comparison: {}", letters.join(", "));
     let [left, right] = clocks;
     let all = || left.entries.iter().chain(&right.entries);
     let only_right = right.entries.iter().filter(|it| left.entry(&it.actor).is_none());
@@ -95,15 +104,15 @@ fn table(letters: &[String; 2], clocks: &[Clock; 2], has_seen: [bool; 2]) -> Htm
         <section class="clock-comparison" aria-label={label}>
             <table class="table">
                 <thead><tr>
-                    <th scope="col">{ say::views::ENTRY }</th>
+                    <th scope="col">{ "Entry" }</th>
                     <th scope="col">{ &letters[0] }</th>
-                    <th scope="col"><span class="hidden">{ say::views::RELATION }</span></th>
+                    <th scope="col"><span class="hidden">{ "Relation" }</span></th>
                     <th scope="col">{ &letters[1] }</th>
                 </tr></thead>
                 <tbody>
                     { for rows }
                     if left.timestamp.is_some() {
-                        { row(say::views::TIMESTAMP, clocks.each_ref().map(Clock::to_string), [left.includes(right), right.includes(left)]) }
+                        { row("time", clocks.each_ref().map(Clock::to_string), [left.includes(right), right.includes(left)]) }
                     }
                 </tbody>
             </table>
@@ -117,8 +126,10 @@ fn table(letters: &[String; 2], clocks: &[Clock; 2], has_seen: [bool; 2]) -> Htm
 fn notation<'a>(mut entries: impl Iterator<Item = &'a Entry> + Clone, has_prime: bool) -> Html {
     html! {
         <>
-            if entries.clone().any(|it| !it.beyond.is_empty()) { { tag::hint(say::views::GAPS) } }
-            if has_prime || entries.any(|it| it.name.contains('\'')) { { tag::hint(say::views::PRIMES) } }
+            if entries.clone().any(|it| !it.beyond.is_empty()) { { tag::hint("Braces list the \
+                writes that a version has seen when there are gaps between them.") } }
+            if has_prime || entries.any(|it| it.name.contains('\'')) { { tag::hint("A suffix such \
+                as '2 marks a new counter of the same node, as after a restart.") } }
         </>
     }
 }
@@ -128,7 +139,10 @@ fn dots([a, b]: &[String; 2], versions: &[Dotted; 2], has_read: [bool; 2]) -> Ht
     let [left, right] = versions;
     let seen = [left.has_seen(right), right.has_seen(left)];
     let replaces = |new, old, dot, has_read| match has_read {
-        true => say::narration::dot_is_covered(new, old, dot),
+        true => format!(
+            "{new} descends from {old}: its context covers {old}’s dot {dot}, so {new} replaces \
+             {old}."
+        ),
         false => format!(
             "{new} overwrites {old}: its context covers {old}’s dot {dot}, although its client had not read {old}."
         ),
@@ -136,32 +150,36 @@ fn dots([a, b]: &[String; 2], versions: &[Dotted; 2], has_read: [bool; 2]) -> Ht
     let verdict = match seen {
         [true, _] => replaces(a, b, &right.name, has_read[0]),
         [_, true] => replaces(b, a, &left.name, has_read[1]),
-        _ => say::narration::dots_are_concurrent(a, b, &left.name, &right.name),
+        _ => format!(
+            "{a} and {b} are concurrent: {b}’s context does not cover {a}’s dot {}, and {a}’s \
+             context does not cover {b}’s dot {}.",
+            left.name, right.name
+        ),
     };
     let row = |name: &'static str, cells: [String; 2]| {
         html! {
             <tr><th scope="row">{ name }</th>{ for cells.map(|cell| html! { <td>{ cell }</td> }) }</tr>
         }
     };
-    let answer =
-        |is_yes: bool| if is_yes { say::narration::YES } else { say::narration::NO }.to_string();
+    let answer = |is_yes: bool| if is_yes { "yes" } else { "no" }.to_string();
     let has_prime = left.name.contains('\'') || right.name.contains('\'');
     html! {
-        <section class="clock-comparison" aria-label={say::views::COMPARISON}>
+        <section class="clock-comparison" aria-label="Clock comparison">
             <table class="table">
                 <thead><tr>
-                    <th scope="col"><span class="hidden">{ say::views::ENTRY }</span></th>
+                    <th scope="col"><span class="hidden">{ "Entry" }</span></th>
                     <th scope="col">{ a }</th>
                     <th scope="col">{ b }</th>
                 </tr></thead>
                 <tbody>
-                    { row(say::narration::DOT, versions.each_ref().map(|it| it.name.clone())) }
-                    { row(say::narration::CONTEXT, versions.each_ref().map(|it| it.context.to_string())) }
-                    { row(say::narration::HAS_SEEN_OTHER, seen.map(answer)) }
+                    { row("dot", versions.each_ref().map(|it| it.name.clone())) }
+                    { row("context", versions.each_ref().map(|it| it.context.to_string())) }
+                    { row("has seen the other", seen.map(answer)) }
                 </tbody>
             </table>
             <p>{ verdict }</p>
-            { tag::hint(say::narration::DOTS) }
+            { tag::hint("A dot identifies one write: its coordinator and a counter. The context \
+                         covers the writes that its client had seen, up to each counter.") }
             { notation(left.context.entries.iter().chain(&right.context.entries), has_prime) }
         </section>
     }

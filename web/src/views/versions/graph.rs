@@ -8,8 +8,7 @@ use dynamo_scene::letters::{hue, is_own_label};
 use dynamo_scene::replicas::{Notation, merged};
 use dynamo_scene::words::Names;
 use dynamo_session::shown::written;
-use dynamo_sim::{Trace, TraceEvent, View};
-use dynamo_words as say;
+use dynamo_sim::{Trace, TraceEvent, View, english};
 use itertools::Itertools;
 use yew::prelude::*;
 
@@ -75,7 +74,7 @@ impl<'a> Graph<'a> {
     /// Names in a sentence: `A, B and C`.
     pub fn names(&self, versions: &[&Version]) -> String {
         let names = versions.iter().map(|it| self.name(it)).collect_vec();
-        dynamo_words::listed(&names)
+        english::listed(&names)
     }
 
     /// How a version relates to the others, in clauses.
@@ -85,9 +84,9 @@ impl<'a> Graph<'a> {
         let own = self.by_timestamp.iter().filter(|ranked| ranked.put == it.put);
         let outranked = own.flat_map(|ranked| &ranked.newer_than).map(|at| &self.by_timestamp[*at]);
         let clauses = [
-            (say::graph::newer_than(""), bases),
+            (String::from("descends from "), bases),
             ("overwrites ".into(), unseen),
-            (say::graph::in_conflict_with(""), self.at(&it.in_conflict).collect()),
+            (String::from("concurrent with "), self.at(&it.in_conflict).collect()),
             (
                 "has a later timestamp than ".into(),
                 outranked.filter(|old| !self.seen.has(it, old)).collect(),

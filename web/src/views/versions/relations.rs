@@ -4,7 +4,6 @@ use dynamo_core::{Key, NodeId};
 use dynamo_scene::Pick;
 use dynamo_scene::history::Version;
 use dynamo_session::session::{Playback, Select};
-use dynamo_words as say;
 use itertools::Itertools;
 use yew::prelude::*;
 
@@ -55,10 +54,10 @@ pub fn details(graph: &Graph<'_>, dispatch: &Dispatch, it: &Version) -> Html {
             <p>{ graph.chip(it).with_put(graph.view, it.put, &graph.values(it)) }{ graph.clocks(it) }</p>
             <p>
                 { tag::button("link", format!("Put by {}", it.put.client), dispatch.callback::<MouseEvent>(Select::Mark(Some(Pick::Request(it.put))))) }
-                { for it.births.iter().map(|birth| woven([marked_node(dispatch, birth.node)], |[node]| say::views::coordinated_by(node))) }
+                { for it.births.iter().map(|birth| woven([marked_node(dispatch, birth.node)], |[node]| format!(" via {node},"))) }
                 if let Some(birth) = it.births.first() {
                     { " " }
-                    <button type="button" class="link" title={say::graph::GO}
+                    <button type="button" class="link" title="Go to its first write"
                         onclick={dispatch.callback::<MouseEvent>(Playback::Show(birth.event, Some(Pick::Request(it.put))))}>{ time(birth.at) }</button>
                 }
             </p>
@@ -71,10 +70,10 @@ pub fn details(graph: &Graph<'_>, dispatch: &Dispatch, it: &Version) -> Html {
 /// Which nodes store a version.
 pub fn holders(graph: &Graph<'_>, it: &Version, node: &dyn Fn(NodeId) -> Html) -> Html {
     if it.holders.is_empty() {
-        return say::graph::NOBODY_HOLDS.into();
+        return "No longer stored on any node.".into();
     }
     let holders = it.holders.iter().map(|holder| {
         html! { <>{ node(holder.node) }{ inspect::holder(graph.view, holder) }</> }
     });
-    woven([list(holders.collect())], |[holders]| say::graph::held_by(holders))
+    woven([list(holders.collect())], |[holders]| format!("stored on {holders}"))
 }

@@ -9,7 +9,6 @@ use dynamo_session::shown::Shown;
 use dynamo_session::trace::shared::SharedRun;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Moment, Trace, View};
-use dynamo_words as say;
 use itertools::Itertools;
 
 use super::graph::Graph;
@@ -17,6 +16,7 @@ use crate::kit::fields::use_select;
 use crate::kit::prelude::*;
 use crate::kit::tag;
 use crate::kit::text::{text, value};
+use crate::words::not_written;
 
 /// The most versions of each run. Below that, the stored ones are shown, or else the last two.
 const MOST: usize = 6;
@@ -107,7 +107,7 @@ fn card(title: &str, trace: &Trace, view: &View, key: &Key, discards: &[Discard]
     html! {
         <section class="scheme" aria-label={title.to_string()}>
             { tag::heading(title) }
-            if graph.history.versions.is_empty() { { tag::hint(say::views::not_written(text(key.as_str()))) } }
+            if graph.history.versions.is_empty() { { tag::hint(not_written(text(key.as_str()))) } }
             { graph.draw(None, &[]) }
             { graph.notes(discards) }
             if let Some(result) = last_get(view, key) { <p class="scheme-result">{ result }</p> }

@@ -1,12 +1,13 @@
 //! The periods in which a fault or a membership change lasted.
 
+use std::fmt::Display;
+
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Change, NodeId, Shared, Strategy};
 use dynamo_sim::links::Links;
 use dynamo_sim::machine::{MachineFault, MachineState};
 use dynamo_sim::script::Setting;
 use dynamo_sim::{Command, Record, Setup, Time, TraceEvent};
-use dynamo_words::health as say;
 
 use crate::memberships::Memberships;
 
@@ -61,11 +62,11 @@ impl Bands {
         match &record.event {
             TraceEvent::NodeCrashed { node } => {
                 self.down.insert(*node);
-                self.set(BandKind::Node, say::down(self.setup.name(*node)), true, now);
+                self.set(BandKind::Node, health_down(self.setup.name(*node)), true, now);
                 self.change_machine(*node, now, &MachineState::crash);
             }
             TraceEvent::NodeStarted { boot } if self.down.remove(&boot.node) => {
-                self.set(BandKind::Node, say::down(self.setup.name(boot.node)), false, now);
+                self.set(BandKind::Node, health_down(self.setup.name(boot.node)), false, now);
             }
             TraceEvent::CommandApplied { command, .. } => self.command(command, now),
             _ if has_new_ring && memberships.unsettled(&self.down).is_none() => {
@@ -93,8 +94,8 @@ impl Bands {
             | Command::HealLinks(_) => {
                 self.links.apply(command);
                 let (is_cut, has_more) = (!self.links.cuts.is_empty(), !self.links.are_only_cut());
-                self.set(BandKind::Network, say::PARTITION.into(), is_cut, now);
-                return self.set(BandKind::Network, say::LINKS.into(), has_more, now);
+                self.set(BandKind::Network, "partition".into(), is_cut, now);
+                return self.set(BandKind::Network, "link fault".into(), has_more, now);
             }
             Command::Machine(node, fault @ (Pause | Resume | Slow(_) | Fill | Free)) => {
                 return self.change_machine(*node, now, &|it| it.apply(now, *fault));
@@ -142,9 +143,9 @@ impl Bands {
         let machine = self.machines.entry(node).or_default();
         change(machine);
         let (MachineState { paused, slow, full, .. }, name) = (*machine, self.setup.name(node));
-        self.set(BandKind::Node, say::paused(&name), paused, now);
-        self.set(BandKind::Node, say::slow(&name), slow > 1, now);
-        self.set(BandKind::Node, say::full(&name), full, now);
+        self.set(BandKind::Node, format!("{name} paused"), paused, now);
+        self.set(BandKind::Node, format!("{name} slow"), slow > 1, now);
+        self.set(BandKind::Node, format!("{name} disk full"), full, now);
     }
 
     /// Begins or ends the band with this label.
@@ -155,4 +156,8 @@ impl Bands {
             _ => {}
         }
     }
+}
+
+fn health_down(node: impl Display) -> String {
+    format!("{node} down")
 }

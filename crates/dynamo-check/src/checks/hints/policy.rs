@@ -8,7 +8,6 @@ use dynamo_core::collections::Map;
 use dynamo_core::{Duration, Endpoint, Fact, NodeId, RequestId, Store, Strictness, Subject};
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::{Command, Finding, Time, TraceEvent};
-use dynamo_words::operation;
 
 use crate::by_request::insert_all;
 use crate::causes::NOW;
@@ -117,13 +116,16 @@ impl Policy {
             _ if !config.hinted_handoff
                 && !known.faults.interrupts(by.into(), known.requests.began(request)) =>
             {
-                operation::hint_while_off(name)
+                format!("a hint for {name} was sent although hinted handoff is off")
             }
             // Only members get heartbeats.
             Some(_) if known.cluster.memberships.of(by).ring.member(owner).is_none() => {
                 return step.skip(1);
             }
-            Some(window) if has_passed(window) => operation::hint_after_window(name, window),
+            Some(window) if has_passed(window) => format!(
+                "a hint for {name} was sent although it had been down for longer than \
+                 max-hint-window={window}"
+            ),
             _ => return,
         };
         let (request, node, detail) = (Some(request), Some(owner), Some(detail));

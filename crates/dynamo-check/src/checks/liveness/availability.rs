@@ -16,7 +16,6 @@ use dynamo_core::{
 use dynamo_sim::script::ContextChoice;
 use dynamo_sim::trace::{Access, Ended, Started};
 use dynamo_sim::{Command, EventId, Finding, Setup, Time, TraceEvent};
-use dynamo_words::reason;
 
 use super::route::{Route, Standby};
 use super::setbacks::{Common, Incident, Setback};
@@ -299,7 +298,13 @@ impl Availability {
         let excuse = setbacks.filter_map(excuse).min_by_key(|it| it.0).map(|it| it.1);
         // The sentences of the exemptions speak of a healthy cluster.
         if excuse.is_none() || route.faulty.is_none() && is_faultless(known) {
-            let breach = Finding { request: Some(request), ..step.broken(reason::UNAVAILABLE) };
+            let breach = Finding {
+                request: Some(request),
+                ..step.broken(
+                    "the request failed \
+                although enough nodes were healthy and messages were on time",
+                )
+            };
             step.report(excuse, breach);
         }
     }

@@ -4,7 +4,6 @@
 use dynamo_core::collections::Map;
 use dynamo_core::{Duration, Endpoint, Key, Message, NodeId};
 use dynamo_sim::{Finding, Time, TraceEvent};
-use dynamo_words::reason;
 
 use crate::check::property::Step;
 
@@ -64,7 +63,8 @@ impl Blockers {
         // Votes that take longer than a round never count.
         if *rounds > ROUNDS && now.since(*since) > bound && life >= setup.shortest_tombstone_life()
         {
-            let detail = Some(reason::blocks_tombstones(setup.name(node)));
+            let detail =
+                Some(format!("the former member {} blocks tombstone collection", setup.name(node)));
             step.violate(Finding { key: Some(key.clone()), detail, ..step.breach() });
         }
     }

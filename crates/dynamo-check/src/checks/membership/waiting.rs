@@ -3,7 +3,6 @@
 use dynamo_core::collections::Set;
 use dynamo_core::{Detector, Duration, Membership, NodeId, Stamp};
 use dynamo_sim::{Finding, Status, Time, Wait};
-use dynamo_words::operation as say;
 
 use super::NAME;
 use crate::check::Named;
@@ -45,24 +44,64 @@ pub(super) fn pending(
         members.iter().copied().find(|node| !membership.is_removed(*node) && test(*node))
     };
     if let Some(node) = first(&|node| cluster.is_down(node)) {
-        return (blocked(Some(node), say::down(name(node))), Named::Node);
+        return (
+            blocked(
+                Some(node),
+                format!(
+                    "the change waits for {node}, which is down; restart {node}, or give it up \
+                     with `remove {node}`",
+                    node = name(node)
+                ),
+            ),
+            Named::Node,
+        );
     }
     let giver = first(&|node| givers.contains(&node));
     let unaware = first(&|node| cluster.memberships.of(node).history.get(stamp).is_none());
     let Some(faulty) = cluster.faulty() else {
-        return (blocked(giver.or(unaware), say::NETWORK.into()), Named::Nothing);
+        return (
+            blocked(
+                giver.or(unaware),
+                "the change is held up by blocked links or lost \
+            messages; heal the links and stop the loss"
+                    .into(),
+            ),
+            Named::Nothing,
+        );
     };
     if let Some(node) = first(&|node| faulty.contains(&node)) {
-        return (blocked(Some(node), say::faulty(name(node))), Named::Node);
+        return (
+            blocked(
+                Some(node),
+                format!(
+                    "the change waits for {}, which is paused, slow, full or partitioned; end \
+                     that fault",
+                    name(node)
+                ),
+            ),
+            Named::Node,
+        );
     }
     let status = status(now, cluster.setup().config.detector != Detector::Contrary, known);
     let detail = match (status, giver, unaware) {
-        (Status::Violated, Some(_), _) => say::NEVER_TRANSFERRED.into(),
-        (Status::Violated, None, Some(_)) => say::NEVER_INFORMED.into(),
-        (Status::Violated, None, None) => say::NEVER_COMPLETED.into(),
-        (_, Some(node), _) => say::transferring(name(node)),
-        (_, None, Some(node)) => say::uninformed(name(node)),
-        (_, None, None) => say::SPREADING.into(),
+        (Status::Violated, Some(_), _) => {
+            "the range transfer did not finish although the cluster is healthy".into()
+        }
+        (Status::Violated, None, Some(_)) => {
+            "gossip did not deliver the change although the cluster is healthy".into()
+        }
+        (Status::Violated, None, None) => {
+            "the change did not complete although every member knows it and is healthy".into()
+        }
+        (_, Some(node), _) => format!(
+            "the change waits for {}, which is transferring its ranges; run longer",
+            name(node)
+        ),
+        (_, None, Some(node)) => format!(
+            "the change waits for {}, which has not heard of it yet; run longer",
+            name(node)
+        ),
+        (_, None, None) => "the members have not all confirmed the change yet; run longer".into(),
     };
     let named = if status == Status::Violated { Named::Nothing } else { Named::Node };
     (result(status, giver.or(unaware), detail), named)

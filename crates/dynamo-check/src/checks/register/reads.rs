@@ -5,12 +5,10 @@ use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Key, RequestId, Shared, Sibling};
 use dynamo_sim::trace::{Access, Ended, Started};
 use dynamo_sim::{Finding, TraceEvent};
-use dynamo_words::predicate;
 
 use crate::causes::Evidence;
-use crate::check::Named;
-use crate::check::names;
 use crate::check::property::Step;
+use crate::check::{Named, names};
 use crate::known::Known;
 use crate::oracle::writers;
 
@@ -52,8 +50,8 @@ impl Reads {
         let Some(put) = anomaly else { return false };
         let name = names::name(put, known);
         let (what, evidence) = match missed {
-            Some(_) => (predicate::missed(name), Evidence::stale(put, get, &found, known)),
-            None => (predicate::returned(name), Evidence::repeated(put, known)),
+            Some(_) => (format!("did not return {name}"), Evidence::stale(put, get, &found, known)),
+            None => (format!("returned the superseded {name}"), Evidence::repeated(put, known)),
         };
         let breach =
             Finding { request: Some(request), key: Some(get.key.clone()), ..step.breach() };

@@ -5,7 +5,6 @@ use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Fact, Key, NodeId, RequestId, Store, Versioning};
 use dynamo_sim::disk::DiskFault;
 use dynamo_sim::{EventId, Finding, TraceEvent};
-use dynamo_words::operation;
 
 use crate::check::Named;
 use crate::check::property::Step;
@@ -67,10 +66,22 @@ impl ManualRepairs {
         let (node, why) = self.unchecked.iter().next()?;
         let node = name(*node);
         Some(match why {
-            Unchecked::Running => operation::repair_running(node),
-            Unchecked::Abandoned => operation::repair_abandoned(node),
-            Unchecked::FailedAt(at) => operation::repair_failed(node, name(*at)),
-            Unchecked::RingChanged => operation::repair_disturbed(node),
+            Unchecked::Running => format!(
+                "the repair of {node} was not checked, because it is still running; run longer"
+            ),
+            Unchecked::Abandoned => format!(
+                "the repair of {node} was not checked, because a crash interrupted it; repeat \
+                 `repair {node}`"
+            ),
+            Unchecked::FailedAt(at) => format!(
+                "the repair of {node} was not checked, because it failed at {at}; repeat `repair \
+                 {node}` once {at} is healthy",
+                at = name(*at)
+            ),
+            Unchecked::RingChanged => format!(
+                "the result of the repair of {node} was not checked, because the membership \
+                 changed meanwhile; repeat `repair {node}`"
+            ),
         })
     }
 
@@ -109,7 +120,11 @@ fn judge(repairer: NodeId, key: Key, due: &Set<RequestId>, step: &mut Step) {
             |put: &&RequestId| !puts.is_covered(**put, &held) && !puts.is_victim_of_forgery(**put);
         if let Some(put) = due.iter().find(is_missing) {
             let setup = known.cluster.setup();
-            let detail = operation::repair_missed(setup.name(repairer), setup.name(node));
+            let detail = format!(
+                "the repair of {} reported success although {} still lacks the write",
+                setup.name(repairer),
+                setup.name(node)
+            );
             let (key, detail) = (Some(key.clone()), Some(detail));
             step.report_naming(
                 Named::Node,

@@ -8,7 +8,6 @@ use std::collections::VecDeque;
 use dynamo_core::collections::Set;
 use dynamo_core::{Endpoint, Fact, NodeId, Versions};
 use dynamo_sim::{Finding, Time};
-use dynamo_words::mechanism;
 
 use super::Reading;
 use crate::check::property::Step;
@@ -80,6 +79,11 @@ impl Open {
             return step.skip(1);
         }
         let (guilty, request, node) = (Vec::from_iter(round.decided), Some(get), Some(*stale));
-        step.violate(Finding { guilty, request, node, ..step.broken(mechanism::NO_READ_REPAIR) });
+        step.violate(Finding {
+            guilty,
+            request,
+            node,
+            ..step.broken("a replica returned a stale version and got no read repair")
+        });
     }
 }

@@ -4,7 +4,6 @@
 use dynamo_core::{Operation, RequestId, Store, Versions};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Finding, Time, TraceEvent};
-use dynamo_words::mechanism;
 
 use crate::causes::{deleted_at, tombstone_life};
 use crate::check::property::Step;
@@ -44,7 +43,10 @@ impl Collection {
             {
                 let breach = Finding { node: Some(change.place.0), ..step.breach_of(*delete) };
                 step.violate(Finding {
-                    detail: Some(mechanism::EARLY_COLLECTION.into()),
+                    detail: Some(
+                        "the tombstone was collected before tombstone-life or gc-grace had passed"
+                            .into(),
+                    ),
                     ..breach
                 });
             }
@@ -87,7 +89,9 @@ impl Collection {
         {
             step.violate(Finding {
                 request: Some(delete),
-                ..step.broken(mechanism::NO_COLLECTION)
+                ..step.broken(
+                    "no node tried to collect the tombstone although the cluster is healthy",
+                )
             });
         }
     }

@@ -1,11 +1,9 @@
 //! A crowd: so many messages that one cannot be told from the other. They are dots without ways,
 //! signs and words; thousands are only counted.
 
-use dynamo_core::collections::Map;
-use dynamo_core::collections::sorted;
+use dynamo_core::collections::{Map, sorted};
 use dynamo_core::{Endpoint, Message};
 use dynamo_sim::View;
-use dynamo_words as say;
 
 use super::flight::{direction, part};
 use crate::layout::Size;
@@ -157,9 +155,9 @@ pub(in crate::stage) fn paint_counts(scene: &Scene<'_>, items: &mut Vec<Item>) {
         sorted(ranked.collect()).into_iter().map(|(count, link)| (link, count.0)).collect();
     let all = busiest.len();
     busiest.truncate(MOST_COUNTS);
-    let mut text = say::flight::crowd(scene.view.flights.len());
+    let mut text = format!("{} messages in flight", scene.view.flights.len());
     if all > MOST_COUNTS {
-        text.push_str(&say::flight::crowd_links(all));
+        text.push_str(&format!(" on {all} links"));
     }
     let shape = Shape::Text { at: scene.plan.centre, text, size: 14.0, anchor: Anchor::Middle };
     items.push(Item::new("flights.note", "note", shape));
@@ -170,7 +168,7 @@ pub(in crate::stage) fn paint_counts(scene: &Scene<'_>, items: &mut Vec<Item>) {
         let id = format!("link.{from}.{to}");
         let (width, height) = (10.0 + 8.0 * text.len() as f64, 18.0);
         let badge = Shape::Rectangle { at, width, height, corner: 9.0 };
-        let title = say::flight::messages_from_to(count, from, to);
+        let title = format!("{count} messages from {from} to {to}");
         items.push(Item::new(id.clone(), "count", badge).titled(title));
         let shape = Shape::Text { at, text, size: 12.0, anchor: Anchor::Middle };
         items.push(Item::new(format!("{id}.number"), "count-number", shape));

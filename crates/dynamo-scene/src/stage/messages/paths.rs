@@ -3,11 +3,11 @@
 
 use dynamo_core::{Endpoint, Message};
 use dynamo_sim::trace::Loss;
-use dynamo_words as say;
 
 use crate::layout::Way;
 use crate::mark::cross;
 use crate::phrases;
+use crate::phrases::lost_message;
 use crate::pick::Pick;
 use crate::shape::{Item, Point, Shape};
 use crate::stage::parts::room::Room;
@@ -136,7 +136,7 @@ pub(in crate::stage) fn paint(scene: &Scene<'_>, trail: &Trail, items: &mut Vec<
             if why == Loss::Cut && is_passed(scene, &hops, way.at(end), CROSS_CLEARANCE) {
                 continue;
             }
-            let title = say::ladder::lost(title, phrases::loss(why));
+            let title = lost_message(title, phrases::loss(why));
             let shape = Shape::Path { d: cross(way.at(end), 6.5) };
             items.push(
                 Item::new(format!("lost.{}", hop.id.0), "lost", shape).titled(title).picking(pick),

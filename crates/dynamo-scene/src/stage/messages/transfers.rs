@@ -1,6 +1,6 @@
 //! The transfer of the focused key to a new owner (4.9). All keys shows what else moves.
 
-use dynamo_words as say;
+use std::fmt::Display;
 
 use crate::phrases::shortened;
 use crate::shape::{Item, Shape};
@@ -15,9 +15,14 @@ pub(in crate::stage) fn paint(scene: &Scene<'_>, items: &mut Vec<Item>) {
         for to in known.new_owners(*from, key).into_iter().filter(lacks) {
             let Some(way) = scene.plan.way((*from).into(), to.into()) else { continue };
             let title =
-                say::ring::transfer(view.name(*from), shortened(key.as_str(), 40), view.name(to));
+                transfer_caption(view.name(*from), shortened(key.as_str(), 40), view.name(to));
             let shape = Shape::Path { d: way.line(1.0) + &way.arrow(1.0, 11.0) };
             items.push(Item::new(format!("transfer.{from}.{to}"), "transfer", shape).titled(title));
         }
     }
+}
+
+/// A transfer of ranges in progress.
+pub fn transfer_caption(from: impl Display, ranges: impl Display, to: impl Display) -> String {
+    format!("{from} transfers {ranges} to {to}")
 }

@@ -3,8 +3,8 @@
 
 use dynamo_core::collections::Map;
 use dynamo_core::{Change, Endpoint, Message, NodeId, Ring, Store, Subject};
+use dynamo_sim::english;
 use dynamo_sim::view::NodeView;
-use dynamo_words::{self as say, number};
 
 use super::arrows::Arrow;
 use super::legend::{self, Line};
@@ -59,7 +59,7 @@ pub(in crate::stage) fn content(
     }
     tile.roles.extend((weight > 1).then(|| role(format!("×{weight}"))));
     let standing = members::standing(scene.view, node);
-    let keys = number::keys(load.keys);
+    let keys = english::counted(load.keys, "key");
     let hints = counted(load.hints, "hint");
     let outage = placement.outage.as_ref();
     let is_apart = outage.is_some_and(|it| !it.reaches(node)) && state.is_up();
@@ -77,7 +77,7 @@ pub(in crate::stage) fn content(
         _ if let Some(owned) = &owned => Note::new("share", Style::Load, owned.clone()),
         _ => Note::new("keys", Style::Load, keys.clone()).or(load.keys.to_string()),
     });
-    if outage.is_none() && state.is_up() && standing != Some(say::members::HAS_LEFT) {
+    if outage.is_none() && state.is_up() && standing != Some("has left") {
         tile.tint = Some(node_class(node));
         tile.class += &format!(" {}{}", node_class(node), if gain > 0 { " gains" } else { "" });
     }
@@ -89,7 +89,9 @@ pub(in crate::stage) fn content(
     let sample = if owned.is_some() && load.keys > 0 { " of a small sample" } else { "" };
     parts.extend((standing.is_none() || load.keys > 0).then(|| keys + sample));
     parts.extend(owned.map(|owned| format!("owns {owned} of the ring")));
-    parts.extend((load.behind > 0).then(|| format!("behind on {}", number::keys(load.behind))));
+    parts.extend(
+        (load.behind > 0).then(|| format!("behind on {}", english::counted(load.behind, "key"))),
+    );
     parts.extend((load.hints > 0).then_some(hints));
     tile.summary = parts.join("; ");
     tile
@@ -120,7 +122,7 @@ pub(in crate::stage) fn arrows(scene: &Scene<'_>, placement: &Placement) -> Vec<
     let moves = moves.filter(|change| change.is_done || !change.is_rejoin);
     let arrow = |(&(from, to), &count): (&(NodeId, NodeId), &u32)| {
         let ([giver, taker], keys) =
-            ([from, to].map(|it| scene.view.name(it)), number::keys(count));
+            ([from, to].map(|it| scene.view.name(it)), english::counted(count, "key"));
         let title = format!("{giver} sent {keys} to {taker}");
         let (tint, texts) = (Some(node_class(to)), [keys, count.to_string()].into());
         let message = moves.and_then(|it| it.last_transfer(from, to));
@@ -326,7 +328,11 @@ pub(in crate::stage) fn paint_notes(
         lines.push(key);
     } else if count > 0 {
         let each = if is_roomy { counted(n.into(), "replica") } else { n.to_string() };
-        lines.push(Line::new("total", "note", format!("{} × {each}", number::keys(count))));
+        lines.push(Line::new(
+            "total",
+            "note",
+            format!("{} × {each}", english::counted(count, "key")),
+        ));
         // Circles and moved keys can seem to contradict the shares.
         if has_shares {
             lines.push(plain("sample", "a small sample"));

@@ -1,6 +1,6 @@
 //! The texts of All keys during a fault: the keys at risk, and those for which requests work.
 
-use dynamo_words::number;
+use dynamo_sim::english;
 
 use super::legend::{self, Line};
 use crate::layout::area::Area;
@@ -48,7 +48,8 @@ pub(in crate::stage) fn paint_headline(
         _ => ["headline", "note"],
     };
     let count = if worst > Risk::One { all } else { outage.count(worst) as usize };
-    let (share, large) = (format!("{count} of {}", number::keys(all)), legend::headline_font(plan));
+    let (share, large) =
+        (format!("{count} of {}", english::counted(all, "key")), legend::headline_font(plan));
     let small = (large * 0.6).max(SMALLEST);
     let block = |first: String, second: Option<String>, is_short: bool| {
         let ([headline, note], key) = (classes(worst), outage.example(inventory, worst));

@@ -8,7 +8,6 @@ use dynamo_core::collections::Map;
 use dynamo_core::{Change, Endpoint, Key, NodeId, RequestId};
 use dynamo_sim::View;
 use dynamo_sim::view::NodeView;
-use dynamo_words as say;
 
 use crate::condition::Copies;
 use crate::phrases::{Names, members};
@@ -43,13 +42,11 @@ impl Difference {
     /// How things stand, in two words for the picture.
     pub(in crate::stage) fn truth(&self) -> Option<&'static str> {
         match self {
-            Difference::TakenForDead(_) => Some(say::eyes::IS_UP),
-            Difference::TakenForAlive(_) => Some(say::eyes::IS_DOWN),
-            Difference::NotHeard(Change::Join(_) | Change::Replace { .. }) => {
-                Some(say::eyes::JOINS)
-            }
-            Difference::NotHeard(_) => Some(say::eyes::LEAVES),
-            Difference::Behind(_) => Some(say::eyes::GOES_ON),
+            Difference::TakenForDead(_) => Some("actually up"),
+            Difference::TakenForAlive(_) => Some("actually down"),
+            Difference::NotHeard(Change::Join(_) | Change::Replace { .. }) => Some("joining"),
+            Difference::NotHeard(_) => Some("leaving"),
+            Difference::Behind(_) => Some("outdated"),
             Difference::Lacks(_) | Difference::Cut => None,
         }
     }
@@ -126,12 +123,22 @@ pub fn said(
 ) -> String {
     let eyes = names.node(eyes);
     match difference {
-        Difference::TakenForDead(node) => say::eyes::takes_for_dead(eyes, names.node(*node)),
-        Difference::TakenForAlive(node) => say::eyes::takes_for_alive(eyes, names.node(*node)),
-        Difference::NotHeard(it) => say::eyes::has_not_heard_of(eyes, members::change(it, names)),
-        Difference::Behind(it) => say::eyes::behind(eyes, members::change(it, names)),
-        Difference::Lacks(puts) => say::eyes::has_not_heard_of_puts(eyes, letters(puts)),
-        Difference::Cut => say::eyes::LINKS_CUT.into(),
+        Difference::TakenForDead(node) => {
+            format!("{eyes} suspects {}, which is actually up.", names.node(*node))
+        }
+        Difference::TakenForAlive(node) => {
+            format!("{eyes} has not detected that {} is down.", names.node(*node))
+        }
+        Difference::NotHeard(it) => {
+            format!("{eyes} has not learned of {}.", members::change(it, names))
+        }
+        Difference::Behind(it) => {
+            format!("{eyes} has an outdated status for {}.", members::change(it, names))
+        }
+        Difference::Lacks(puts) => format!("{eyes} has not received {}.", letters(puts)),
+        Difference::Cut => {
+            "The network is partitioned, which a node cannot observe directly.".into()
+        }
     }
 }
 

@@ -3,12 +3,13 @@
 
 mod row;
 
+use std::fmt::Display;
+
 use dynamo_core::{Endpoint, NodeId, Refusal, RequestId, Strictness};
 use dynamo_sim::account::{Account, End};
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Trace, View};
-use dynamo_words::ring_label as say;
 
 use super::trail::Trail;
 use crate::phrases::listed;
@@ -132,7 +133,7 @@ fn standing(view: &View, account: &Account, at: Endpoint) -> Option<Standing> {
     let lacks_primaries = (voters.len() == needed || attempt.responders().len() >= needed)
         && matches!(started.strictness, Strictness::Primaries(_))
         && voters.len() < required.into();
-    let primaries = lacks_primaries.then(|| say::primaries(voters.len(), required));
+    let primaries = lacks_primaries.then(|| ring_label_primaries(voters.len(), required));
     let has_timer = |node: NodeId| {
         let deadline = dynamo_core::Timer::Deadline(started.request);
         view.nodes.get(&node).is_some_and(|it| it.timers.contains_key(&deadline))
@@ -141,9 +142,9 @@ fn standing(view: &View, account: &Account, at: Endpoint) -> Option<Standing> {
         account.ended.is_none() || matches!(at, Endpoint::Node(node) if has_timer(node));
     let (state, reason) = match attempt.end.map(|(_, end)| end) {
         None | Some(End::Crashed) if is_waiting => (Progress::Waiting, None),
-        None | Some(End::Crashed) => (Progress::Failed, Some(say::TIMED_OUT.into())),
+        None | Some(End::Crashed) => (Progress::Failed, Some("timed out".into())),
         Some(End::Met) => (Progress::Met, (voters.len() < needed).then(|| "reached".into())),
-        Some(End::NotFound) => (Progress::Met, Some(say::NOT_FOUND.into())),
+        Some(End::NotFound) => (Progress::Met, Some("not found".into())),
         Some(End::Missed) => (Progress::Failed, short.or(primaries)),
         Some(End::Rejected(why)) => (Progress::Failed, Some(rejection(why))),
     };
@@ -153,9 +154,9 @@ fn standing(view: &View, account: &Account, at: Endpoint) -> Option<Standing> {
 fn rejection(why: Refusal) -> String {
     match why {
         Refusal::TooFewReachable { reachable, .. } => format!("{reachable} reachable"),
-        Refusal::TooFewPrimaries { reachable, needed } => say::primaries(reachable, needed),
-        Refusal::TooFewAnswers { .. } | Refusal::NoAnswer => say::TIMED_OUT.into(),
-        Refusal::BadContext(_) | Refusal::NoRoom => say::REJECTED.into(),
+        Refusal::TooFewPrimaries { reachable, needed } => ring_label_primaries(reachable, needed),
+        Refusal::TooFewAnswers { .. } | Refusal::NoAnswer => "timed out".into(),
+        Refusal::BadContext(_) | Refusal::NoRoom => "rejected".into(),
     }
 }
 
@@ -170,7 +171,11 @@ fn result(request: &RequestView) -> Option<Standing> {
         None => (Progress::Waiting, "waiting".into()),
         Some(Ended::Stored | Ended::Found { .. }) => (Progress::Met, "reached".into()),
         Some(Ended::Failed(why)) => (Progress::Failed, rejection(*why)),
-        Some(Ended::Unknown(_)) => (Progress::Failed, say::TIMED_OUT.into()),
+        Some(Ended::Unknown(_)) => (Progress::Failed, "timed out".into()),
     };
     Some((state, Vec::new(), Some(reason)))
+}
+
+fn ring_label_primaries(count: impl Display, needed: impl Display) -> String {
+    format!("{count} of {needed} primaries")
 }

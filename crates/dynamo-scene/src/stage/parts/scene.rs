@@ -10,7 +10,6 @@ use dynamo_core::{
 };
 use dynamo_sim::trace::Access;
 use dynamo_sim::{Time, View};
-use dynamo_words as say;
 
 use super::belief::Difference;
 use super::chip::{Chip, Source, Texts};
@@ -158,7 +157,7 @@ impl<'a> Scene<'a> {
         let label = Names::of(self.view).label(source.put).unwrap_or_default();
         match (&source.value, &source.fields) {
             (Some(value), _) if is_own_label(label, value.as_str()) => String::new(),
-            (None, _) => excerpt::of(say::ring_label::DELETED, &[], fits),
+            (None, _) => excerpt::of("deleted", &[], fits),
             (Some(_), Some(fields)) => fields.fitted(fits),
             (Some(value), None) => excerpt::of(value.as_str(), &self.values, fits),
         }
@@ -233,9 +232,9 @@ impl<'a> Scene<'a> {
             Subject::Task(task) => match task.kind {
                 TaskKind::Handoff { .. } => "hinted handoff",
                 TaskKind::Repair { .. } | TaskKind::Exchange(_) => "anti-entropy",
-                _ => say::narration::TRANSFER,
+                _ => "transfer",
             },
-            _ => self.is_of_get(name).then_some(say::narration::READ_REPAIR)?,
+            _ => self.is_of_get(name).then_some("read repair")?,
         })
     }
 

@@ -1,7 +1,5 @@
 //! A sample of each kind of thing that is drawn, for the legend.
 
-use dynamo_words as say;
-
 use super::text::centred;
 use crate::layout::arc;
 use crate::layout::area::Area;
@@ -42,7 +40,7 @@ pub fn symbol(badge: &Badge) -> Vec<Item> {
         "cross" => [
             ("node down", plate(0.0, 96.0, 32.0, 11.0)),
             ("name down", text(-26.0, "n1")),
-            ("down-word", text(16.0, say::common::DOWN)),
+            ("down-word", text(16.0, "down")),
         ]
         .into(),
         "belief" => [("belief-line", line("M10 22H102"))].into(),
@@ -67,10 +65,8 @@ pub fn symbol(badge: &Badge) -> Vec<Item> {
         ]
         .into(),
         "transfer" => [("transfer", line("M10 22H100l-10 -6m10 6l-10 6"))].into(),
-        "condition slices" => {
-            [("condition slices", text(0.0, &say::machine::slices_sign(5)))].into()
-        }
-        "condition" => [("condition", text(0.0, say::machine::PAUSED))].into(),
+        "condition slices" => [("condition slices", text(0.0, &format!("{} slices/s", 5)))].into(),
+        "condition" => [("condition", text(0.0, "paused"))].into(),
         "message" => [
             ("way done v0", line("M4 22H70")),
             ("chip v0", plate(-20.0, 28.0, 24.0, 6.0)),

@@ -3,7 +3,6 @@
 
 use dynamo_core::{Key, Position};
 use dynamo_sim::View;
-use dynamo_words as say;
 
 use super::tokens;
 use crate::layout::area::Area;
@@ -54,7 +53,7 @@ fn named<'a>(scene: &Scene<'a>) -> Vec<&'a Key> {
 fn mark(view: &View, key: &Key, class: &str, shape: Shape) -> Item {
     let name = with_position(view, key, shortened(key.as_str(), 40));
     let item = Item::new(format!("key.dot.{key}"), class, shape);
-    item.titled(say::ring_label::other_key(name)).picking(Pick::Key(key.clone()))
+    item.titled(format!("Key {name}")).picking(Pick::Key(key.clone()))
 }
 
 /// Draws the keys that have no label.
@@ -68,7 +67,7 @@ pub(in crate::stage) fn paint_dots(scene: &Scene<'_>, items: &mut Vec<Item>) {
 
 pub(in crate::stage) fn with_position(view: &View, key: &Key, name: String) -> String {
     match view.ring.number(view.ring.position(key)) {
-        Some(number) => say::ring_label::at(name, tokens::short(number)),
+        Some(number) => format!("{name} at {}", tokens::short(number)),
         None => name,
     }
 }

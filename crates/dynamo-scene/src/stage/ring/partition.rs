@@ -1,8 +1,9 @@
 //! Who can reach whom: the shaded sides of a partition, and single blocked links.
 
+use std::fmt::Display;
+
 use dynamo_core::Endpoint;
 use dynamo_core::collections::map;
-use dynamo_words as say;
 
 use crate::layout::Way;
 use crate::layout::area::Area;
@@ -10,6 +11,7 @@ use crate::layout::regions::side_of;
 use crate::mark::cross;
 use crate::phrases::{Names, listed};
 use crate::shape::{Item, Point, Shape, place};
+use crate::stage::labels::side_label;
 use crate::stage::parts::scene::Scene;
 
 /// The most blocked links that are drawn, and that are named in a sentence.
@@ -44,7 +46,7 @@ pub(in crate::stage) fn paint_regions(scene: &Scene<'_>, items: &mut Vec<Item>) 
             let class = format!("region side island s{}", side % FILLS);
             let item =
                 Item::new(format!("island.{client}"), class, place.area.grown(3.0).shape(18.0));
-            items.push(item.titled(say::region::side(side + 1)));
+            items.push(item.titled(side_label(side + 1)));
         }
     }
 }
@@ -126,10 +128,10 @@ pub(in crate::stage) fn paint_links(scene: &Scene<'_>, items: &mut Vec<Item>) {
         let is_both = alike.holds_back(to, from);
         let Some(way) = scene.plan.way(from, to) else { continue };
         let names = Names::of(scene.view);
-        let link = say::cut::from_to(names.endpoint(from), names.endpoint(to));
+        let link = format!("from {} to {}", names.endpoint(from), names.endpoint(to));
         let (kind, title) = match blockage {
-            Blockage::Cut => ("cut", say::cut::nothing_passes(link)),
-            Blockage::Held => ("held", say::region::held(link)),
+            Blockage::Cut => ("cut", nothing_passes(link)),
+            Blockage::Held => ("held", format!("Messages are held back {link}.")),
         };
         let id = format!("{kind}.link.{from}.{to}");
         items.push(Item::new(id.clone(), format!("broken {kind}"), Shape::Path { d: way.path() }));
@@ -155,8 +157,10 @@ pub(in crate::stage) fn sentence(scene: &Scene<'_>) -> String {
     let names: Vec<String> =
         (0..sides.count()).map(|side| scene.names(&sides.nodes(side))).collect();
     let split = match names.as_slice() {
-        [one, other] => say::cut::two_sides(one, other),
-        [_, _, ..] => say::cut::groups(names.len(), names.join("; ")),
+        [one, other] => format!("Network partition: {one} on one side, {other} on the other."),
+        [_, _, ..] => {
+            format!("The network is partitioned into {} groups: {}.", names.len(), names.join("; "))
+        }
         _ => String::new(),
     };
     let mut links: Vec<_> = blocked(scene).take(LINKS_NAMED).collect();
@@ -166,11 +170,15 @@ pub(in crate::stage) fn sentence(scene: &Scene<'_>) -> String {
     let name = |endpoint| Names::of(scene.view).endpoint(endpoint);
     let from = |all: &[(Endpoint, Endpoint)]| {
         let targets: Vec<String> = all.iter().map(|(_, to)| name(*to)).collect();
-        say::cut::from_to(name(all[0].0), listed(&targets))
+        format!("from {} to {}", name(all[0].0), listed(&targets))
     };
     let told: Vec<String> = links.chunk_by(|a, b| a.0 == b.0).map(from).collect();
     match told.is_empty() {
         true => split,
-        false => format!("{split} {}", say::cut::nothing_passes(told.join(", "))).trim().into(),
+        false => format!("{split} {}", nothing_passes(told.join(", "))).trim().into(),
     }
+}
+
+fn nothing_passes(told: impl Display) -> String {
+    format!("Messages are dropped {told}.")
 }

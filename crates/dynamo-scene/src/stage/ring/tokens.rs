@@ -1,7 +1,6 @@
 //! The numbers of chosen tokens, on a ring whose nodes are not drawn at their tokens.
 
 use dynamo_core::NodeId;
-use dynamo_words as say;
 
 use crate::layout::angle_of;
 use crate::layout::area::Area;
@@ -46,7 +45,7 @@ pub(in crate::stage) fn of_node(scene: &Scene<'_>, node: NodeId) -> Option<Strin
     let own =
         numbered(scene).into_iter().filter(|(it, number, _)| *it == node && !is_shown(*number));
     let numbers: Vec<String> = own.map(|(_, number, _)| number.to_string()).collect();
-    (!numbers.is_empty()).then(|| say::token_map::tokens(numbers.join(", ")))
+    (!numbers.is_empty()).then(|| format!("tokens: {}", numbers.join(", ")))
 }
 
 /// The labels that fit on the ring.
@@ -80,7 +79,7 @@ impl Labels {
     pub(super) fn paint(&self, scene: &Scene<'_>, items: &mut Vec<Item>) {
         for (index, (node, number, area)) in self.0.iter().enumerate() {
             let plate = Item::new(format!("number.{index}"), "count", area.shape(HEIGHT / 2.0));
-            let title = say::token_map::token(number, scene.view.name(*node));
+            let title = format!("Token {number} of {}", scene.view.name(*node));
             items.push(plate.titled(title).picking(Pick::Node(*node)));
             let text = centred(area.at, short(*number), SIZE);
             items.push(Item::new(format!("number.{index}.text"), "count-number", text));

@@ -2,7 +2,6 @@
 //! there to the fallbacks (4.3, 4.6).
 
 use dynamo_core::Position;
-use dynamo_words as say;
 
 use super::{MOST_ITEMS, extent, has_free_tokens};
 use crate::layout::plan::Form;
@@ -14,6 +13,9 @@ use crate::shape::{Item, Shape};
 use crate::stage::parts::preference::{Choice, Step, Walk, is_down};
 use crate::stage::parts::scene::Scene;
 use crate::stage::parts::text::{SMALLEST, centred};
+
+const SKIPPED_TOKENS: &str = "Skipped: this node is already in the preference list";
+pub(crate) const SKIPPED_ZONE: &str = "skipped, to spread the replicas across zones";
 
 /// The radius of the disc with a rank.
 const RANK: f64 = 9.0;
@@ -86,7 +88,7 @@ pub(in crate::stage) fn paint_line(scene: &Scene<'_>, items: &mut Vec<Item>) {
     if has_free_tokens(ring) {
         start = between(walk.position, ring.token(ring.partition_of(walk.position)));
         let item = Item::new("walk.lead", "walk lead", line(0.0, start));
-        items.push(item.titled(say::ring_label::PARTITION_END));
+        items.push(item.titled("The walk starts at the end of the key’s partition"));
     }
     items.push(Item::new("walk.line", class(scene, "route"), line(start, end)));
     if scene.overview.is_some() {
@@ -97,7 +99,7 @@ pub(in crate::stage) fn paint_line(scene: &Scene<'_>, items: &mut Vec<Item>) {
         repeats(scene, walk).iter().map(|it| cross(plan.polar(angle + it, radius), 4.5)).collect();
     if !crosses.is_empty() {
         let item = Item::new("walk.repeats", "walk repeat", Shape::Path { d: crosses });
-        items.push(item.titled(say::ring_label::SKIPPED_TOKENS));
+        items.push(item.titled(SKIPPED_TOKENS));
     }
 }
 
@@ -140,7 +142,7 @@ pub(in crate::stage) fn paint_steps(scene: &Scene<'_>, items: &mut Vec<Item>) {
                 "place skipped",
                 Shape::Circle { at, radius: RANK },
             );
-            items.push(disc.titled(say::ring_label::SKIPPED_TOKENS));
+            items.push(disc.titled(SKIPPED_TOKENS));
             items.push(Item::new(
                 format!("skip.{index}.sign"),
                 "walk crossed",
@@ -167,9 +169,9 @@ fn paint_rank(scene: &Scene<'_>, step: &Step, angle: f64, items: &mut Vec<Item>)
     let (look, role) = match choice {
         Choice::Primary => ("primary", Role::Primary { rank }.words(scene.view)),
         Choice::Fallback(owner) => ("fallback", Role::Fallback { owner }.words(scene.view)),
-        Choice::SameZone => ("skipped", say::ring_label::SKIPPED_ZONE.into()),
-        Choice::Unused if is_down => ("skipped", say::ring_label::SKIPPED_DOWN.into()),
-        Choice::Unused => ("skipped", say::ring_label::NEXT_FALLBACK.into()),
+        Choice::SameZone => ("skipped", SKIPPED_ZONE.into()),
+        Choice::Unused if is_down => ("skipped", "skipped, because it is down".into()),
+        Choice::Unused => ("skipped", "a possible fallback".into()),
     };
     let class = format!("place {look}{}", if is_down { " down" } else { "" });
     let at = scene.plan.polar(angle, scene.plan.walk());

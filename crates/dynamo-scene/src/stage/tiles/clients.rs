@@ -3,12 +3,12 @@
 use dynamo_core::ClientId;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
-use dynamo_words as say;
 
 use super::content::{Content, Group, Note, Style};
 use crate::network;
 use crate::phrases::{self, Tone, shortened};
 use crate::pick::Pick;
+use crate::stage::labels::side_label;
 use crate::stage::messages::crowd::is_crowd;
 use crate::stage::parts::scene::Scene;
 use crate::stage::parts::trail::Trail;
@@ -42,7 +42,7 @@ pub(in crate::stage) fn content(scene: &Scene<'_>, trail: &Trail, client: Client
             tile.roles = Vec::from([note.or(word).or("✗")]);
         }
     } else {
-        tile.roles.push(Note::new("action", Style::Role, say::card::CLIENT));
+        tile.roles.push(Note::new("action", Style::Role, "client"));
     }
     if let Some(flag) = flag {
         tone = "flagged";
@@ -96,13 +96,13 @@ fn describe(scene: &Scene<'_>, request: &RequestView, is_flagged: bool, tile: &m
     let term = setback(request);
     let without_success = |style, sign: &str| match term {
         // A phone has room for the noun.
-        say::ring_label::TIMED_OUT => action(style, term).or("timeout").or(sign),
+        "timed out" => action(style, term).or("timeout").or(sign),
         _ => action(style, term).or(sign),
     };
     tile.roles.push(match ended.map(phrases::tone) {
         None => action(Style::Role, doing).or("…"),
         Some(Tone::Good) if chips.len() > 1 => {
-            action(Style::Role, &say::ring_label::siblings(chips.len())).or(done)
+            action(Style::Role, &format!("{} siblings", chips.len())).or(done)
         }
         Some(Tone::Good) if is_flagged => action(Style::Role, done),
         Some(Tone::Good) if ended == Some(&Ended::Stored) => {
@@ -118,14 +118,13 @@ fn describe(scene: &Scene<'_>, request: &RequestView, is_flagged: bool, tile: &m
     }
     if scene.focus != Some(key) {
         let key = shortened(key.as_str(), 32);
-        tile.notes
-            .push(Note::new("result", Style::Remark, say::ring_label::other_key(&key)).or(key));
+        tile.notes.push(Note::new("result", Style::Remark, format!("Key {key}")).or(key));
     } else if !chips.is_empty() {
         tile.groups.push(Group { chips, holder: None, title: None });
     } else {
         tile.slot = Some(match ended {
-            Some(Ended::Found { .. }) => say::ring_label::NOT_FOUND,
-            Some(_) => say::card::NO_VALUE,
+            Some(Ended::Found { .. }) => "not found",
+            Some(_) => "no value",
             None => "",
         });
     }
@@ -141,10 +140,10 @@ fn reach(scene: &Scene<'_>, client: ClientId) -> Option<Note> {
     let numbers: Vec<String> = reached.iter().map(|side| (side + 1).to_string()).collect();
     let note = |text: &str| Note::new("reach", Style::Reach, text);
     Some(match reached.len() {
-        0 => note(say::card::ISOLATED).or("isolated"),
+        0 => note("reaches no node").or("isolated"),
         1 => return None,
-        2 if sides.count() == 2 => note(say::card::BOTH_SIDES).or("both sides").or("1+2"),
-        all if all == sides.count() => note(say::card::ALL_SIDES).or("all sides"),
-        _ => note(&say::region::side(numbers.join("+"))).or(numbers.join("+")),
+        2 if sides.count() == 2 => note("reaches both sides").or("both sides").or("1+2"),
+        all if all == sides.count() => note("reaches all sides").or("all sides"),
+        _ => note(&side_label(numbers.join("+"))).or(numbers.join("+")),
     })
 }

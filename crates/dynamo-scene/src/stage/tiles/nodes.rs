@@ -1,24 +1,27 @@
 //! What the tile of a node says: its role for the focused key, what it stores and its condition.
 //! The Replicas view and the inspector have what a tile leaves out.
 
+use std::fmt::Display;
+
 use dynamo_core::collections::{Map, Set, map};
 use dynamo_core::{Endpoint, EngineKind, Key, Message, NodeId, Slot, Store, Versioning};
+use dynamo_sim::english;
 use dynamo_sim::view::NodeView;
-use dynamo_words as say;
 
 use super::conditions::{missing_sibling, word};
 use super::content::{Content, Group, Note, State, Style};
 use crate::layout::plan::Form;
-use crate::node_class;
 use crate::phrases::machines::SignKind;
 use crate::phrases::{Names, machines, members, shortened};
 use crate::pick::Pick;
-use crate::replicas;
+use crate::replicas::NOT_REPLICA;
 use crate::stage::parts::belief::said;
 use crate::stage::parts::preference::Choice;
 use crate::stage::parts::scene::Scene;
 use crate::stage::parts::trail::{Hop, Trail};
 use crate::stage::ring;
+use crate::stage::ring::walk::SKIPPED_ZONE;
+use crate::{node_class, replicas};
 
 /// The contents of all nodes, given the one that coordinates the shown request.
 pub(in crate::stage) fn contents(
@@ -91,7 +94,7 @@ fn content(scene: &Scene<'_>, node: NodeId, state: &NodeView, is_coordinator: bo
     }
     if is_primary && scene.sees_into(node) {
         let is_written = !scene.latest.is_empty() && scene.view.under_way.is_empty();
-        tile.slot = Some(if is_written { say::ring_label::EMPTY } else { "" });
+        tile.slot = Some(if is_written { "empty" } else { "" });
     }
     tile.roles.extend(role(scene, node, state, is_coordinator, &tile.groups));
     if let Some(standing) = standing {
@@ -129,7 +132,7 @@ pub(in crate::stage) fn card(scene: &Scene<'_>, node: NodeId, state: &NodeView) 
     if state.is_up() {
         tile.notes.extend(conditions(scene, node, state).into_iter().filter(|it| it.is_essential));
     } else {
-        tile.notes.push(Note::new("role", Style::Fault, say::common::DOWN));
+        tile.notes.push(Note::new("role", Style::Fault, "down"));
     }
     tile
 }
@@ -138,10 +141,10 @@ pub(in crate::stage) fn card(scene: &Scene<'_>, node: NodeId, state: &NodeView) 
 fn other_keys(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Option<Note> {
     let own = usize::from(scene.focus.is_some_and(|it| state.replica(it).is_some()));
     let count = state.disk.len() - replicas::hints(state).count() - own;
-    let (keys, other) = (say::number::keys(count), if count == 1 { "key" } else { "keys" });
+    let (keys, other) = (english::counted(count, "key"), if count == 1 { "key" } else { "keys" });
     let note = match scene.focus {
         Some(_) => Note::new("keys", Style::Remark, format!("{count} other {other}"))
-            .or(say::number::keys(count + own)),
+            .or(english::counted(count + own, "key")),
         None => Note::new("keys", Style::Remark, keys),
     };
     (count > 0 && scene.sees_into(node)).then(|| note.optional())
@@ -156,10 +159,10 @@ fn role(
 ) -> Option<Note> {
     let note = |text: &str| Note::new("role", Style::Role, text);
     if !state.is_up() {
-        return Some(Note::new("role", Style::Fault, say::common::DOWN));
+        return Some(Note::new("role", Style::Fault, "down"));
     }
     if is_coordinator {
-        return Some(note(say::card::COORDINATOR));
+        return Some(note("coordinator"));
     }
     let step = scene.walk.as_ref().and_then(|walk| walk.step(node));
     let is_next_owner = || {
@@ -171,27 +174,25 @@ fn role(
     };
     let hints = scene.focus.into_iter().flat_map(|key| replicas::stored(state, key));
     let owners: Vec<NodeId> = hints.filter_map(|(owner, _)| owner).collect::<Set<_>>().into();
-    Some(match step.map(|it| (it.choice, say::ring::place(it.rank))) {
-        Some((Choice::Primary, rank)) => note(&say::ring_label::primary(&rank)).or(rank),
+    Some(match step.map(|it| (it.choice, english::ordinal(it.rank))) {
+        Some((Choice::Primary, rank)) => note(&format!("{rank} replica")).or(rank),
         Some((Choice::Fallback(owner), _)) => {
-            let short = say::ring::for_owner(scene.view.name(owner));
+            let short = for_owner(scene.view.name(owner));
             // Beside a holder, which names the owner, the role itself is news.
             let is_named = scene.plan.detail.has_values() && !groups.is_empty();
             if is_named {
-                note(say::card::FALLBACK)
+                note("fallback")
             } else if owners.len() > 1 {
-                let (names, count) = (say::ring::for_owner(scene.names(&owners)), owners.len());
+                let (names, count) = (for_owner(scene.names(&owners)), owners.len());
                 note(&names).or(format!("{count} hints")).or(format!("×{count}"))
             } else {
-                note(&say::ring_label::fallback(scene.view.name(owner))).or(short)
+                note(&format!("fallback for {}", scene.view.name(owner))).or(short)
             }
         }
-        Some((Choice::SameZone, _)) => {
-            note(say::card::SKIPPED).titled(say::ring_label::SKIPPED_ZONE.into())
-        }
-        Some((Choice::Unused, rank)) => note(&say::card::listed(&rank)).or(rank),
+        Some((Choice::SameZone, _)) => note("skipped").titled(SKIPPED_ZONE.into()),
+        Some((Choice::Unused, rank)) => note(&format!("{rank} in list")).or(rank),
         None if is_next_owner() => note("new replica").or("new"),
-        None if !groups.is_empty() => note(say::ring_label::NOT_REPLICA).or("extra"),
+        None if !groups.is_empty() => note(NOT_REPLICA).or("extra"),
         None => return None,
     })
 }
@@ -210,13 +211,12 @@ fn groups(scene: &Scene<'_>, node: NodeId, state: &NodeView, key: &Key) -> Vec<G
         }
         let mut chips = scene.chips(siblings);
         chips.iter_mut().for_each(|it| it.is_unflushed = is_unflushed(Store::Main));
-        let buffered =
-            if is_unflushed(Store::Main) { say::ring::ONLY_IN_ITS_WRITE_BUFFER } else { "" };
+        let buffered = if is_unflushed(Store::Main) { ", not flushed" } else { "" };
         let held = scene.spelled(&scene.letters.versions(versions));
         groups.push(Group {
             chips,
             holder: None,
-            title: Some(say::ring::replica(&name, held, key, buffered)),
+            title: Some(format!("{name} stores {held} of {key}{buffered}")),
         });
     }
     if !owners.is_empty() {
@@ -224,13 +224,17 @@ fn groups(scene: &Scene<'_>, node: NodeId, state: &NodeView, key: &Key) -> Vec<G
         let is_buffered = owners.iter().any(|it| is_unflushed(Store::Hints(*it)));
         chips.iter_mut().for_each(|it| it.is_unflushed = is_buffered);
         let names: Vec<String> = owners.iter().map(|it| scene.view.name(*it)).collect();
-        let holder = Note::new("hints", Style::Hint, say::ring_label::hint_for(names.join(", ")))
-            .or(say::ring::for_owner(names.join(", ")))
+        let holder = Note::new("hints", Style::Hint, format!("hint for {}", names.join(", ")))
+            .or(for_owner(names.join(", ")))
             .or(match owners.len() {
-                1 => say::ring_label::HINT.into(),
+                1 => "hint".into(),
                 count => format!("{count} hints"),
             });
-        let title = say::ring::hint(name, shortened(key.as_str(), 24), scene.names(&owners));
+        let title = format!(
+            "Hint: {name} stores {} for {}",
+            shortened(key.as_str(), 24),
+            scene.names(&owners)
+        );
         groups.push(Group { chips, holder: Some(holder), title: Some(title) });
     }
     groups
@@ -283,7 +287,9 @@ fn other_hints(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Option<Note
     let more = if count < replicas::hints(state).count() { "+" } else { "" };
     let short = format!("{more}{count} hint{}", if count == 1 { "" } else { "s" });
     let note = Note::new("other-hints", Style::Hint, format!("{short} for {names}")).or(short);
-    (count > 0).then(|| note.titled(say::ring::hints(scene.view.name(node), count, names)))
+    (count > 0).then(|| {
+        note.titled(format!("Hints: {} stores {count} keys for {names}", scene.view.name(node)))
+    })
 }
 
 /// The vector clock or the timestamp of a single version, where the script has chosen those.
@@ -292,4 +298,8 @@ fn clock(scene: &Scene<'_>, state: &NodeView) -> Option<Note> {
     let stored = state.replica(key).filter(|it| it.siblings().len() == 1)?;
     let clock = replicas::clock(scene.view, key, stored, stored.siblings().next()?.0);
     Some(Note::new("clock", Style::Clock, clock.to_string()).optional())
+}
+
+fn for_owner(owner: impl Display) -> String {
+    format!("for {owner}")
 }

@@ -3,8 +3,8 @@
 use dynamo_check::audit::{Anomaly, Flag};
 use dynamo_core::collections::sorted;
 use dynamo_core::{NodeId, RequestId, Sibling};
+use dynamo_sim::english;
 use dynamo_sim::trace::{Access, Ended, Started};
-use dynamo_words::capitalized;
 
 use super::{Clause, Report, setbacks};
 use crate::phrases::{Names, ended_after, listed};
@@ -84,7 +84,7 @@ impl Report<'_> {
                 (_, Clause::Unhinted(_)) => format!(" {words}"),
                 // The name of a node keeps its case.
                 (_, Clause::Quorum(nodes)) if !nodes.is_empty() => format!(" {words}."),
-                _ => format!(" {}.", capitalized(words)),
+                _ => format!(" {}.", english::capitalized(&words)),
             };
         }
         text

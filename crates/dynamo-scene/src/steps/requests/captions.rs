@@ -4,8 +4,7 @@ use dynamo_core::{Endpoint, EngineKind, NodeId, Operation, Outcome, Replica, Req
 use dynamo_sim::account::Account;
 use dynamo_sim::trace::{Access, Ended, Record, Started};
 use dynamo_sim::view::RequestView;
-use dynamo_sim::{EventId, TraceEvent};
-use dynamo_words as say;
+use dynamo_sim::{EventId, TraceEvent, english};
 
 use crate::phrases::{Names, ended_after, key_words, listed};
 use crate::steps::naming::{self, Style, Version};
@@ -34,7 +33,7 @@ pub fn request(it: &Narrator<'_>, started: &Started) -> String {
 pub fn replicas(names: Names<'_>, replicas: &[Replica]) -> (String, String) {
     let all: Vec<String> = replicas.iter().map(|it| names.node(it.node)).collect();
     let fallbacks = replicas.iter().zip(&all).filter_map(|(it, name)| {
-        Some(format!("; {}", say::fact::fallback_for(name, names.node(it.hint()?))))
+        Some(format!("; {name} is the fallback for {}", names.node(it.hint()?)))
     });
     (listed(&all), fallbacks.collect())
 }
@@ -116,15 +115,15 @@ fn received(it: &Narrator<'_>, id: RequestId, ended: &Ended) -> String {
     });
     // With more responses than W, only "Why?" has room to say which counted, and on which ring.
     let acks = |started: &Started, began| match Account::responses(it.trace, began, it.id) {
-        Some(count) if count == usize::from(started.needed) => say::number::replicas(count),
+        Some(count) if count == usize::from(started.needed) => english::counted(count, "replica"),
         _ => "a write quorum".into(),
     };
     let put = starts.next().filter(|_| *ended == Ended::Stored);
     match put.map(|(started, began)| (started, acks(started, began))) {
         Some((Started { access: Access::Put { value: None, .. }, needed, .. }, acks)) => {
-            say::ended::delete_succeeded(acks, needed)
+            format!("Delete succeeded: {acks} acknowledged the tombstone (W = {needed}).")
         }
-        Some((put, acks)) => say::ended::put_succeeded(acks, put.needed),
+        Some((put, acks)) => format!("Put succeeded: {acks} acknowledged it (W = {}).", put.needed),
         None => ended_after(ended, None, it.names),
     }
 }
@@ -143,7 +142,7 @@ pub fn with_conflict(narrator: &Narrator<'_>, text: String) -> String {
         (Some(conflict), Some(TraceEvent::MessageLost { .. })) => {
             format!("The write succeeded, but {conflict}.")
         }
-        (Some(conflict), _) => format!("{text} {}.", say::capitalized(conflict)),
+        (Some(conflict), _) => format!("{text} {}.", english::capitalized(&conflict)),
     }
 }
 

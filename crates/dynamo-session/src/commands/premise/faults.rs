@@ -2,8 +2,7 @@
 
 use dynamo_scene::words::{Names, instant};
 use dynamo_sim::script::{Cut, FaultKind, MessageFault, Trigger};
-use dynamo_sim::{Command, Script};
-use dynamo_words as say;
+use dynamo_sim::{Command, Script, english};
 
 /// One fault from its start to its end, by the indices of its lines.
 struct Episode {
@@ -84,8 +83,8 @@ pub(crate) fn clause(script: &Script, faults: &[usize]) -> String {
     }
     let clauses = groups
         .iter()
-        .map(|(subjects, predicate)| format!("{} had not {predicate}", say::listed(subjects)));
-    say::listed(&Vec::from_iter(clauses))
+        .map(|(subjects, predicate)| format!("{} had not {predicate}", english::listed(subjects)));
+    english::listed(&Vec::from_iter(clauses))
 }
 
 /// The words for a fault, with its time if another fault of the script has the same ones.

@@ -6,11 +6,13 @@ use dynamo_scene::layout::Layout;
 use dynamo_scene::network;
 pub use dynamo_sim::reach::Walk;
 use dynamo_sim::script::Cut;
-use dynamo_sim::{Command, View};
-use dynamo_words as say;
+use dynamo_sim::{Command, View, english};
 
 use crate::sort::InOrder;
 use crate::trace::cluster::is_running;
+
+pub(crate) const NEEDS_TWO_NODES: &str =
+    "A network partition needs at least two nodes. Add a node first.";
 
 const FIRST: ClientId = ClientId(1);
 const SECOND: ClientId = ClientId(2);
@@ -33,7 +35,7 @@ pub fn cut(view: &View, key: &Key) -> Result<Command, String> {
         None => minority(view, key),
     };
     if apart.len() == view.nodes.len() {
-        return Err(say::controls::ONE_NODE.into());
+        return Err(NEEDS_TWO_NODES.into());
     }
     let others = network::clients(view).into_iter().filter(|it| ![FIRST, SECOND].contains(it));
     let clients: Vec<ClientId> = [FIRST, SECOND].into_iter().chain(others).collect();
@@ -87,7 +89,7 @@ pub fn warning(view: &View, key: &Key) -> Option<String> {
     Some(if !walk.is_sloppy() && walk.primaries().len() < members.len() {
         format!("{who} write: without a sloppy quorum, each side needs W = {w} primary replicas.")
     } else if up < 2 * usize::from(w) {
-        let up = say::number::nodes(up);
+        let up = english::counted(up, "node");
         format!(
             "{who} write: each side needs W = {w} of the {up} running. {remedy} a node or lower W."
         )

@@ -76,7 +76,7 @@ impl Study {
         }
         Step {
             line: step.map_or(1, |step| step.line),
-            title: step.map_or(dynamo_words::lesson::QUESTIONS, |step| &step.title).into(),
+            title: step.map_or("Review questions", |step| &step.title).into(),
             text,
             prediction: Vec::new(),
             act: Act::Read,

@@ -1,7 +1,5 @@
 //! The speed that the user chooses, and the rate at which time passes as a result.
 
-use dynamo_words as say;
-
 /// The speed of playback.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Speed {
@@ -31,7 +29,7 @@ impl Speed {
     /// Its name in the list of speeds.
     pub fn name(self) -> String {
         match self {
-            Speed::Automatic => say::time::AUTOMATIC.to_string(),
+            Speed::Automatic => "automatic".to_string(),
             Speed::Fixed(run, real) => format!("{run}:{real}"),
         }
     }

@@ -5,7 +5,6 @@ use dynamo_scene::compare::{Aspect, differences};
 use dynamo_scene::steps::naming::{Naming, Style};
 use dynamo_sim::View;
 use dynamo_sim::trace::Access;
-use dynamo_words as say;
 
 use super::outcomes::{Outcomes, found, took};
 use super::{Replayed, Turn};
@@ -192,7 +191,7 @@ pub(super) fn is_clearly_different([one, other]: [Duration; 2]) -> bool {
 
 /// A latency in whole milliseconds.
 pub fn latency(duration: Duration) -> String {
-    say::common::milliseconds((duration.as_micros() + 500) / 1_000)
+    format!("{} ms", (duration.as_micros() + 500) / 1_000)
 }
 
 /// The names of the versions in a slot of a node's disk.

@@ -4,7 +4,6 @@ use dynamo_core::{Change, ClientId, Endpoint, Member, NodeId, Strategy, Strictne
 use dynamo_scene::words::Names;
 use dynamo_sim::Command;
 use dynamo_sim::script::{Cut, Line, LinkCommand, Setting, node};
-use dynamo_words as say;
 use itertools::Itertools;
 
 use super::{Control, Row};
@@ -12,7 +11,7 @@ use crate::commands::forms;
 use crate::commands::offers::{is_offered, quorum_limits, requested_strategy};
 use crate::commands::presets::Preset;
 use crate::session::Action;
-use crate::words::{capital, labels};
+use crate::words::{capital, crash_zone, labels, restart_zone};
 
 fn change(change: Change) -> Action {
     Action::in_turn(Command::Membership { change, via: None })
@@ -33,14 +32,14 @@ impl Row<'_> {
                     _ => self.partition(cut),
                 }
                 if !view.links.cuts.is_empty() {
-                    self.button(say::controls::HEAL, Action::in_turn(Command::Heal));
+                    self.button("Heal", Action::in_turn(Command::Heal));
                 }
             }
-            Command::Heal => self.button(say::controls::HEAL, same),
+            Command::Heal => self.button("Heal", same),
             Command::Workload(it) if it.is_off() => self.button("Stop traffic", same),
             Command::Workload(_) => self.button("Start traffic", same),
-            Command::CrashZone(zone) => self.button(&say::faults::crash_zone(zone), same),
-            Command::RestartZone(zone) => self.button(&say::faults::restart_zone(zone), same),
+            Command::CrashZone(zone) => self.button(&crash_zone(zone), same),
+            Command::RestartZone(zone) => self.button(&restart_zone(zone), same),
             Command::Link(link) => {
                 // Dropping a message that belongs to no request changes its link twice.
                 let label = if *link == LinkCommand::usual(link.from, link.to) {
@@ -129,7 +128,7 @@ impl Row<'_> {
                 let is_on = view.settings.strictness == Strictness::Sloppy;
                 let other = if is_on { Strictness::Strict } else { Strictness::Sloppy };
                 let action = Action::in_turn(Command::Set(Setting::Mode(other)));
-                return self.add(say::controls::SLOPPY, Control::Switch(is_on, Some(action)));
+                return self.add("Sloppy quorum", Control::Switch(is_on, Some(action)));
             }
             Setting::R(_) => ("R", counts()),
             Setting::W(_) => ("W", counts()),
@@ -212,10 +211,7 @@ impl Row<'_> {
                 ))
                 .1;
         }
-        self.button(
-            &format!("{}{suffix}", say::controls::PARTITION),
-            Action::in_turn(Command::Cut(cut)),
-        );
+        self.button(&format!("Partition{suffix}"), Action::in_turn(Command::Cut(cut)));
     }
 
     fn join(&mut self, member: &Member) {
@@ -232,7 +228,7 @@ impl Row<'_> {
         let unused = (1..).map(NodeId).find(|it| !view.nodes.contains_key(it));
         let node = Some(member.node).filter(is_free).or(unused).unwrap_or(member.node);
         let join = Change::Join(Member { node, weight, zone: member.zone.clone() });
-        self.button(say::controls::ADD_NODE, change(join));
+        self.button("Add node", change(join));
     }
 
     fn strategy(&mut self, wanted: Strategy) {
@@ -263,10 +259,9 @@ impl Row<'_> {
             Strategy::EqualShares { partitions } => format!("3 (Q = {partitions})"),
         };
         let default = all.iter().position(|it| *it == now).unwrap_or(0);
-        let chosen =
-            all[self.choose(say::settings::STRATEGY, all.iter().map(name).collect(), default)];
+        let chosen = all[self.choose("Strategy", all.iter().map(name).collect(), default)];
         let action = Some(change(Change::Strategy(chosen))).filter(|_| chosen != now);
         let action = action.ok_or_else(|| "Choose another strategy first.".into());
-        self.add(say::settings::CHANGE_STRATEGY, Control::Button(action));
+        self.add("Change the strategy", Control::Button(action));
     }
 }

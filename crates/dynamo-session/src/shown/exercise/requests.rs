@@ -5,7 +5,6 @@ use dynamo_scene::json::canonical;
 use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind, Setting};
 use dynamo_sim::trace::Access;
 use dynamo_sim::{Command, View};
-use dynamo_words as say;
 
 use super::{Control, Row};
 use crate::commands::forms::{OperationForm, Verb};
@@ -78,17 +77,13 @@ impl Row<'_> {
                 }
             }
             let own = all.iter().position(|it| *it == client).unwrap_or(0);
-            client = all[self.choose(
-                say::play::CLIENT,
-                all.iter().map(ClientId::to_string).collect(),
-                own,
-            )];
+            client = all[self.choose("Client", all.iter().map(ClientId::to_string).collect(), own)];
         }
         let mut form = OperationForm { key: first.key.as_str().into(), ..OperationForm::default() };
         if any(&|it| it.via.is_some()) {
             let names = view.nodes.keys().map(|it| view.name(*it));
             let options = ["any".to_string()].into_iter().chain(names).collect();
-            let index = self.choose(say::client::VIA, options, 0).checked_sub(1);
+            let index = self.choose("Send to", options, 0).checked_sub(1);
             let node = index.and_then(|it| view.nodes.keys().nth(it));
             form.via = node.map(ToString::to_string).unwrap_or_default();
         }
@@ -101,11 +96,11 @@ impl Row<'_> {
             }
         }
         if any(&is_blind) {
-            form.forgets = self.entry(say::client::BLIND_WRITE).is_some_and(|it| it == "true");
-            self.add(say::client::BLIND_WRITE, Control::Switch(form.forgets, None));
+            form.forgets = self.entry("Blind write").is_some_and(|it| it == "true");
+            self.add("Blind write", Control::Switch(form.forgets, None));
         }
         if any(&|it| it.key != first.key) {
-            form.key = self.text(say::common::KEY, form.key);
+            form.key = self.text("Key", form.key);
         }
         let mut is_merging = false;
         if any(&|it| verb(it) == Verb::Put) {
@@ -123,14 +118,10 @@ impl Row<'_> {
                 };
                 proposal::retry(view, &key, client).or_else(new)
             });
-            form.value = self.text(say::play::VALUE, proposed.unwrap_or_default());
+            form.value = self.text("Value", proposed.unwrap_or_default());
         }
 
-        let verbs = [
-            (say::play::PUT, Verb::Put),
-            (say::play::GET, Verb::Get),
-            (say::play::DELETE, Verb::Delete),
-        ];
+        let verbs = [("Put", Verb::Put), ("Get", Verb::Get), ("Delete", Verb::Delete)];
         // Only a client that has read the siblings can merge them.
         let is_offered = |kind| any(&|it| verb(it) == kind) || kind == Verb::Get && asks_for_merge;
         for (label, kind) in verbs.into_iter().filter(|it| is_offered(it.1)) {
@@ -148,7 +139,7 @@ impl Row<'_> {
                 && it[0].request.client == it[1].request.client
         });
         if asks_for_merge || writes_after_reading {
-            self.add(say::merge::NAME, Control::Merge(client));
+            self.add("Merge siblings", Control::Merge(client));
         }
     }
 

@@ -5,10 +5,9 @@ use dynamo_scene::stage::{Counted, Quorums};
 use dynamo_scene::steps::explanation::spread;
 use dynamo_scene::steps::noted;
 use dynamo_scene::steps::writes::{Fate, Write};
-use dynamo_sim::EventId;
 use dynamo_sim::account::{Attempt, Contact};
 use dynamo_sim::trace::Ended;
-use dynamo_words as say;
+use dynamo_sim::{EventId, english};
 
 use super::{Line, State, Step, Writer};
 
@@ -204,7 +203,7 @@ impl Writer<'_> {
         match &names[..] {
             [] => "Not yet: it waits for late replies".into(),
             [name] => format!("Not yet: it waits for a late reply from {name}"),
-            names => format!("Not yet: it waits for late replies from {}", say::listed(names)),
+            names => format!("Not yet: it waits for late replies from {}", english::listed(names)),
         }
     }
 

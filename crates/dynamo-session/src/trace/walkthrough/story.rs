@@ -18,8 +18,7 @@ use dynamo_scene::why::{self, Told};
 use dynamo_scene::words::Names;
 use dynamo_sim::account::Origin;
 use dynamo_sim::explain::Question;
-use dynamo_sim::{EventId, Moment, Run, View};
-use dynamo_words as say;
+use dynamo_sim::{EventId, Moment, Run, View, english};
 
 use super::line::Chips;
 use super::{Line, Part, Picture, State, Step};
@@ -187,9 +186,9 @@ impl Author<'_> {
 
     fn names(&self, nodes: &[NodeId]) -> String {
         if nodes.len() > MOST_NAMED {
-            return say::number::nodes(nodes.len());
+            return english::counted(nodes.len(), "node");
         }
-        say::listed(&Vec::from_iter(nodes.iter().map(|node| self.view.name(*node))))
+        english::listed(&Vec::from_iter(nodes.iter().map(|node| self.view.name(*node))))
     }
 
     /// The versions of these puts with their clocks.

@@ -1,7 +1,6 @@
 //! Each claim as a sentence of "Why?".
 
 use dynamo_core::Strictness;
-use dynamo_words::root_cause;
 
 use super::Words;
 use crate::account::{Claim, Discount, Forwarding, Halt, Obstacle, RingCount, Skip};
@@ -185,16 +184,25 @@ impl Words<'_> {
             Claim::AllDown => "Every node was down, so none could take the request.".into(),
             Claim::Mode => match started.strictness {
                 Strictness::Sloppy | Strictness::Strict => {
-                    root_cause::strict_quorum(letter, needed)
+                    format!(
+                        "The quorum is strict: {letter} = {needed} primary replicas must respond, \
+                         and fallbacks do not count."
+                    )
                 }
-                Strictness::Local => root_cause::local_quorum_missed(letter, needed),
+                Strictness::Local => format!(
+                    "The quorum is local: {letter} = {needed} primary replicas in the \
+                     coordinator's zone must respond."
+                ),
                 Strictness::Primaries(count) => format!(
-                    "The quorum is sloppy, but {}",
-                    root_cause::primaries_needed(letter, needed, count)
+                    "The quorum is sloppy, but {letter} = {needed} nodes must respond, including \
+                     {count} of the primary replicas."
                 ),
             },
-            Claim::NoHandoff => root_cause::no_handoff(letter, needed),
-            Claim::GaveUp(after) => root_cause::client_timeout(client, after),
+            Claim::NoHandoff => format!(
+                "{letter} = {needed} replicas must respond, and hinted handoff is off, so there \
+                 are no fallbacks."
+            ),
+            Claim::GaveUp(after) => format!("{client} waits only {after} for a response."),
         }
     }
 }

@@ -1,7 +1,5 @@
 //! When each message arrives or is lost, for its row.
 
-use dynamo_words as say;
-
 use super::reasons::loss;
 use crate::time::{Time, millis};
 use crate::trace::{EventId, Loss, Record, Trace, TraceEvent};
@@ -70,9 +68,9 @@ impl Arrival {
 
     pub fn note(self) -> String {
         match self.end {
-            Some((time, None)) => say::row::arrives(millis(time)),
-            Some((time, Some(why))) => say::row::lost(millis(time), loss(why)),
-            None => say::row::due(millis(self.due)),
+            Some((time, None)) => format!("arrives {}", millis(time)),
+            Some((time, Some(why))) => format!("lost {}, {}", millis(time), loss(why)),
+            None => format!("due {}", millis(self.due)),
         }
     }
 }

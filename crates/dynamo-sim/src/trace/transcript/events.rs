@@ -1,14 +1,16 @@
 //! The row of each kind of event.
 
+use std::fmt::Display;
+
 use dynamo_core::storage::Content;
 use dynamo_core::{Endpoint, NodeId, Operation, Outcome, Recovery, Removal};
-use dynamo_words as say;
 
 use super::arrivals::Arrival;
 use super::dot_names::DotNames;
 use super::facts::{fact_words, place, section};
 use super::reasons::{bad_context, ended, refused};
 use super::unfinished::Remark;
+use crate::english;
 use crate::time::{Time, millis};
 use crate::trace::{Access, DiskFault, EventId, Record, Trace, TraceEvent};
 
@@ -41,9 +43,13 @@ impl RowWriter<'_> {
         let (remark, node) = self.names.unfinished.remark(record)?;
         let node = self.names.nodes(&node);
         Some(match remark {
-            Remark::RepairAbandoned => say::unfinished::repair_abandoned(node),
-            Remark::RepairQueued => say::unfinished::repair_queued(node),
-            Remark::StillJoining => say::unfinished::still_joining(node),
+            Remark::RepairAbandoned => {
+                format!("repair abandoned: run `repair {node}` again after the restart")
+            }
+            Remark::RepairQueued => format!("queued: {node} is still running an earlier repair"),
+            Remark::StillJoining => {
+                format!("{node} is still joining: restart it, or run `remove {node}` first")
+            }
         })
     }
 
@@ -56,18 +62,17 @@ impl RowWriter<'_> {
             TraceEvent::CommandRefused { command, why, .. } => (
                 ">".into(),
                 self.names.command(command),
-                say::row::refused(
-                    self.remark(record).unwrap_or_else(|| self.names.nodes(&refused(why))),
+                format!(
+                    "rejected: {}",
+                    self.remark(record).unwrap_or_else(|| self.names.nodes(&refused(why)))
                 ),
             ),
             TraceEvent::NodeStarted { boot } => {
-                (self.mark(boot.node, '+'), say::row::STARTS.into(), String::new())
+                (self.mark(boot.node, '+'), "starts".into(), String::new())
             }
-            TraceEvent::NodeCrashed { node } => (
-                self.mark(*node, 'x'),
-                say::row::CRASHES.into(),
-                self.remark(record).unwrap_or_default(),
-            ),
+            TraceEvent::NodeCrashed { node } => {
+                (self.mark(*node, 'x'), "crashes".into(), self.remark(record).unwrap_or_default())
+            }
             TraceEvent::OperationStarted(started) => {
                 let what = match &started.access {
                     Access::Get { .. } => format!("{} get {}", started.request, started.key),
@@ -90,26 +95,28 @@ impl RowWriter<'_> {
                 format!("{request} {}", self::ended(ended, self.quote)),
                 String::new(),
             ),
-            TraceEvent::OperationRetried { request, attempt, .. } => {
-                (request.client.to_string(), say::row::again(request, attempt), String::new())
-            }
+            TraceEvent::OperationRetried { request, attempt, .. } => (
+                request.client.to_string(),
+                format!("retries {request}, attempt {attempt}"),
+                String::new(),
+            ),
             TraceEvent::MessageSent { name, message, due } => {
                 (self.arrow(name.from, name.to), self.message(message), self.arrival(id, *due))
             }
             TraceEvent::MessageCopied { original, due } => {
                 let (name, message) = self.trace.message(*original)?;
-                let what = say::row::copy(self.message(message));
+                let what = format!("duplicate of: {}", self.message(message));
                 (self.arrow(name.from, name.to), what, self.arrival(id, *due))
             }
             TraceEvent::MessageAltered { sent, message } => {
                 let (name, _) = self.trace.message(*sent)?;
-                let what = say::row::altered(self.message(message));
-                (self.arrow(name.from, name.to), what, say::row::BIT_TURNED.to_string())
+                let what = format!("corrupted: {}", self.message(message));
+                (self.arrow(name.from, name.to), what, "bit flip".to_string())
             }
             TraceEvent::MessageDelayed { sent, due } => {
                 let (name, message) = self.trace.message(*sent)?;
-                let what = say::row::delayed(self.message(message));
-                (self.arrow(name.from, name.to), what, say::row::arrives(millis(*due)))
+                let what = format!("delayed: {}", self.message(message));
+                (self.arrow(name.from, name.to), what, format!("arrives {}", millis(*due)))
             }
             TraceEvent::DiskCompleted { asked, node, outcome } => {
                 return self.completed(*asked, *node, outcome);
@@ -142,20 +149,20 @@ impl RowWriter<'_> {
             (Operation::Update { slot, .. }, Outcome::Updated { dot, versions }) => {
                 let name = self.names.mark(&slot.key, versions.mark(dot));
                 let holds = self.names.versions(&slot.key, versions);
-                (say::row::writes(place(self.names, slot), name), say::row::holds(holds))
+                (format!("writes {} as {name}", place(self.names, slot)), row_holds(holds))
             }
             (Operation::Update { slot, .. }, Outcome::Rejected(why)) => {
-                (say::row::rejected(place(self.names, slot)), bad_context(*why).to_string())
+                (format!("{} rejected", place(self.names, slot)), bad_context(*why).to_string())
             }
             (Operation::Merge { slot, .. }, Outcome::Merged { versions, changed }) => {
                 let holds = self.names.versions(&slot.key, versions);
                 let place = place(self.names, slot);
                 let what =
-                    if *changed { say::row::merges(place) } else { say::row::has_already(place) };
-                (what, say::row::holds(holds))
+                    if *changed { format!("merges {place}") } else { format!("{place} unchanged") };
+                (what, row_holds(holds))
             }
             (Operation::Remove { slot, .. }, Outcome::Removal(Removal::Removed)) => {
-                (say::row::forgotten(place(self.names, slot)), String::new())
+                (format!("deletes {}", place(self.names, slot)), String::new())
             }
             _ => return None,
         };
@@ -165,25 +172,26 @@ impl RowWriter<'_> {
     /// What a fault did to a disk, and what is in its slots now.
     fn changed(&self, fault: DiskFault, slots: &[Content]) -> (String, String) {
         let holds = |(slot, content): &Content| match content {
-            None => say::row::gone(place(self.names, slot)),
-            Some(versions) => say::row::place_holds(
+            None => format!("{} lost", place(self.names, slot)),
+            Some(versions) => format!(
+                "{} is now {}",
                 place(self.names, slot),
-                self.names.versions(&slot.key, versions),
+                self.names.versions(&slot.key, versions)
             ),
         };
         let what = match fault {
-            DiskFault::BufferLost => say::row::LOSES_BUFFER,
-            DiskFault::Finished => say::row::APPEND_WHOLE,
-            DiskFault::Wiped => say::row::LOSES_DISK,
-            DiskFault::Rotten => say::row::SECTOR_GOES_BAD,
-            DiskFault::Restored => say::row::SET_BACK,
-            DiskFault::Outdated => say::row::LOST_WRITTEN,
+            DiskFault::BufferLost => "loses its write buffer",
+            DiskFault::Finished => "interrupted append is intact",
+            DiskFault::Wiped => "disk wiped",
+            DiskFault::Rotten => "sector corrupted",
+            DiskFault::Restored => "restored from a backup",
+            DiskFault::Outdated => "silently loses a write",
         };
         let shown: Vec<String> = slots.iter().take(MOST_SLOTS).map(holds).collect();
         let shown = shown.join(", ");
         let told = match slots.len().saturating_sub(MOST_SLOTS) {
             0 => shown,
-            more => say::row::and_more(shown, more),
+            more => format!("{shown}, and {more} more"),
         };
         (what.to_string(), told)
     }
@@ -191,18 +199,22 @@ impl RowWriter<'_> {
 
 /// What a process found in its log.
 fn recovered(found: &Recovery) -> String {
-    let records = say::number::records(found.records);
+    let records = english::counted(found.records, "record");
     match found.torn_bytes {
-        0 => say::row::reads(records),
-        bytes => say::row::reads_and_drops(records, bytes),
+        0 => format!("replays {records}"),
+        bytes => format!("replays {records}, discards {bytes} torn bytes"),
     }
 }
 
 fn broken(names: &DotNames, found: &Recovery) -> String {
     let mut all: Vec<String> =
-        found.broken.iter().map(|slot| say::row::is_broken(place(names, slot))).collect();
+        found.broken.iter().map(|slot| format!("{} is corrupted", place(names, slot))).collect();
     if found.nameless > 0 {
-        all.push(say::row::unreadable(found.nameless));
+        all.push(format!("unreadable records: {}", found.nameless));
     }
     all.join(", ")
+}
+
+fn row_holds(versions: impl Display) -> String {
+    format!("stores {versions}")
 }

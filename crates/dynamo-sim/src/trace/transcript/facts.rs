@@ -6,24 +6,24 @@ use dynamo_core::node::sync::ExchangeEnd;
 use dynamo_core::{
     CoordinatorChoice, Endpoint, Fact, Replica, RequestId, Slot, Store, Subject, TaskKind,
 };
-use dynamo_words as say;
 
 use super::dot_names::DotNames;
 use super::reasons::{bad_change, refusal};
+use crate::english;
 
 /// A slot: its key, and for whom if it is a hint.
 pub(super) fn place(names: &DotNames, slot: &Slot) -> String {
     match slot.store {
         Store::Main => slot.key.to_string(),
-        Store::Hints(owner) => say::row::hint(&slot.key, names.nodes(&owner)),
+        Store::Hints(owner) => format!("{} (hint for {})", slot.key, names.nodes(&owner)),
     }
 }
 
 /// The section of the paper that a fact belongs to.
 pub(super) fn section(fact: &Fact) -> String {
     match fact.section() {
-        "" => say::row::OURS.to_string(),
-        section => say::badge::paper(section),
+        "" => "not in the paper".to_string(),
+        section => format!("paper {section}"),
     }
 }
 
@@ -37,127 +37,175 @@ pub(super) fn fact_words(names: &DotNames, by: Endpoint, fact: &Fact) -> String 
     let request = |request: &RequestId| request.to_string();
     match fact {
         Fact::Coordinates { request, replicas, needed, strictness, .. } => {
-            say::decision::coordinates(request, list(replicas), needed, strictness)
+            format!("coordinates {request}: {}, {needed} needed, {strictness}", list(replicas))
         }
-        Fact::HandsOn { request, to } => say::decision::hands_on(request, name(to)),
-        Fact::KnowsAlready { request } => say::decision::knows_already(request),
-        Fact::Refuses { request, why } => say::decision::refuses(request, refusal(why)),
-        Fact::QuorumMet { request, answers } => say::decision::quorum_met(request, answers),
+        Fact::HandsOn { request, to } => {
+            format!("is not a replica, forwards {request} to {}", name(to))
+        }
+        Fact::KnowsAlready { request } => format!("ignores a duplicate of {request}"),
+        Fact::Refuses { request, why } => format!("rejects {request}: {}", refusal(why)),
+        Fact::QuorumMet { request, answers } => format!("quorum met for {request}: {answers}"),
         Fact::QuorumMissed { request, answers, needed } => {
-            say::decision::quorum_missed(request, answers, needed)
+            format!("quorum missed for {request}: {answers} of {needed}")
         }
         Fact::LateAnswer { request, from } if by == (*from).into() => {
-            say::decision::late_own_answer(request)
+            format!("late response from its own disk to {request}")
         }
-        Fact::LateAnswer { request, from } => say::decision::late_answer(name(from), request),
+        Fact::LateAnswer { request, from } => {
+            format!("late response from {} to {request}", name(from))
+        }
         Fact::LeavesBehind { request, primary, .. } => {
-            say::decision::leaves_behind(name(primary), request)
+            format!("ends {request} without an ack from {}", name(primary))
         }
         Fact::SeemsDown { node, because } => {
             let because = match because {
                 Subject::Request(it) => request(it),
-                Subject::Poll(_) => say::decision::SILENT_POLL.to_string(),
+                Subject::Poll(_) => "a poll".to_string(),
                 Subject::Task(task) => match task.kind {
-                    TaskKind::Heartbeat(_) => say::decision::SILENT_HEARTBEATS.to_string(),
-                    TaskKind::Exchange(_) | TaskKind::Repair { .. } => {
-                        say::decision::SILENT_EXCHANGE.to_string()
-                    }
-                    TaskKind::Reap(_) => say::decision::SILENT_REAP.to_string(),
-                    TaskKind::Return { .. } => say::decision::SILENT_REPLICA.to_string(),
-                    _ => say::decision::SILENT_HINT.to_string(),
+                    TaskKind::Heartbeat(_) => "heartbeats".to_string(),
+                    TaskKind::Exchange(_) | TaskKind::Repair { .. } => "anti-entropy".to_string(),
+                    TaskKind::Reap(_) => "a tombstone check".to_string(),
+                    TaskKind::Return { .. } => "a transfer".to_string(),
+                    _ => "a hinted handoff".to_string(),
                 },
             };
-            say::decision::seems_down(name(node), because)
+            format!("suspects {}: timeout on {because}", name(node))
         }
-        Fact::SeemsUp { node } => say::decision::seems_up(name(node)),
+        Fact::SeemsUp { node } => format!("no longer suspects {}", name(node)),
         Fact::StandsIn { request, fallback, missing } if by == (*fallback).into() => {
-            say::decision::stands_in_itself(name(missing), request)
+            format!("acts as the fallback for {} in {request}", name(missing))
         }
         Fact::StandsIn { request, fallback, missing } => {
-            say::decision::stands_in(name(fallback), name(missing), request)
+            format!("{} is the fallback for {} in {request}", name(fallback), name(missing))
         }
-        Fact::HintKept { owner, key } => say::decision::hint_kept(key, name(owner)),
-        Fact::HintOffered { owner, key } => say::decision::hint_offered(name(owner), key),
-        Fact::HintDelivered { owner, key } => say::decision::hint_delivered(name(owner), key),
-        Fact::HintForgotten { owner, key } => say::decision::hint_forgotten(key, name(owner)),
-        Fact::HintGrew { owner, key } => say::decision::hint_grew(key, name(owner)),
-        Fact::Conflict { request, siblings } => say::decision::conflict(request, siblings),
+        Fact::HintKept { owner, key } => stores_hint(key, name(owner)),
+        Fact::HintOffered { owner, key } => format!("hands off {key} to {}", name(owner)),
+        Fact::HintDelivered { owner, key } => format!("hint delivered to {}: {key}", name(owner)),
+        Fact::HintForgotten { owner, key } => {
+            format!("deletes the hint for {}: {key}", name(owner))
+        }
+        Fact::HintGrew { owner, key } => {
+            format!("keeps the hint for {}: {key} was updated", name(owner))
+        }
+        Fact::Conflict { request, siblings } => format!("{request} finds {siblings} siblings"),
         Fact::ReadRepair { request, key, node } if by == (*node).into() => {
-            say::decision::read_repair_own(request, key)
+            format!("local read repair of {key} after {request}")
         }
         Fact::ReadRepair { request, key, node } => {
-            say::decision::read_repair(name(node), request, key)
+            format!("read repair of {key} on {} after {request}", name(node))
         }
-        Fact::AsksDurably { request, node } => say::decision::asks_durably(name(node), request),
-        Fact::BufferFlushed { entries } => say::decision::buffer_flushed(entries),
+        Fact::AsksDurably { request, node } => {
+            format!("asks {} to store {request} durably", name(node))
+        }
+        Fact::BufferFlushed { entries } => format!("flushes its write buffer: {entries}"),
         Fact::ClockTruncated { request, node, counter } => {
-            say::decision::clock_truncated(name(node), counter, request)
+            format!("drops {}:{counter} from the clock of {request}", name(node))
         }
-        Fact::Overruled { request } => say::decision::overruled(request),
+        Fact::Overruled { request } => format!("discards {request}: last write wins"),
         Fact::TombstoneStays { key, node } if by == (*node).into() => {
-            say::decision::tombstone_stays_itself(key)
+            format!("keeps the tombstone of {key}: local check failed")
         }
-        Fact::TombstoneStays { key, node } => say::decision::tombstone_stays(key, name(node)),
-        Fact::TombstoneReaped { key } => say::decision::tombstone_reaped(key),
-        Fact::BackgroundSlows { slices } => say::decision::background_slows(slices),
-        Fact::BackgroundRecovers { slices } => say::decision::background_recovers(slices),
-        Fact::ChangeHeard { change } => say::decision::change_heard(name(change)),
-        Fact::ChangeAgreed { change } => say::decision::change_agreed(name(change)),
+        Fact::TombstoneStays { key, node } => {
+            format!("keeps the tombstone of {key}: {} has not agreed", name(node))
+        }
+        Fact::TombstoneReaped { key } => format!("garbage-collects the tombstone of {key}"),
+        Fact::BackgroundSlows { slices } => format!("throttles background tasks to {slices}/s"),
+        Fact::BackgroundRecovers { slices } => format!("speeds up background tasks to {slices}/s"),
+        Fact::ChangeHeard { change } => format!("learns of: {}", name(change)),
+        Fact::ChangeAgreed { change } => format!("known to all: {}", name(change)),
         Fact::ChangeInEffect { change, epoch } => {
-            say::decision::change_in_effect(name(change), epoch)
+            format!("applies: {}, ring epoch {epoch}", name(change))
         }
         Fact::ChangeRefused { change, why } => {
-            say::decision::change_refused(name(change), name(&bad_change(*why)))
+            format!("rejects {}: {}", name(change), name(&bad_change(*why)))
         }
         Fact::RangesOffered { to, ranges: count } => {
-            say::decision::ranges_offered(say::number::ranges(*count), name(to))
+            format!("offers {} to {}", english::counted(*count, "range"), name(to))
         }
         Fact::RangesConfirmed { from, ranges: count } => {
-            say::decision::ranges_confirmed(say::number::ranges(*count), name(from))
+            format!("accepts {} from {}", english::counted(*count, "range"), name(from))
         }
-        Fact::RangesGiven { keys } => say::decision::ranges_given(say::number::keys(*keys)),
-        Fact::NotMine { key, .. } => say::decision::not_mine(key),
-        Fact::ReplicaDropped { key } => say::decision::replica_dropped(key),
-        Fact::HintRerouted { owner, key } => say::decision::hint_rerouted(key, name(owner)),
-        Fact::Emptied => say::decision::EMPTIED.to_string(),
-        Fact::FetchesRing => say::decision::FETCHES_RING.to_string(),
-        Fact::RingFetched { epoch } => say::decision::ring_fetched(epoch),
-        Fact::Fences { node } => say::decision::fences(name(node)),
-        Fact::Discards { key } => say::decision::discards(key),
-        Fact::FenceLifted => say::decision::FENCE_LIFTED.to_string(),
-        Fact::RepairBegun { peers } => say::decision::repair_begun(say::number::nodes(*peers)),
-        Fact::RepairEnded { keys, failed: None } => say::decision::repair_ended(keys),
-        Fact::RepairEnded { failed: Some(node), .. } => say::decision::repair_failed(name(node)),
-        Fact::NoRoom => say::decision::NO_ROOM.to_string(),
-        Fact::SectorBroken { slot } => say::decision::sector_broken(place(names, slot)),
+        Fact::RangesGiven { keys } => {
+            format!("range transfer complete: {}", english::counted(*keys, "key"))
+        }
+        Fact::NotMine { key, .. } => format!("is not a replica of {key}"),
+        Fact::ReplicaDropped { key } => format!("drops {key}: its current replicas store it"),
+        Fact::HintRerouted { owner, key } => {
+            format!("redirects the hint for {}: {key}", name(owner))
+        }
+        Fact::Emptied => "has left the ring and stores no data".to_string(),
+        Fact::FetchesRing => "has no ring, fetches it before serving".to_string(),
+        Fact::RingFetched { epoch } => format!("has fetched the ring, epoch {epoch}"),
+        Fact::Fences { node } => format!("fences {}: it blocks tombstone collection", name(node)),
+        Fact::Discards { key } => format!("is fenced, discards {key}"),
+        Fact::FenceLifted => "has discarded its data, lifts its fence".to_string(),
+        Fact::RepairBegun { peers } => {
+            format!("starts a repair with {}", english::counted(*peers, "node"))
+        }
+        Fact::RepairEnded { keys, failed: None } => {
+            format!("repair complete, differences found: {keys}")
+        }
+        Fact::RepairEnded { failed: Some(node), .. } => {
+            format!("repair incomplete: failed at {}", name(node))
+        }
+        Fact::NoRoom => "write failed: disk full".to_string(),
+        Fact::SectorBroken { slot } => {
+            format!("{} is corrupted, treated as missing", place(names, slot))
+        }
         Fact::Chooses { request, to, choice: CoordinatorChoice::Fastest } => {
-            say::decision::chooses_fastest(request, name(to))
+            format!("forwards {request} to {}, fastest in the last read", name(to))
         }
-        Fact::Chooses { request, to, .. } => say::decision::chooses(request, name(to)),
+        Fact::Chooses { request, to, .. } => {
+            format!("forwards {request} to {}, first in the preference list", name(to))
+        }
         Fact::PhiCrossed { node, phi, mean } => {
             let tenths = phi / 100;
-            say::decision::phi_crossed(name(node), tenths / 10, tenths % 10, mean)
+            format!(
+                "phi of {node} is {phi}.{tenths}, mean {mean}",
+                node = name(node),
+                phi = tenths / 10,
+                tenths = tenths % 10
+            )
         }
-        Fact::AnswersAgain { request } => say::decision::answers_again(request),
-        Fact::Drives { request, to } => say::decision::drives(request, name(to)),
-        Fact::LearnsRing { from, epoch } => say::decision::learns_ring(name(from), epoch),
-        Fact::NothingThere { request, places } => say::decision::nothing_there(request, places),
+        Fact::AnswersAgain { request } => format!("resends the response to {request}"),
+        Fact::Drives { request, to } => format!("routes {request} directly to {}", name(to)),
+        Fact::LearnsRing { from, epoch } => {
+            format!("fetches the ring from {}, epoch {epoch}", name(from))
+        }
+        Fact::NothingThere { request, places } => {
+            format!("not found for {request}, empty replicas: {places}")
+        }
         Fact::OutOfReach { request, answers, needed } => {
-            say::decision::out_of_reach(request, answers, needed)
+            format!("quorum impossible for {request}: {answers} of {needed}")
         }
-        Fact::TreesBuilt { keys } => say::decision::trees_built(say::number::keys(*keys)),
-        Fact::ExchangeBegun { with, .. } => say::decision::exchange_begun(name(with)),
-        Fact::KeyRepaired { key, with } => say::decision::key_repaired(key, name(with)),
+        Fact::TreesBuilt { keys } => {
+            format!("builds Merkle trees: {}", english::counted(*keys, "key"))
+        }
+        Fact::ExchangeBegun { with, .. } => format!("starts anti-entropy with {}", name(with)),
+        Fact::KeyRepaired { key, with } => format!("synchronized {key} with {}", name(with)),
         Fact::ExchangeEnded { with, end, keys, hashes, bytes } => {
-            let cost = say::decision::cost(say::number::hashes(*hashes), bytes);
+            let cost = format!("{}, {bytes} bytes", english::counted_as(*hashes, "hash", "hashes"));
             match (end, keys) {
-                (ExchangeEnd::Agreed, 0) => say::decision::trees_equal(name(with), cost),
+                (ExchangeEnd::Agreed, 0) => format!("in sync with {}: {cost}", name(with)),
                 (ExchangeEnd::Agreed, _) => {
-                    say::decision::trees_mended(say::number::keys(*keys), name(with), cost)
+                    format!(
+                        "{} repaired with {}: {cost}",
+                        english::counted(*keys, "key"),
+                        name(with)
+                    )
                 }
-                (ExchangeEnd::Silent, _) => say::decision::exchange_silent(name(with), cost),
-                (ExchangeEnd::OtherScope, _) => say::decision::exchange_other_scope(name(with)),
+                (ExchangeEnd::Silent, _) => {
+                    format!("anti-entropy with {} timed out: {cost}", name(with))
+                }
+                (ExchangeEnd::OtherScope, _) => {
+                    format!("skips anti-entropy: {} has a different ring or N", name(with))
+                }
             }
         }
     }
+}
+
+/// What a fallback does with a write.
+pub fn stores_hint(key: impl Display, owner: impl Display) -> String {
+    format!("stores {key} as a hint for {owner}")
 }

@@ -1,5 +1,7 @@
 //! What each kind of message says in a row.
 
+use std::fmt::Display;
+
 use dynamo_core::membership::Entry;
 use dynamo_core::merkle::Path;
 use dynamo_core::node::get::GetOutcome;
@@ -8,11 +10,12 @@ use dynamo_core::node::sync::{Found, Places};
 use dynamo_core::{
     ContextToken, History, Message, NotFound, Stage, Stamp, Subject, Task, TaskKind,
 };
-use dynamo_words as say;
 
 use super::events::RowWriter;
 use super::facts::place;
 use super::reasons::refusal;
+use crate::english;
+use crate::trace::transcript::reasons::unknown_outcome;
 
 impl RowWriter<'_> {
     pub fn message(&self, message: &Message) -> String {
@@ -22,9 +25,9 @@ impl RowWriter<'_> {
             Message::Put(put) | Message::PutAgain(put) => {
                 let seen = put.context.open(&put.key).unwrap_or_default();
                 let seen = if seen.is_empty() {
-                    say::content::NO_CONTEXT.to_string()
+                    "without context".to_string()
                 } else {
-                    say::content::context(names.context(&put.key, &seen))
+                    format!("context {}", names.context(&put.key, &seen))
                 };
                 let verb = match (message, &put.value) {
                     (Message::Put(_), Some(_)) => "put",
@@ -39,12 +42,10 @@ impl RowWriter<'_> {
                     PutOutcome::Stored(token) => {
                         let context = token.open(&reply.key).unwrap_or_default();
                         let names = names.context(&reply.key, &context);
-                        say::content::stored(names, fastest(token))
+                        format!("ok, context {names}{}", fastest(token))
                     }
-                    PutOutcome::Failed(why) => say::content::failed(refusal(why)),
-                    PutOutcome::Unknown { answers, needed } => {
-                        say::outcome::unknown(answers, needed)
-                    }
+                    PutOutcome::Failed(why) => failed(refusal(why)),
+                    PutOutcome::Unknown { answers, needed } => unknown_outcome(answers, needed),
                 };
                 format!("put-reply {} {end}", reply.request)
             }
@@ -60,9 +61,9 @@ impl RowWriter<'_> {
                     GetOutcome::Found { siblings, context: token } => {
                         let context = token.open(&reply.key).unwrap_or_default();
                         let context = names.context(&reply.key, &context);
-                        say::content::found(siblings.len(), context, fastest(token))
+                        format!("{} found, context {context}{}", siblings.len(), fastest(token))
                     }
-                    GetOutcome::Failed(why) => say::content::failed(refusal(why)),
+                    GetOutcome::Failed(why) => failed(refusal(why)),
                 };
                 format!("get-reply {} {end}", reply.request)
             }
@@ -72,9 +73,9 @@ impl RowWriter<'_> {
                 let holds = names.versions(&write.slot.key, &write.versions);
                 let errand = match &write.subject {
                     Subject::Task(task) => match &task.kind {
-                        TaskKind::Handoff { .. } => say::content::HINT_HOME,
+                        TaskKind::Handoff { .. } => " (hinted handoff)",
                         TaskKind::Repair { .. } if matches!(message, Message::Write(_)) => {
-                            say::content::MORE_THAN_OFFERED
+                            " (merged versions)"
                         }
                         TaskKind::Repair { .. }
                         | TaskKind::Exchange(_)
@@ -83,8 +84,8 @@ impl RowWriter<'_> {
                         | TaskKind::Gossip(_)
                         | TaskKind::Ranges(_)
                         | TaskKind::Reap(_) => "",
-                        TaskKind::Transfer { .. } => say::content::NEW_OWNER,
-                        TaskKind::Return { .. } => say::content::TO_OWNER,
+                        TaskKind::Transfer { .. } => " (range transfer)",
+                        TaskKind::Return { .. } => " (to a current replica)",
                     },
                     Subject::Request(_) | Subject::Poll(_) => "",
                 };
@@ -100,23 +101,24 @@ impl RowWriter<'_> {
             }
             Message::Compare(compare) => match &compare.at {
                 Places::Roots(roots) => {
-                    format!("compare {}", say::number::roots(roots.len()))
+                    format!("compare {}", english::counted(roots.len(), "root"))
                 }
                 Places::Inner(places) => {
-                    format!("compare {}", say::content::below(say::number::nodes(places.len())))
+                    format!("compare children of {}", english::counted(places.len(), "node"))
                 }
             },
             Message::Hashes(hashes) => match &hashes.found {
-                Found::OtherScope(_) => format!("hashes {}", say::content::OTHER_TREES),
-                Found::Below(below) if below.is_empty() => {
-                    format!("hashes {}", say::content::ALL_EQUAL)
-                }
+                Found::OtherScope(_) => String::from("hashes none: different ring or N"),
+                Found::Below(below) if below.is_empty() => String::from("hashes none: all equal"),
                 Found::Below(below) => {
                     let hashes: usize = below.iter().map(|(_, _, below)| below.len()).sum();
                     let roots = below.iter().filter(|(_, path, _)| *path == Path::ROOT).count();
                     match roots {
                         0 => format!("hashes {hashes}"),
-                        _ => format!("hashes {hashes}: {}", say::content::ranges_differ(roots)),
+                        _ => format!(
+                            "hashes {hashes}: {}",
+                            english::counted_as(roots, "range differs", "ranges differ")
+                        ),
                     }
                 }
             },
@@ -124,23 +126,22 @@ impl RowWriter<'_> {
             Message::Gossip(digest) => format!("gossip {}", digest.history),
             Message::History(news) => format!("history {}", names.nodes(&known(&news.history))),
             Message::RangeOffer(offer) => {
-                format!("range-offer {}", say::number::ranges(offer.ranges))
+                format!("range-offer {}", english::counted(offer.ranges, "range"))
             }
             Message::RangeConfirm(offer) => {
-                format!("range-confirm {}", say::number::ranges(offer.ranges))
+                format!("range-confirm {}", english::counted(offer.ranges, "range"))
             }
-            Message::Ping(_) => format!("ping {}", say::content::AND_ON),
+            Message::Ping(_) => String::from("ping (repeats until it responds)"),
             Message::Pong(_) => "pong".to_string(),
             Message::RingPoll(_) => "ring-poll".to_string(),
             Message::RingReply(reply) => {
                 let ring = &reply.ring;
-                let members = say::number::members(ring.members.len());
-                format!("ring-reply {}", say::content::ring(ring.epoch, members))
+                let members = english::counted(ring.members.len(), "member");
+                format!("ring-reply epoch {}, {members}", ring.epoch)
             }
             Message::ReapQuery(query) => format!("reap-query {}", task_key(&query.task)),
             Message::ReapVote(vote) => {
-                let vote_words =
-                    if vote.agrees { say::content::AGREED } else { say::content::NOT_YET };
+                let vote_words = if vote.agrees { "agreed" } else { "not yet" };
                 format!("reap-vote {} {vote_words}", task_key(&vote.task))
             }
             Message::Reap(reap) => format!("reap {}", task_key(&reap.task)),
@@ -150,7 +151,7 @@ impl RowWriter<'_> {
 
 /// The fastest replier that a context names.
 fn fastest(token: &ContextToken) -> String {
-    token.fastest().map_or(String::new(), say::content::fastest)
+    token.fastest().map_or(String::new(), |node| format!(", fastest {node}"))
 }
 
 fn task_key(task: &Task) -> String {
@@ -160,13 +161,17 @@ fn task_key(task: &Task) -> String {
 /// The changes in a history of the members.
 fn known(history: &History) -> String {
     let change = |(stamp, entry): (&Stamp, &Entry)| match &entry.stage {
-        Stage::Announced(seen) => say::content::seen_by(&entry.change, seen.len()),
-        Stage::Agreed(given) => say::content::agreed(&entry.change, given.len()),
+        Stage::Announced(seen) => format!("{} seen by {}", entry.change, seen.len()),
+        Stage::Agreed(given) => format!("{} agreed, transferred by {}", entry.change, given.len()),
         Stage::InEffect => match history.followers(stamp) {
-            Some(followers) => say::content::followed_by(&entry.change, followers.len()),
-            None => say::content::in_effect(&entry.change),
+            Some(followers) => format!("{} applied by {}", entry.change, followers.len()),
+            None => format!("{} in effect", entry.change),
         },
     };
     let all: Vec<String> = history.iter().map(change).collect();
-    if all.is_empty() { say::content::FOUNDERS_ONLY.to_string() } else { all.join(", ") }
+    if all.is_empty() { "(initial members only)".to_string() } else { all.join(", ") }
+}
+
+fn failed(why: impl Display) -> String {
+    format!("failed: {why}")
 }

@@ -5,7 +5,6 @@ use dynamo_session::commands::node_menu::{Item, items};
 use dynamo_session::course::study::Study;
 use dynamo_session::shown::Shown;
 use dynamo_sim::Command;
-use dynamo_words as say;
 
 use crate::kit::prelude::*;
 use crate::parts::{act_button, process_button};
@@ -64,8 +63,8 @@ pub fn actions(
             { power }
             { common }
             <button type="button" class="button is-small menu" aria-expanded={is_open.to_string()}
-                aria-label={say::menu::more_for(view.name(id))} {onclick}>{ say::menu::MORE }</button>
-            if is_open { <div class="menu-list" role="group" aria-label={say::menu::about(view.name(id))}>{ menu }</div> }
+                aria-label={format!("More for {}", view.name(id))} {onclick}>{ "More" }</button>
+            if is_open { <div class="menu-list" role="group" aria-label={format!("Actions for {}", view.name(id))}>{ menu }</div> }
         </div>
     }
 }

@@ -3,14 +3,14 @@
 use dynamo_core::{NodeId, Stage, Timer};
 use dynamo_scene::eyes::{Difference, differences, said};
 use dynamo_scene::members;
+use dynamo_scene::stage::transfer_caption;
 use dynamo_scene::words::Tone;
 use dynamo_session::commands::forms;
 use dynamo_session::session::{Action, Select};
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::node::suspicion;
-use dynamo_sim::Command;
 use dynamo_sim::view::NodeView;
-use dynamo_words as say;
+use dynamo_sim::{Command, english};
 use yew::prelude::*;
 
 use crate::kit::fields::on_choose;
@@ -65,7 +65,7 @@ fn peers(shown: &Shown, dispatch: &Dispatch, id: NodeId, node: &NodeView) -> Vec
             }
             None if ring.member(peer).is_none() => {}
             None if is_large => has_unlisted = true,
-            None => all.push(tile(dispatch, peer, say::common::UP, Tone::Good)),
+            None => all.push(tile(dispatch, peer, "up", Tone::Good)),
         }
     }
     if has_unlisted {
@@ -103,28 +103,31 @@ pub fn membership(shown: &Shown, dispatch: &Dispatch, id: NodeId, node: &NodeVie
     let mut rows: Vec<Html> = Vec::new();
     for (stamp, entry) in known.history.iter() {
         let stage = match &entry.stage {
-            Stage::Announced(seen) => say::node_card::seen_by(say::number::nodes(seen.len())),
+            Stage::Announced(seen) => format!("known to {}", english::counted(seen.len(), "node")),
             Stage::Agreed(given) => {
-                say::node_card::agreed_given_by(say::number::nodes(given.len()))
+                format!(
+                    "known to all, data transferred by {}",
+                    english::counted(given.len(), "node")
+                )
             }
-            Stage::InEffect => say::node_card::IN_EFFECT.to_string(),
+            Stage::InEffect => "applied".to_string(),
         };
         let change = capital(&members::change(&entry.change, shown.names()));
-        rows.push((change + &say::node_card::change(name(stamp.by), stage)).into());
+        rows.push((change + &format!(", submitted to {}: {stage}", name(stamp.by))).into());
     }
     if let Some(pending) = known.agreed() {
         for ((from, to), ranges) in pending.moves.iter() {
-            let ranges = say::number::ranges(*ranges);
+            let ranges = english::counted(*ranges, "range");
             rows.push(tag::hint(match pending.given.contains(from) {
-                true => say::ring::transfer_done(name(*from), ranges, name(*to)),
-                false => say::ring::transfer(name(*from), ranges, name(*to)),
+                true => format!("{} has transferred {ranges} to {}", name(*from), name(*to)),
+                false => transfer_caption(name(*from), ranges, name(*to)),
             }));
         }
     }
     if node.timers.contains_key(&Timer::Gossip) {
         rows.push(next_peer(shown, dispatch, id, node));
     }
-    section(say::node_card::CHANGES_OF_THE_MEMBERS, rows)
+    section("Membership changes", rows)
 }
 
 /// The peer of the next gossip: by chance, or the one that a command names.
@@ -137,9 +140,9 @@ fn next_peer(shown: &Shown, dispatch: &Dispatch, id: NodeId, view: &NodeView) ->
     });
     let peers = shown.nodes().into_iter().filter(|peer| *peer != id);
     html! {
-        <label class="next-peer">{ say::node_card::NEXT_PEER }{ " " }
+        <label class="next-peer">{ "Next peer" }{ " " }
             <select class="input" onchange={name}>
-                <option value="" disabled={true} selected={view.named_peer.is_none()}>{ say::node_card::BY_CHANCE }</option>
+                <option value="" disabled={true} selected={view.named_peer.is_none()}>{ "random" }</option>
                 { for peers.map(|peer| html! {
                     <option key={peer.0} value={peer.to_string()} selected={view.named_peer == Some(peer)}>{ shown.view.name(peer) }</option>
                 }) }

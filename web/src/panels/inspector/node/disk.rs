@@ -3,9 +3,8 @@
 use dynamo_core::{EngineKind, NodeId, Slot, Store, Versions};
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::phrase::{Detail, Phrase};
-use dynamo_sim::Command;
 use dynamo_sim::view::NodeView;
-use dynamo_words as say;
+use dynamo_sim::{Command, english};
 
 use crate::kit::prelude::*;
 use crate::kit::tag;
@@ -29,9 +28,9 @@ pub fn rows(
         let content = html! {
             <>
                 { versions(shown, &slot.key, set) }
-                if node.unflushed.contains(slot) { { tag::hint(say::node_card::UNSAVED) } }
+                if node.unflushed.contains(slot) { { tag::hint("not flushed: lost if the node crashes") } }
                 if can_rot {
-                    { act_button(dispatch, say::node_card::BREAK, say::node_card::break_on(&slot.key, id), Command::Rot(id, slot.key.clone())) }
+                    { act_button(dispatch, "Corrupt", format!("Corrupt {} on {id}", slot.key), Command::Rot(id, slot.key.clone())) }
                 }
             </>
         };
@@ -58,7 +57,7 @@ pub fn rows(
     rows.append(&mut replicas);
     if is_whole || listed < node.disk.len() {
         let hints = node.hints().count();
-        let keys = say::number::keys(node.disk.len() - hints);
+        let keys = english::counted(node.disk.len() - hints, "key");
         let name = match hints {
             _ if is_whole => "Show fewer".into(),
             0 => format!("Show all {keys}"),

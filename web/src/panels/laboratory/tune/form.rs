@@ -1,6 +1,7 @@
 //! "Choose N, R and W": the fields. Requirements come first, then the cluster.
 
 use dynamo_lab::tune::{Input, Scenario, System};
+use dynamo_sim::english;
 use yew::prelude::*;
 
 use super::{State, Store, id};
@@ -38,7 +39,7 @@ pub(super) fn fields(state: &State, store: &Store) -> Html {
                 { fields(&[Input::Failure, Input::Target, Input::Percentile]) }
             </fieldset>
             <details open={state.is_unfolded}>
-                <summary>{ "Your cluster" }<span>{ format!(": {}", dynamo_words::number::nodes(state.texts[Input::Nodes as usize].parse::<u16>().unwrap_or(0))) }</span></summary>
+                <summary>{ "Your cluster" }<span>{ format!(": {}", english::counted(state.texts[Input::Nodes as usize].parse::<u16>().unwrap_or(0), "node")) }</span></summary>
                 <div class="tune-fields">
                     { fields(&[Input::System, Input::Reads, Input::Nodes, Input::DataCentres, Input::Delay]) }
                     { kind.around(html! {

@@ -2,7 +2,6 @@
 
 use dynamo_lab::tune::{Figure, Figures, Input, Row, Tuning, Verdict};
 use dynamo_session::sort::InOrder;
-use dynamo_words::{lab, tune as say};
 
 use crate::kit::prelude::*;
 use crate::panels::laboratory::open::Opener;
@@ -14,9 +13,16 @@ const CONFIGURATION: usize = 1;
 /// `order` is twice the sorted column, plus one if it is descending.
 pub fn table(tuning: &Tuning, order: &UseStateHandle<usize>, opener: &Opener) -> Html {
     let percentile = tuning.inputs().text(Input::Percentile);
-    let (read, write) = (say::read_latency(&percentile), say::write_latency(&percentile));
-    let titles =
-        [say::CONFIGURATION, say::VERDICT, &read, &write, say::FAILED, lab::STALE, lab::LOST];
+    let (read, write) = (format!("Read p{percentile}"), format!("Write p{percentile}"));
+    let titles = [
+        "Configuration",
+        "Verdict",
+        &read,
+        &write,
+        "Failed requests",
+        "Stale reads",
+        "Lost writes",
+    ];
     let (sorted_by, is_descending) = (**order / 2, **order % 2 == 1);
     let heading = |(title, column): (&str, usize)| {
         let direction = if is_descending { "descending" } else { "ascending" };
@@ -37,7 +43,7 @@ pub fn table(tuning: &Tuning, order: &UseStateHandle<usize>, opener: &Opener) ->
             <tbody key={&*name} class={(row.verdict == Verdict::Recommended).then_some("is-best")}>
                 <tr>
                     <th scope="row">
-                        <button type="button" class="link" title={say::open(&name)} disabled={example.is_none()} {onclick}>{ &name }</button>
+                        <button type="button" class="link" title={format!("{name}: open an example run")} disabled={example.is_none()} {onclick}>{ &name }</button>
                     </th>
                     <td class="tune-verdict">{ &row.remark }</td>
                     { cells(&trial.figures, &trial.figures.medians) }
@@ -49,7 +55,7 @@ pub fn table(tuning: &Tuning, order: &UseStateHandle<usize>, opener: &Opener) ->
         }
     };
     html! {
-        <table class="tune-table" aria-label={say::RESULTS}>
+        <table class="tune-table" aria-label="Configurations">
             <caption class="hint">{ "Under the chosen failure. Ranges are 95% confidence intervals, and latencies cover successful requests." }</caption>
             <thead><tr>{ for titles.into_iter().zip([CONFIGURATION, VERDICT, 2, 3, 4, 5, 6]).map(heading) }</tr></thead>
             { for tuning.rows().iter().in_order(|row| key(row, sorted_by, is_descending)).map(body) }
@@ -64,7 +70,7 @@ fn cells(figures: &Figures, medians: &[Figure]) -> Html {
             <td>
                 { &figure.text }{ " " }<small>{ &figure.uncertainty }</small>
                 if let Some(median) = medians.get(column).filter(|it| it.value.is_some()) {
-                    <div class="tune-median">{ say::median(&median.text) }</div>
+                    <div class="tune-median">{ format!("p50 {}", median.text) }</div>
                 }
             </td>
         }

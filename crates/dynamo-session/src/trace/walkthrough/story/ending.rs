@@ -8,8 +8,7 @@ use dynamo_scene::stage::Counted;
 use dynamo_scene::steps::naming::{Naming, Style};
 use dynamo_sim::account::{Account, Attempt, Contact};
 use dynamo_sim::explain::Question;
-use dynamo_sim::{EventId, Moment};
-use dynamo_words::capitalized;
+use dynamo_sim::{EventId, Moment, english};
 
 use super::{Author, sentence};
 use crate::trace::walkthrough::{Line, Step};
@@ -26,7 +25,7 @@ impl Author<'_> {
             (Question::Replica { node, .. }, _) => self.replica(*node),
             (Question::Event(id), Some(flag)) => {
                 let title = format!("{} is lost", self.name(flag.write));
-                self.at_result(capitalized(title), Some(*id))
+                self.at_result(english::capitalized(&title), Some(*id))
             }
             (Question::Event(id), None) => self
                 .read(*id, earliest)

@@ -1,11 +1,9 @@
 //! The detail of a check's result, before it is printed.
 
-use alloc::borrow::Cow;
-use alloc::string::String;
-use core::fmt::{self, Arguments};
+use std::borrow::Cow;
+use std::fmt;
 
 /// A statement and its remedy. They stay apart, because replays add to one and replace the other.
-#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct Detail {
     /// What happened, or why.
@@ -15,9 +13,15 @@ pub struct Detail {
 }
 
 impl Detail {
-    pub(crate) fn new(statement: Arguments<'_>, remedy: Arguments<'_>) -> Self {
-        let text = |part| Cow::Owned(alloc::fmt::format(part));
-        Detail { statement: text(statement), remedy: Some(text(remedy)) }
+    pub(crate) fn new(
+        statement: impl Into<Cow<'static, str>>,
+        remedy: impl Into<Cow<'static, str>>,
+    ) -> Self {
+        Detail { statement: statement.into(), remedy: Some(remedy.into()) }
+    }
+
+    pub(crate) const fn fixed(statement: &'static str, remedy: &'static str) -> Self {
+        Detail { statement: Cow::Borrowed(statement), remedy: Some(Cow::Borrowed(remedy)) }
     }
 }
 

@@ -1,3 +1,0 @@
-//! The integration tests, in one binary because each binary is linked with every dependency.
-
-mod vocabulary;
