@@ -46,7 +46,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     let view = run.view_at(Moment::end_of(run.known_until()));
     let picture = svg::document(&stage(&view, Some(&Key::new("visits")?), None), "Visits", STYLE);
     assert!(picture.contains(".stage {"), "the picture has no style");
-    let records = dynamo_words::number::records(run.trace().len());
+    let records = format!("{} records", run.trace().len());
     println!("{seen} visits, {records}, a picture of {} bytes", picture.len());
     Ok(())
 }
