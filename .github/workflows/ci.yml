@@ -29,9 +29,6 @@ jobs:
         target
     steps:
       - uses: actions/checkout@v5
-        with:
-          # The semver step needs an earlier commit.
-          fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
           node-version: 24

@@ -25,8 +25,6 @@ jobs:
     timeout-minutes: 300
     steps:
       - uses: actions/checkout@v5
-        with:
-          fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
           node-version: 24

@@ -7,7 +7,7 @@ use crate::Outcome;
 use crate::shell::{self, capture, command, root};
 use crate::tools::{self, Tool};
 
-/// The commit that the Rust API and the page budgets refer to.
+/// The commit that the page budgets refer to.
 pub const BASELINE: &str = "b9b7628e";
 const RELEASE_0_2_0: &str = "44066c9";
 /// The versions that were published without a tag, each with its last commit.

@@ -20,7 +20,6 @@ mod foreign;
 mod guide;
 mod javascript;
 mod layers;
-mod semver;
 
 /// Static checks.
 pub const LINT: &[Step] = &[
@@ -46,7 +45,7 @@ pub const TEST: &[Step] = &[
     Step { name: "markup", needs: None, run: markup },
     Step { name: "model", needs: None, run: model },
     Step { name: "guide", needs: None, run: guide::check },
-    Step { name: "semver", needs: None, run: |_| semver::check() },
+    Step { name: "released", needs: None, run: |_| guide::released_programs() },
     Step { name: "dask", needs: None, run: |_| dask::check().into() },
     Step {
         name: "dist",

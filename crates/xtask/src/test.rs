@@ -323,7 +323,7 @@ mod tests {
             lanes("--rest --from slow"),
             [
                 ["", ""],
-                ["guide semver dask slow markup model", "dist dev browsers"],
+                ["guide released dask slow markup model", "dist dev browsers"],
                 ["smoke remaining", ""]
             ]
         );

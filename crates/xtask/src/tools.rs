@@ -33,8 +33,6 @@ pub enum Tool {
     CargoFuzz,
     /// Changes the program and sees whether a test notices.
     CargoMutants,
-    /// Compares the public API with a release.
-    CargoSemverChecks,
     /// wasm-opt, Playwright, axe: what `package.json` names.
     NodePackages,
     /// Chromium.
@@ -51,7 +49,6 @@ const CARGO_DENY_OLDEST: &str = "0.19.0";
 const CARGO_ABOUT: &str = "0.9.3";
 const CARGO_FUZZ: &str = "0.13.2";
 const CARGO_MUTANTS: &str = "27.1.0";
-const CARGO_SEMVER_CHECKS: &str = "0.51.0";
 const PAGE_TARGET: &str = "wasm32-unknown-unknown";
 const NO_STD_TARGET: &str = "wasm32v1-none";
 
@@ -102,9 +99,6 @@ impl Tool {
                 version_of("cargo-mutants", &["mutants", "--version"])
                     .is_some_and(|v| at_least(&v, CARGO_MUTANTS))
             }
-            Tool::CargoSemverChecks => {
-                version("cargo-semver-checks").is_some_and(|v| at_least(&v, CARGO_SEMVER_CHECKS))
-            }
             Tool::NodePackages => browser::packages_are_current(),
             Tool::Browser => browser::is_installed()?,
         })
@@ -121,7 +115,6 @@ impl Tool {
             Tool::CargoAbout => format!("cargo-about {CARGO_ABOUT}"),
             Tool::CargoFuzz => format!("cargo-fuzz {CARGO_FUZZ}"),
             Tool::CargoMutants => format!("cargo-mutants {CARGO_MUTANTS}"),
-            Tool::CargoSemverChecks => format!("cargo-semver-checks {CARGO_SEMVER_CHECKS}"),
             Tool::NodePackages => "npm packages".to_owned(),
             Tool::Browser => "Chromium".to_owned(),
         })
@@ -149,7 +142,6 @@ impl Tool {
             Tool::CargoAbout => cargo("cargo-about", CARGO_ABOUT, "--features=cli"),
             Tool::CargoFuzz => cargo("cargo-fuzz", CARGO_FUZZ, ""),
             Tool::CargoMutants => cargo("cargo-mutants", CARGO_MUTANTS, ""),
-            Tool::CargoSemverChecks => cargo("cargo-semver-checks", CARGO_SEMVER_CHECKS, ""),
             Tool::NodePackages => browser::install_packages(),
             Tool::Browser => browser::install(),
         }

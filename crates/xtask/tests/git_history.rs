@@ -31,11 +31,8 @@ fn shell(machine: &Machine, script: &str) {
 
 #[test]
 #[ignore = "slow"] // It also needs Git, which the default run does not.
-fn without_the_history_the_api_check_and_the_site_say_what_they_skip() {
+fn without_the_history_the_site_says_what_it_skips() {
     for machine in [archive("archive"), repository("imported")] {
-        let (success, output) = machine.run("test semver");
-        assert!(success && output.contains("skipped: semver"), "{output}");
-        assert!(output.ends_with("0 passed, 0 failed\n"), "{output}");
         let (success, output) = machine.run("site");
         assert!(success && output.contains("Skipping /0.2.0/"), "{output}");
         assert!(output.contains("Skipping /0.2.1/"), "{output}");
@@ -82,10 +79,8 @@ fn a_shallow_or_damaged_clone_is_an_error() {
         ("echo [ > .git/config", "bad config"),
     ] {
         shell(&machine, damage);
-        for subcommand in ["test semver", "site"] {
-            let (success, output) = machine.run(subcommand);
-            assert!(!success && output.contains(advice), "{output}");
-        }
+        let (success, output) = machine.run("site");
+        assert!(!success && output.contains(advice), "{output}");
     }
     let (success, output) = machine.run("lint foreign");
     assert!(!success && !output.contains("machine-specific"), "{output}");
@@ -93,11 +88,11 @@ fn a_shallow_or_damaged_clone_is_an_error() {
 
 #[test]
 #[ignore = "slow"] // It also needs Git, which the default run does not.
-fn a_mistyped_baseline_does_not_turn_the_api_check_off() {
+fn a_mistyped_commit_does_not_drop_a_version_from_the_site() {
     let machine = repository("mistyped");
     // The tag stands in for the commit of 0.2.0.
     shell(&machine, "git tag 44066c9");
-    let (success, output) = machine.run("test semver");
+    let (success, output) = machine.run("site");
     assert!(!success && output.contains("baseline.rs"), "{output}");
 }
 

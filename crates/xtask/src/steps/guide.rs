@@ -1,4 +1,5 @@
-//! Tests the Rust guide's git dependency and its redb example. The step `outside` runs its program.
+//! Tests the Rust guide's git dependency, its redb example, and its programs as they were released.
+//! The step `outside` runs its current program.
 
 use std::fs;
 use std::path::Path;
@@ -15,7 +16,13 @@ pub fn check(effort: Effort) -> Report {
     report::libtest(git_dependency(effort).and_then(|()| redb_example()))
 }
 
-/// Shares the build of the core with the step `outside`.
+/// Runs the frozen programs of `tests/released` against today's crates.
+pub fn released_programs() -> Report {
+    let package = root().join("tests/outside/released");
+    report::libtest(capture(&mut cargo(&package, &["test", "--locked"])))
+}
+
+/// Shares the build of the crates with the step `outside`.
 fn cargo(package: &Path, args: &[&str]) -> Command {
     let mut cargo = command("cargo");
     cargo.args(args).current_dir(package);
