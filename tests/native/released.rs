@@ -4,10 +4,6 @@
 //! Each module tests one format. Lessons, the session and the command-line programs have their own
 //! `released.rs`, and the page has `tests/browser/released`.
 
-#[allow(deprecated, reason = "names of an earlier release")]
-#[path = "../released/0.1.0/dynamo_core.rs"]
-mod dynamo_core_0_1_0;
-
 mod commands;
 mod links;
 mod saved;
