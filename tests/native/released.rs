@@ -83,12 +83,3 @@ fn when(fact: &str, fields: &[(&str, &str)]) -> Trigger {
     let fields = fields.iter().map(|(name, value)| (name.to_string(), value.to_string()));
     Trigger::When(Pattern { fact: fact.into(), fields: fields.collect(), after: Duration::ZERO })
 }
-
-/// The program of the verbs is no library, so its table is read as text.
-#[test]
-fn cargo_xtask_answers_to_every_verb_that_it_had() {
-    let verbs = include_str!("../../crates/xtask/src/main.rs");
-    for name in sample("0.1.0/xtask-verbs.txt").text.lines() {
-        assert!(verbs.contains(&format!("\"{name}\"")), "{name}");
-    }
-}

@@ -1,49 +1,8 @@
-//! Verbs that play runs. This program knows nothing of the engine: it starts `dynamo`
-//! (`crates/dynamo-cli`), which people also install on its own, or a test that writes what it
-//! expects.
-
-use std::path::Path;
+//! Subcommands that need the engine. This program does not link it, so each starts a test or a tool.
 
 use crate::Outcome;
 use crate::shell::{self, command};
 use crate::tools::{self, Tool};
-
-/// Where small runs go, and how far a sweep is.
-const FOLDER: &str = "target/seeds";
-
-/// Runs `dynamo` with these arguments; it says itself what is wrong.
-fn dynamo(verb: &str, args: &[String], more: &[&str]) -> Outcome {
-    let mut dynamo = command("cargo");
-    // A file is named as seen from where the person is.
-    dynamo.current_dir(".").args(["run", "--quiet", "--package", "dynamo-cli", "--", verb]);
-    let status = dynamo.args(args).args(more).status();
-    match status.map_err(|error| format!("Cannot start cargo: {error}."))?.success() {
-        true => Ok(()),
-        false => Err(String::new()),
-    }
-}
-
-/// The verb `run`.
-pub fn run(args: &[String]) -> Outcome {
-    dynamo("run", args, &[])
-}
-
-/// The verb `check`.
-pub fn check(args: &[String]) -> Outcome {
-    dynamo("check", args, &[])
-}
-
-/// The verb `shrink`.
-pub fn shrink(args: &[String]) -> Outcome {
-    let file = args.first().map(Path::new).and_then(Path::file_stem).unwrap_or_default();
-    let output = shell::root().join(FOLDER).join(format!("{}-small.txt", file.display()));
-    dynamo("shrink", args, &["--output", &output.display().to_string()])
-}
-
-/// The verb `seeds`.
-pub fn seeds(args: &[String]) -> Outcome {
-    dynamo("sweep", args, &["--folder", &shell::root().join(FOLDER).display().to_string()])
-}
 
 /// Runs the tests of some files, which compare a committed file with what it would be now, or write
 /// it.

@@ -95,30 +95,6 @@ const VERBS: &[Verb] = &[
         run: browser::shots,
     },
     Verb {
-        name: "run",
-        args: "FILE [BRANCH]",
-        help: "Run a script and print its transcript (`dynamo run`).",
-        run: engine::run,
-    },
-    Verb {
-        name: "check",
-        args: "FILE [BRANCH]",
-        help: "Run a script and print the check results (`dynamo check`).",
-        run: engine::check,
-    },
-    Verb {
-        name: "shrink",
-        args: "FILE",
-        help: "Minimize a failing script and write it to target/seeds/ (`dynamo shrink`).",
-        run: engine::shrink,
-    },
-    Verb {
-        name: "seeds",
-        args: "[--count N] [--from SEED] [--seed SEED]",
-        help: "Run random scripts until one violates a check, then minimize it (`dynamo sweep`).",
-        run: engine::seeds,
-    },
-    Verb {
         name: "bugs",
         args: "[--count N] [--from SEED] [BUG ...]",
         help: "Plant the bugs of tests/planted-bugs.txt in a copy of the core, and report which ones \
@@ -157,12 +133,6 @@ const VERBS: &[Verb] = &[
     },
 ];
 
-/// Verbs of old that something else does now.
-const GONE: &[(&str, &str)] = &[(
-    "sizes",
-    "Use `cargo xtask dist`, which prints the sizes. The Wasm module may take 4,400 KB uncompressed.",
-)];
-
 fn main() -> ExitCode {
     let args: Vec<String> = env::args().skip(1).collect();
     if let Some(code) = rustc_wrapper::intercept(&args) {
@@ -174,10 +144,6 @@ fn main() -> ExitCode {
     };
     if matches!(name.as_str(), "help" | "--help" | "-h") {
         print!("{}", help());
-        return ExitCode::SUCCESS;
-    }
-    if let Some((_, instead)) = GONE.iter().find(|(gone, _)| gone == name) {
-        println!("{instead}");
         return ExitCode::SUCCESS;
     }
     let Some(verb) = VERBS.iter().find(|verb| verb.name == name) else {

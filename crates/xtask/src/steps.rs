@@ -63,15 +63,6 @@ pub const TEST: &[Step] = &[
 /// The default test run. `--rest` runs the other steps, and `dev`, which `smoke` needs.
 pub const DEFAULT: &[&str] = &["tools", "native", "dev", "basics"];
 
-/// Removed steps, and what replaces them.
-pub const GONE: &[(&str, &str)] = &[
-    ("clippy-wasm", "`clippy` checks the same code"),
-    ("wasm", "`journeys` tests the page and the engine in a browser"),
-    ("sizes", "`dist` checks the download size"),
-    ("words", "the check for texts outside `dynamo-words` was removed"),
-    ("language", "the check for texts outside `dynamo-words` was removed"),
-];
-
 /// Later steps ask again for what they need, so that each can also run alone.
 fn install() -> Outcome {
     use Tool::{Browser, NodePackages, PageTarget, Trunk, WasmBindgen};

@@ -10,7 +10,7 @@ use std::time::Instant;
 use dynamo_seeds::Sample;
 
 use crate::report::Report;
-use crate::steps::{DEFAULT, GONE, LINT, TEST};
+use crate::steps::{DEFAULT, LINT, TEST};
 use crate::{Outcome, cpu_time, progress, shell};
 use schedule::{Lane, phases};
 
@@ -77,9 +77,6 @@ fn names(table: &[Step]) -> BTreeSet<&'static str> {
 fn parse(mut implied: BTreeSet<&'static str>, args: &[String]) -> Outcome<Chosen> {
     let mut steps: Vec<&Step> = LINT.iter().chain(TEST).collect();
     let known = |name: &String| -> Outcome<&'static Step> {
-        if let Some((_, instead)) = GONE.iter().find(|(gone, _)| gone == name) {
-            return Err(format!("There is no step `{name}` any more: {instead}."));
-        }
         steps.iter().copied().find(|step| step.name == name).ok_or_else(|| {
             let names: Vec<_> = steps.iter().map(|step| step.name).collect();
             format!("There is no step `{name}`. Available steps: {}.", names.join(" "))

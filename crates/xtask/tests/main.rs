@@ -5,5 +5,4 @@ mod git_history;
 mod imports;
 mod install;
 mod layout;
-mod released;
 mod workflow;
