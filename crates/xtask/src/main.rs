@@ -16,7 +16,6 @@ mod baseline;
 mod bench;
 mod browser;
 mod bugs;
-mod cpu_time;
 mod engine;
 mod licenses;
 mod mutants;

@@ -9,8 +9,8 @@ use std::process::{Command, Stdio};
 use std::sync::LazyLock;
 use std::thread;
 
+use crate::Outcome;
 use crate::progress::Progress;
-use crate::{Outcome, cpu_time};
 
 /// The root of the repository.
 pub fn root() -> &'static Path {
@@ -115,23 +115,20 @@ pub fn capture(command: &mut Command) -> Outcome<Finished> {
     let mut child = command.spawn().map_err(|error| not_started(command, &error))?;
     let (progress, stdout, stderr) =
         (Progress::current(), child.stdout.take(), child.stderr.take());
-    let read = || {
-        thread::scope(|scope| {
-            let stderr = scope.spawn(|| {
-                let mut kept = String::new();
-                each_line(stderr, |line| kept += if progress.read(line) { line } else { "" });
-                kept
-            });
+    let (stdout, stderr) = thread::scope(|scope| {
+        let stderr = scope.spawn(|| {
             let mut kept = String::new();
-            each_line(stdout, |line| {
-                progress.read(line);
-                kept += line;
-            });
-            (kept, stderr.join().unwrap_or_default())
-        })
-    };
-    let (status, (stdout, stderr)) =
-        cpu_time::wait_after(child, read).map_err(|error| not_started(command, &error))?;
+            each_line(stderr, |line| kept += if progress.read(line) { line } else { "" });
+            kept
+        });
+        let mut kept = String::new();
+        each_line(stdout, |line| {
+            progress.read(line);
+            kept += line;
+        });
+        (kept, stderr.join().unwrap_or_default())
+    });
+    let status = child.wait().map_err(|error| not_started(command, &error))?;
     Ok(Finished { success: status.success(), all: format!("{stdout}{stderr}"), stdout })
 }
 

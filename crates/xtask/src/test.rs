@@ -1,7 +1,7 @@
 //! The subcommands `test` and `lint`: run the selected steps, continue after a failure, print a total.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt::{self, Write as _};
+use std::fmt::Write as _;
 use std::fs;
 use std::path::PathBuf;
 use std::thread::{self, ScopedJoinHandle};
@@ -11,7 +11,7 @@ use dynamo_seeds::Sample;
 
 use crate::report::Report;
 use crate::steps::{DEFAULT, LINT, TEST};
-use crate::{Outcome, cpu_time, progress, shell};
+use crate::{Outcome, progress, shell};
 use schedule::{Lane, phases};
 
 mod schedule;
@@ -133,7 +133,6 @@ fn run(Chosen { steps, effort }: Chosen) -> Outcome {
     let sample = effort.sample()?;
     let begin = Instant::now();
     let mut total = Report::default();
-    let mut cpu = Some(0.0);
     let mut broken = BTreeSet::new();
     let mut times = read_times();
     for phase in phases(&steps) {
@@ -142,15 +141,14 @@ fn run(Chosen { steps, effort }: Chosen) -> Outcome {
             let join = |it: ScopedJoinHandle<Vec<_>>| it.join().expect("steps do not panic");
             phase.map(start).into_iter().flat_map(join).collect()
         });
-        for (step, report, cost) in results {
-            cpu = cpu.zip(cost.cpu).map(|(sum, step)| sum + step);
+        for (step, report, seconds) in results {
             total.passed += report.passed;
             total.failed += report.failed;
             total.skipped.extend(report.skipped);
             if report.failed > 0 {
                 broken.insert(step.name);
             } else {
-                times.insert(step.name.to_owned(), cost.wall);
+                times.insert(step.name.to_owned(), seconds);
             }
         }
         write_times(&times);
@@ -159,7 +157,7 @@ fn run(Chosen { steps, effort }: Chosen) -> Outcome {
             break;
         }
     }
-    println!("{:<34} {}", "total", Cost { wall: begin.elapsed().as_secs_f64(), cpu });
+    println!("{:<34} {:>6.1} s", "total", begin.elapsed().as_secs_f64());
     for name in total.skipped {
         println!("skipped: {name}");
     }
@@ -180,34 +178,33 @@ fn run_lane(
     effort: Effort,
     mut broken: BTreeSet<&str>,
     times: &BTreeMap<String, f64>,
-) -> Vec<(&'static Step, Report, Cost)> {
+) -> Vec<(&'static Step, Report, f64)> {
     let mut results = Vec::new();
     for step in lane {
-        let (report, cost) = perform(step, effort, &broken, times);
+        let (report, seconds) = perform(step, effort, &broken, times);
         if report.failed > 0 {
             broken.insert(step.name);
         }
-        results.push((step, report, cost));
+        results.push((step, report, seconds));
     }
     results
 }
 
-/// Runs a step and prints its result.
+/// Runs a step, prints its result, and returns it with the seconds that it took.
 fn perform(
     step: &Step,
     effort: Effort,
     broken: &BTreeSet<&str>,
     times: &BTreeMap<String, f64>,
-) -> (Report, Cost) {
+) -> (Report, f64) {
     let last = times.get(step.name).map(|last| format!(" (took {last:.0} s last time)"));
     println!("{:<10} running{}", step.name, last.unwrap_or_default());
     let begin = Instant::now();
-    let (report, cpu) =
-        cpu_time::measure(|| match step.needs.filter(|name| broken.contains(name)) {
-            Some(name) => Err(format!("`{}` needs `{name}`, which failed.\n", step.name)).into(),
-            None => progress::watch(step.name, || (step.run)(effort)),
-        });
-    let cost = Cost { wall: begin.elapsed().as_secs_f64(), cpu };
+    let report: Report = match step.needs.filter(|name| broken.contains(name)) {
+        Some(name) => Err(format!("`{}` needs `{name}`, which failed.\n", step.name)).into(),
+        None => progress::watch(step.name, || (step.run)(effort)),
+    };
+    let seconds = begin.elapsed().as_secs_f64();
     let verdict = match (report.passed, report.failed) {
         (0, 0) => "skipped",
         (_, 0) => "ok",
@@ -217,28 +214,12 @@ fn perform(
         0 | 1 => String::new(),
         _ => format!("{} of {}", report.passed, report.passed + report.failed),
     };
-    let mut text = format!("{:<10} {verdict:<7}{tests:>16} {cost}", step.name);
+    let mut text = format!("{:<10} {verdict:<7}{tests:>16} {seconds:>6.1} s", step.name);
     if report.failed > 0 {
         let _ = write!(text, "\n{}", report.output.trim_end());
     }
     println!("{text}");
-    (report, cost)
-}
-
-/// The seconds that some work took.
-struct Cost {
-    wall: f64,
-    cpu: Option<f64>,
-}
-
-impl fmt::Display for Cost {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:>6.1} s", self.wall)?;
-        match self.cpu {
-            Some(cpu) => write!(f, " {cpu:>7.1} s CPU"),
-            None => Ok(()),
-        }
-    }
+    (report, seconds)
 }
 
 fn times_path() -> PathBuf {

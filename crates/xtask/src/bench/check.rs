@@ -6,8 +6,8 @@ use std::time::Instant;
 
 use super::engines::{ROUNDS, rounds};
 use super::{Row, spread};
+use crate::Outcome;
 use crate::shell::{self, capture, command, root};
-use crate::{Outcome, cpu_time};
 
 /// Steady traffic in periods of 30 s, since one workload has at most 5,000 requests.
 fn script(periods: u32) -> String {
@@ -18,14 +18,13 @@ fn script(periods: u32) -> String {
     format!("dynamo 1\nsetup nodes=5 seed=7\n{workloads}until {}s\n", 30 * periods)
 }
 
-/// The mean CPU time of several checks of a script, or else their elapsed time.
+/// The mean time of several checks of a script, in seconds.
 fn cost(dynamo: &Path, script: &Path, times: u32) -> Outcome<f64> {
-    let check =
-        |_| capture(command(&dynamo.to_string_lossy()).arg("check").arg(script))?.ok().map(drop);
     let began = Instant::now();
-    let (outcome, seconds) = cpu_time::measure(|| (0..times).try_for_each(check));
-    outcome?;
-    Ok(seconds.unwrap_or_else(|| began.elapsed().as_secs_f64()) / f64::from(times))
+    for _ in 0..times {
+        capture(command(&dynamo.to_string_lossy()).arg("check").arg(script))?.ok()?;
+    }
+    Ok(began.elapsed().as_secs_f64() / f64::from(times))
 }
 
 pub fn rows() -> Outcome<Vec<Row>> {
@@ -38,5 +37,5 @@ pub fn rows() -> Outcome<Vec<Row>> {
     shell::write(&short, &script(1))?;
     shell::write(&long, &script(10))?;
     let ratios = rounds(ROUNDS, &mut || Ok(cost(&dynamo, &long, 1)? / cost(&dynamo, &short, 10)?))?;
-    Ok(vec![Row::new("CPU time, 300 s of traffic / 30 s", spread(ratios)).with_bar("<= 12")])
+    Ok(vec![Row::new("time, 300 s of traffic / 30 s", spread(ratios)).with_bar("<= 12")])
 }
