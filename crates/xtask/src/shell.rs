@@ -46,8 +46,9 @@ pub fn command(program: &str) -> Command {
 /// Like [`command`], with some directories put first on PATH.
 pub fn command_with(program: &str, first: &[PathBuf]) -> Command {
     let path = search_path(first);
-    let found = find_in(program, &path);
-    let mut command = Command::new(found.unwrap_or_else(|| PathBuf::from(program)));
+    // npm is a batch file on Windows, and only its full name starts it.
+    let found = which::which_in(program, Some(&path), root());
+    let mut command = Command::new(found.unwrap_or_else(|_| PathBuf::from(program)));
     command.current_dir(root()).env("PATH", path);
     // Trunk accepts only `true` and `false` here, although the convention allows any value.
     match env::var_os("NO_COLOR") {
@@ -59,7 +60,7 @@ pub fn command_with(program: &str, first: &[PathBuf]) -> Command {
 
 /// The program of that name that [`command`] would run.
 pub fn find(program: &str) -> Option<PathBuf> {
-    find_in(program, &search_path(&[]))
+    which::which_in(program, Some(search_path(&[])), root()).ok()
 }
 
 fn search_path(first: &[PathBuf]) -> OsString {
@@ -68,16 +69,6 @@ fn search_path(first: &[PathBuf]) -> OsString {
     dirs.extend([own_tools(), cargo_home().join("bin")]);
     dirs.extend(env::split_paths(&inherited));
     env::join_paths(dirs).unwrap_or(inherited)
-}
-
-fn find_in(program: &str, path: &OsString) -> Option<PathBuf> {
-    let name = format!("{program}{}", env::consts::EXE_SUFFIX);
-    // npm is a batch file on Windows, and only a full name starts one.
-    let batch = format!("{program}.cmd");
-    let names = if cfg!(windows) { vec![name, batch] } else { vec![name] };
-    env::split_paths(path)
-        .flat_map(|dir| names.iter().map(move |name| dir.join(name)))
-        .find(|candidate| candidate.is_file())
 }
 
 /// Runs a command on this terminal; anything but success is an error.

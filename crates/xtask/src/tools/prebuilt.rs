@@ -3,8 +3,10 @@
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
+use sha2::{Digest, Sha256};
+
 use crate::Outcome;
-use crate::shell::{capture, command, command_with, find};
+use crate::shell::{capture, command, command_with};
 
 /// Lines of `PROGRAM VERSION OS-ARCH SHA-256 PATH`.
 const ARCHIVES: &str = include_str!("prebuilt.txt");
@@ -33,7 +35,7 @@ fn download(url: &str, checksum: &str, folder: &Path) -> Outcome {
     // A network that drops packets must not delay the fallback.
     curl.args(["--connect-timeout", "10", "--speed-time", "15", "--speed-limit", "1000", url]);
     capture(curl.current_dir(folder))?.ok()?;
-    if sha256(name, folder)? != checksum {
+    if sha256(&folder.join(name))? != checksum {
         return Err(format!("{url} has the wrong checksum"));
     }
     // Windows has a tar that reads ZIP files, but Git's does not and may come first on PATH.
@@ -42,17 +44,11 @@ fn download(url: &str, checksum: &str, folder: &Path) -> Outcome {
     capture(tar.args(["-xf", name]).current_dir(folder))?.ok().map(drop)
 }
 
-/// Linux, macOS and Windows each come with one of these programs.
-fn sha256(name: &str, folder: &Path) -> Outcome<String> {
-    let programs: [(&str, &[&str]); 3] = [
-        ("sha256sum", &[name]),
-        ("shasum", &["-a", "256", name]),
-        ("certutil", &["-hashfile", name, "SHA256"]),
-    ];
-    let found = programs.into_iter().find(|(program, _)| find(program).is_some());
-    let (program, args) = found.ok_or("there is no sha256sum to verify it")?;
-    let output = capture(command(program).args(args).current_dir(folder))?.ok()?.stdout;
-    Ok(output.split_whitespace().find(|word| word.len() == 64).unwrap_or_default().to_owned())
+/// The checksum of a file, in hexadecimal.
+fn sha256(file: &Path) -> Outcome<String> {
+    let bytes =
+        fs::read(file).map_err(|error| format!("cannot read {}: {error}", file.display()))?;
+    Ok(Sha256::digest(bytes).iter().map(|byte| format!("{byte:02x}")).collect())
 }
 
 #[cfg(test)]
@@ -96,7 +92,7 @@ mod tests {
         fs::write(folder.join("tool"), "abc").unwrap();
         // The example of FIPS 180-2.
         let abc = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
-        assert_eq!(sha256("tool", &folder).unwrap(), abc);
+        assert_eq!(sha256(&folder.join("tool")).unwrap(), abc);
         let mut tar = command("tar");
         assert!(
             capture(tar.args(["-cf", "tool.tar", "tool"]).current_dir(&folder)).unwrap().success
@@ -108,7 +104,7 @@ mod tests {
             error.ends_with("has the wrong checksum") && !into.join("tool").exists(),
             "{error}"
         );
-        download(&serve(bytes), &sha256("tool.tar", &folder).unwrap(), &into).unwrap();
+        download(&serve(bytes), &sha256(&folder.join("tool.tar")).unwrap(), &into).unwrap();
         assert_eq!(fs::read_to_string(into.join("tool")).unwrap(), "abc");
         fs::remove_dir_all(folder).unwrap();
     }
