@@ -11,7 +11,7 @@ import { draw } from "./drawings.mjs";
 import { rehash } from "./hash-names.mjs";
 import { HEAD_SCRIPT } from "./head.mjs";
 import { buildManual } from "./manual.mjs";
-import { minifyScripts, numberImports } from "./minify.mjs";
+import { minifyScripts } from "./minify.mjs";
 import { writePreview } from "./preview.mjs";
 import { release } from "./release.mjs";
 import { reorderFunctions } from "./reorder.mjs";
@@ -46,7 +46,6 @@ for (const name of readdirSync(DIST).filter((name) => name.endsWith(".wasm"))) {
   // For the progress bar in start.js. It also tells package.js that this is a release build.
   insert("</title>", `$&<meta name="program-size" content="${statSync(join(DIST, name)).size}" />`);
 }
-numberImports(DIST);
 rehash(DIST, /\.wasm$/);
 // The module takes seconds, so it is compressed while the pictures are drawn.
 const compressed = compress(DIST, /\.wasm$/);
