@@ -22,7 +22,6 @@ mod mutants;
 mod page;
 mod progress;
 mod report;
-mod rustc_wrapper;
 mod shell;
 mod site;
 mod steps;
@@ -134,9 +133,6 @@ const VERBS: &[Verb] = &[
 
 fn main() -> ExitCode {
     let args: Vec<String> = env::args().skip(1).collect();
-    if let Some(code) = rustc_wrapper::intercept(&args) {
-        return code;
-    }
     let Some((name, rest)) = args.split_first() else {
         print!("{}", help());
         return ExitCode::SUCCESS;
