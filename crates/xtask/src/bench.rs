@@ -12,6 +12,10 @@ mod page;
 mod player;
 mod scale;
 
+use std::path::{self, PathBuf};
+
+use clap::builder::PossibleValuesParser;
+
 use crate::Outcome;
 use crate::shell::{capture, command};
 
@@ -63,24 +67,49 @@ fn printed_by(program: &str) -> Outcome<Vec<Row>> {
     Ok(rows.lines().filter_map(|row| row.split_once(": ")).map(|(a, b)| Row::new(a, b)).collect())
 }
 
-/// Runs the named benchmarks, or all of them.
-pub fn run(args: &[String]) -> Outcome {
-    let (options, names) = page::Options::parse(args)?;
-    let known: Vec<_> = BENCHES.iter().map(|bench| bench.name).chain(["page", "lab"]).collect();
-    if let Some(unknown) = names.iter().find(|name| !known.contains(name)) {
-        return Err(format!(
-            "Unknown benchmark `{unknown}`. Available benchmarks: {}.",
-            known.join(" ")
-        ));
+/// Which benchmarks to run, and how.
+#[derive(clap::Args)]
+pub struct Options {
+    /// Only these benchmarks.
+    #[arg(value_name = "BENCHMARK", value_parser = PossibleValuesParser::new(names()))]
+    names: Vec<String>,
+    /// For `page` and `lab`: compare with this build, instead of building the baseline commit.
+    #[arg(long, value_name = "DIST", value_parser = existing_build)]
+    baseline: Option<PathBuf>,
+    /// For `page` and `lab`: the number of rounds.
+    #[arg(long, value_name = "N")]
+    rounds: Option<u32>,
+    /// For `page`: only this measure. It can be repeated.
+    #[arg(long = "measure", value_name = "NAME")]
+    measures: Vec<String>,
+}
+
+fn names() -> impl Iterator<Item = &'static str> {
+    BENCHES.iter().map(|bench| bench.name).chain(["page", "lab"])
+}
+
+fn existing_build(folder: &str) -> Outcome<PathBuf> {
+    let build = path::absolute(folder).ok().filter(|path| path.join("index.html").is_file());
+    build.ok_or("it has no index.html. Name a folder built by `cargo xtask dist`.".into())
+}
+
+impl Options {
+    /// `--rounds` as the scripts of `page` and `lab` take it.
+    fn rounds_argument(&self) -> Vec<String> {
+        self.rounds.map_or(Vec::new(), |rounds| vec!["--rounds".into(), rounds.to_string()])
     }
-    let is_chosen = |name| names.is_empty() || names.contains(&name);
-    let (rounds, has_others) = options.rounds();
-    let old_page = options.baseline.clone();
-    let has_shared = old_page.is_some() || !rounds.is_empty();
-    if !is_chosen("page") && (has_others || !is_chosen("lab") && has_shared) {
-        return Err("The options apply only to `bench page`, and --rounds and --baseline also to \
-                    `bench lab`."
-            .into());
+}
+
+/// Runs the named benchmarks, or all of them.
+pub fn run(options: &Options) -> Outcome {
+    let is_chosen =
+        |name: &str| options.names.is_empty() || options.names.iter().any(|it| it == name);
+    if !options.measures.is_empty() && !is_chosen("page") {
+        return Err("--measure applies only to `bench page`.".into());
+    }
+    let has_comparison_option = options.baseline.is_some() || options.rounds.is_some();
+    if has_comparison_option && !is_chosen("page") && !is_chosen("lab") {
+        return Err("--rounds and --baseline apply only to `bench page` and `bench lab`.".into());
     }
     for bench in BENCHES.iter().filter(|bench| is_chosen(bench.name)) {
         println!("{}", bench.name);
@@ -95,7 +124,7 @@ pub fn run(args: &[String]) -> Outcome {
     }
     if is_chosen("lab") {
         println!("lab");
-        outcome = outcome.and(lab::run(old_page, &rounds));
+        outcome = outcome.and(lab::run(options));
     }
     outcome
 }

@@ -158,7 +158,7 @@ fn node_in(folder: PathBuf, args: &[&str]) -> Command {
 }
 
 /// The verb `picture`.
-pub fn picture(_: &[String]) -> Outcome {
+pub fn picture() -> Outcome {
     tools::ensure(&[Tool::Browser])?;
     page::build()?;
     capture(node(&["--test", "publishing/picture.test.mjs"]).env("WRITE", "yes"))?.ok()?;

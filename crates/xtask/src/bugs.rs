@@ -13,23 +13,33 @@ use crate::Outcome;
 use crate::shell::{self, command, root};
 use catalog::{CORE, Catalog, VARIABLE};
 
-const USAGE: &str = "Usage: cargo xtask bugs [--count N] [--from SEED] [BUG ...]";
 /// Calm and ordinary runs take turns in batches of this many seeds.
 const BATCH: u64 = 25;
 /// Where the seed ranges begin, after `--from`. Luck finds a rare bug in one range, seldom in all.
 const RANGES: [u64; 3] = [0, 1_000_000, 2_000_000];
 
-pub fn run(args: &[String]) -> Outcome {
+/// Which bugs to look for, and in which runs.
+#[derive(clap::Args)]
+pub struct Options {
+    /// The number of runs in each seed range.
+    #[arg(long, value_name = "N", default_value_t = 2_000)]
+    count: u32,
+    /// The first seed.
+    #[arg(long, value_name = "SEED", default_value_t = 0)]
+    from: u32,
+    /// Only these bugs.
+    #[arg(value_name = "BUG")]
+    names: Vec<String>,
+}
+
+pub fn run(options: &Options) -> Outcome {
     let catalog = Catalog::load()?;
-    let (mut count, mut from, mut names) = (2_000, 0, Vec::new());
-    let mut args = args.iter();
-    while let Some(arg) = args.next() {
-        let mut number = || args.next().and_then(|it| it.parse::<u32>().ok()).ok_or(USAGE);
-        match arg.as_str() {
-            "--count" => count = number()?.into(),
-            "--from" => from = number()?.into(),
-            name if catalog.bugs.iter().any(|it| it.name == name) => names.push(name),
-            name => return Err(format!("tests/planted-bugs.txt has no bug `{name}`.\n{USAGE}")),
+    let count = u64::from(options.count);
+    let from = u64::from(options.from);
+    let names = &options.names;
+    for name in names {
+        if !catalog.bugs.iter().any(|bug| bug.name == *name) {
+            return Err(format!("tests/planted-bugs.txt has no bug `{name}`."));
         }
     }
     let folder = root().join("target").join("planted");
@@ -45,7 +55,7 @@ pub fn run(args: &[String]) -> Outcome {
     }
     for group in catalog.bugs.chunk_by(|one, next| one.group == next.group) {
         let mut results = Vec::new();
-        for bug in group.iter().filter(|it| names.is_empty() || names.contains(&&*it.name)) {
+        for bug in group.iter().filter(|it| names.is_empty() || names.contains(&it.name)) {
             let found = search(&bug.name)?;
             let cells: Vec<_> =
                 found.iter().map(|it| it.as_deref().unwrap_or("NOT FOUND")).collect();

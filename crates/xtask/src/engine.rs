@@ -4,26 +4,15 @@ use crate::Outcome;
 use crate::shell::{self, command};
 use crate::tools::{self, Tool};
 
-/// Runs the tests of some files, which compare a committed file with what it would be now, or write
-/// it.
-fn golden(files: &[&str], writes: bool) -> Outcome {
+/// Runs the tests that compare the committed transcripts and hashes with today's, or rewrite them.
+pub fn transcripts(writes: bool) -> Outcome {
     let mut test = command("cargo");
     test.args(["test", "--quiet", "--package", "dynamo-tests", "--test", "native", "--"]);
-    test.args(files);
+    test.args(["transcripts::", "replay::"]);
     if writes {
         test.env("UPDATE_EXPECT", "1");
     }
     shell::run(&mut test)
-}
-
-/// The verb `transcripts`.
-pub fn transcripts(args: &[String]) -> Outcome {
-    let writes = match args {
-        [] => false,
-        [flag] if flag == "--write" => true,
-        _ => return Err("Usage: cargo xtask transcripts [--write]".into()),
-    };
-    golden(&["transcripts::", "replay::"], writes)
 }
 
 /// The verb `fuzz`.
@@ -42,9 +31,6 @@ pub fn fuzz(args: &[String]) -> Outcome {
 /// The verb `mutants`: cargo-mutants with the settings in `.cargo/mutants.toml`.
 pub fn mutants(args: &[String]) -> Outcome {
     tools::ensure(&[Tool::CargoMutants])?;
-    if args.first().is_some_and(|it| it == "--sample") {
-        return crate::mutants::sample(&args[1..]);
-    }
     let mut mutants = command("cargo");
     mutants.args(["mutants", "--package=dynamo-core"]);
     for arg in args {

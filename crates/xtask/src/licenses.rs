@@ -32,7 +32,7 @@ fn own() -> Outcome<String> {
 }
 
 /// The subcommand `licenses`.
-pub fn write(_: &[String]) -> Outcome {
+pub fn write() -> Outcome {
     tools::ensure(&[Tool::CargoAbout])?;
     capture(command("cargo").args(["fetch", "--locked"]))?.ok()?;
     let mut about = command("cargo");

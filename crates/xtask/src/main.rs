@@ -1,7 +1,7 @@
 //! Build, test and release automation: the subcommands of `cargo xtask`.
 //!
-//! A subcommand is an entry in [`VERBS`] and a function of the remaining arguments. Those that need
-//! the engine start a separate program (`engine.rs`), so that this one compiles in seconds.
+//! Those that need the engine start a separate program (`engine.rs`), so that this one compiles in
+//! seconds.
 #![forbid(unsafe_code)]
 #![allow(
     clippy::disallowed_methods,
@@ -9,8 +9,9 @@
     reason = "these rules keep runs reproducible; this program runs tools and measures time"
 )]
 
-use std::env;
 use std::process::ExitCode;
+
+use clap::Parser;
 
 mod baseline;
 mod bench;
@@ -31,121 +32,86 @@ mod tools;
 /// What a verb answers; the error is a sentence for the person at the terminal.
 pub type Outcome<T = ()> = Result<T, String>;
 
-/// Something this program can be asked to do.
-struct Verb {
-    name: &'static str,
-    args: &'static str,
-    help: &'static str,
-    run: fn(&[String]) -> Outcome,
+/// Build, test and release automation.
+#[derive(Parser)]
+#[command(bin_name = "cargo xtask")]
+enum Subcommand {
+    /// Serve the page and reload it on every change. Installs missing tools.
+    #[command(disable_help_flag = true)]
+    Serve {
+        /// Arguments of `trunk serve`, such as --port N or --open.
+        #[arg(allow_hyphen_values = true)]
+        args: Vec<String>,
+    },
+    /// Run the native tests and a few browser tests, or only the named steps.
+    ///
+    /// DYNAMO_SEED sets the first seed of the random tests, and DYNAMO_SCALE multiplies their number.
+    Test(test::Options),
+    /// Check formatting, Clippy warnings, rustdoc, crate layers, licences, the changelog, JavaScript
+    /// and CSS.
+    Lint(test::Options),
+    /// Build the page and the manual into dist/.
+    Dist,
+    /// Build the release page and every earlier release into target/site/. Needs `gh`.
+    Site(site::Options),
+    /// Benchmark the engine, a long run, the page and the laboratory. Fails if the page is over budget.
+    Bench(bench::Options),
+    /// Take screenshots of the release page into tests/shots/: wide and phone, light and dark.
+    Shots {
+        /// Only these scenes.
+        scenes: Vec<String>,
+    },
+    /// Plant the bugs of tests/planted-bugs.txt in a copy of the core, and report which ones random
+    /// runs find in each of three seed ranges.
+    Bugs(bugs::Options),
+    /// Compare the committed transcripts with the current engine.
+    Transcripts {
+        /// Update them instead.
+        #[arg(long)]
+        write: bool,
+    },
+    /// Regenerate the images in the README and the manual.
+    Picture,
+    /// Regenerate the licence notices of the page after a change of its dependencies.
+    Licenses,
+    /// Fuzz the parsers and decoders.
+    Fuzz {
+        /// The fuzzer's arguments: names of decoders, --seconds N, and --keep, which adds new inputs
+        /// to tests/corpora.
+        #[arg(allow_hyphen_values = true)]
+        args: Vec<String>,
+    },
+    /// Run mutation tests on the core.
+    Mutants {
+        /// Test a random sample of the mutants.
+        #[arg(long, num_args = 2, value_names = ["COUNT", "SEED"], conflicts_with = "args")]
+        sample: Vec<u64>,
+        /// Only these files or directories of the core, and options of cargo-mutants.
+        #[arg(allow_hyphen_values = true)]
+        args: Vec<String>,
+    },
 }
 
-const VERBS: &[Verb] = &[
-    Verb {
-        name: "serve",
-        args: "[--port N] [--open] [...]",
-        help: "Serve the page and reload it on every change. Installs missing tools; arguments \
-               go to `trunk serve`.",
-        run: page::serve,
-    },
-    Verb {
-        name: "test",
-        args: "[--rest] [--full] [--lint] [--browsers] [--from STEP] [STEP ...]",
-        help: "Run the native tests and a few browser tests, or only the named steps.\n      \
-               --rest: everything else that CI runs, with the release page. --full: ten times the random \
-               runs and all browser tests.\n      \
-               --lint: also lint. --browsers: also Firefox and WebKit. --from: resume at a step.\n      \
-               DYNAMO_SEED sets the first seed of the random tests, and DYNAMO_SCALE multiplies their number.",
-        run: test::test,
-    },
-    Verb {
-        name: "lint",
-        args: "[--from STEP] [STEP ...]",
-        help: "Check formatting, Clippy warnings, rustdoc, crate layers, licences, the changelog, JavaScript and CSS.",
-        run: test::lint,
-    },
-    Verb {
-        name: "dist",
-        args: "",
-        help: "Build the page and the manual into dist/.",
-        run: page::dist,
-    },
-    Verb {
-        name: "site",
-        args: "[--list | --build VERSION | --assemble]",
-        help: "Build the release page and every earlier release into target/site/. Needs `gh`.\n      \
-               --list: print the versions that are built from commits. --build: build one into \
-               target/versions/.\n      \
-               --assemble: use those and dist/ as they are.",
-        run: site::run,
-    },
-    Verb {
-        name: "bench",
-        args: "[engines] [scale] [native] [host] [check] [large] [limits] [page] [lab] [--baseline DIST] [--rounds N] [--measure NAME]",
-        help: "Benchmark the engine, a long run, the page and the laboratory; fails if the page is over \
-               budget.\n      The page is compared with commit b9b7628e, built from git unless --baseline \
-               names a build.",
-        run: bench::run,
-    },
-    Verb {
-        name: "shots",
-        args: "[SCENE ...]",
-        help: "Take screenshots of the release page into tests/shots/: wide and phone, light and dark.",
-        run: browser::shots,
-    },
-    Verb {
-        name: "bugs",
-        args: "[--count N] [--from SEED] [BUG ...]",
-        help: "Plant the bugs of tests/planted-bugs.txt in a copy of the core, and report which ones \
-               random runs find in each of three seed ranges.",
-        run: bugs::run,
-    },
-    Verb {
-        name: "transcripts",
-        args: "[--write]",
-        help: "Compare the committed transcripts with the current engine; --write updates them.",
-        run: engine::transcripts,
-    },
-    Verb {
-        name: "picture",
-        args: "",
-        help: "Regenerate the images in the README and the manual.",
-        run: browser::picture,
-    },
-    Verb {
-        name: "licenses",
-        args: "",
-        help: "Regenerate the licence notices of the page after a change of its dependencies.",
-        run: licenses::write,
-    },
-    Verb {
-        name: "fuzz",
-        args: "[DECODER ...] [--seconds N] [--keep]",
-        help: "Fuzz the parsers and decoders; --keep adds new inputs to tests/corpora.",
-        run: engine::fuzz,
-    },
-    Verb {
-        name: "mutants",
-        args: "[FILE ... | --sample COUNT SEED]",
-        help: "Run mutation tests on the core, on the named files or directories in it, or on a random sample.",
-        run: engine::mutants,
-    },
-];
-
 fn main() -> ExitCode {
-    let args: Vec<String> = env::args().skip(1).collect();
-    let Some((name, rest)) = args.split_first() else {
-        print!("{}", help());
-        return ExitCode::SUCCESS;
+    let outcome = match Subcommand::parse() {
+        Subcommand::Serve { args } => page::serve(&args),
+        Subcommand::Test(options) => test::test(&options),
+        Subcommand::Lint(options) => test::lint(&options),
+        Subcommand::Dist => page::dist(),
+        Subcommand::Site(options) => site::run(&options),
+        Subcommand::Bench(options) => bench::run(&options),
+        Subcommand::Shots { scenes } => browser::shots(&scenes),
+        Subcommand::Bugs(options) => bugs::run(&options),
+        Subcommand::Transcripts { write } => engine::transcripts(write),
+        Subcommand::Picture => browser::picture(),
+        Subcommand::Licenses => licenses::write(),
+        Subcommand::Fuzz { args } => engine::fuzz(&args),
+        Subcommand::Mutants { sample, args } => match sample[..] {
+            [count, seed] => mutants::sample(count, seed),
+            _ => engine::mutants(&args),
+        },
     };
-    if matches!(name.as_str(), "help" | "--help" | "-h") {
-        print!("{}", help());
-        return ExitCode::SUCCESS;
-    }
-    let Some(verb) = VERBS.iter().find(|verb| verb.name == name) else {
-        eprint!("There is no subcommand `{name}`.\n\n{}", help());
-        return ExitCode::FAILURE;
-    };
-    match (verb.run)(rest) {
+    match outcome {
         Ok(()) => ExitCode::SUCCESS,
         Err(sentence) => {
             if !sentence.is_empty() {
@@ -156,10 +122,29 @@ fn main() -> ExitCode {
     }
 }
 
-fn help() -> String {
-    let mut text = String::from("cargo xtask SUBCOMMAND\n");
-    for Verb { name, args, help, .. } in VERBS {
-        text += &format!("\n  {name} {args}\n      {help}\n");
+#[cfg(test)]
+mod tests {
+    use std::fs;
+
+    use super::*;
+
+    #[test]
+    fn the_commands_in_the_manual_are_accepted() {
+        let root = shell::root();
+        let pages = fs::read_dir(root.join("docs")).unwrap().map(|entry| entry.unwrap().path());
+        let pages = pages.filter(|path| path.extension().is_some_and(|ending| ending == "md"));
+        let mut checked = 0;
+        for page in pages.chain([root.join("README.md")]) {
+            for rest in shell::read(&page).unwrap().split("cargo xtask ").skip(1) {
+                // A command ends with its code span, at a comment or with its line.
+                let command = rest.split(['`', '#', '\n']).next().unwrap();
+                let words = ["xtask"].into_iter().chain(command.split_whitespace());
+                if let Err(error) = Subcommand::try_parse_from(words) {
+                    panic!("{}: {error}", page.display());
+                }
+                checked += 1;
+            }
+        }
+        assert!(checked > 0);
     }
-    text
 }

@@ -11,8 +11,7 @@ use std::process::Command;
 
 use crate::Outcome;
 use crate::shell::{self, command};
-
-const USAGE: &str = "Usage: cargo xtask mutants --sample COUNT SEED";
+use crate::tools::{self, Tool};
 
 /// Cargo's arguments, the test filters and a limit in seconds. The cheapest tests come first.
 const STAGES: [(&str, &str, u32); 3] = [
@@ -22,9 +21,8 @@ const STAGES: [(&str, &str, u32); 3] = [
 ];
 
 /// Draws mutants of the last commit until `COUNT` of them have compiled.
-pub fn sample(args: &[String]) -> Outcome {
-    let numbers: Vec<_> = args.iter().map(|it| it.parse::<u64>()).collect();
-    let [Ok(count), Ok(seed)] = numbers[..] else { return Err(USAGE.into()) };
+pub fn sample(count: u64, seed: u64) -> Outcome {
+    tools::ensure(&[Tool::CargoMutants])?;
     crate::baseline::require_repository()?;
     // Mutating one copy in place keeps the builds incremental.
     let copy = shell::root().join("target/mutants");
@@ -94,7 +92,7 @@ fn test(copy: &Path, shard: &str, verified: &mut [bool]) -> Outcome<&'static str
     Ok("missed")
 }
 
-/// The numbers below `count`, ordered by the output of SplitMix64. This crate has no dependencies.
+/// The numbers below `count`, ordered by the output of SplitMix64.
 fn shuffled(count: usize, seed: u64) -> Vec<usize> {
     let mut all: Vec<usize> = (0..count).collect();
     all.sort_by_key(|index| {

@@ -56,7 +56,7 @@ fn compile_ahead() {
 }
 
 /// The verb `dist`.
-pub fn dist(_: &[String]) -> Outcome {
+pub fn dist() -> Outcome {
     let module = build()?;
     println!("{}", root().join("dist").display());
     println!("Wasm module: {module} bytes uncompressed");

@@ -10,15 +10,31 @@ use crate::baseline::{self, UNTAGGED};
 use crate::shell::{self, capture, root};
 use crate::{Outcome, browser, page};
 
+/// The part to do, instead of everything.
+#[derive(clap::Args)]
+#[group(multiple = false)]
+pub struct Options {
+    /// Print the versions that are built from commits.
+    #[arg(long)]
+    list: bool,
+    /// Build one of those versions into target/versions/.
+    #[arg(long, value_name = "VERSION")]
+    build: Option<String>,
+    /// Use target/versions/ and dist/ as they are.
+    #[arg(long)]
+    assemble: bool,
+}
+
 /// The subcommand `site`.
-pub fn run(args: &[String]) -> Outcome {
-    let args: Vec<&str> = args.iter().map(String::as_str).collect();
-    match args[..] {
-        [] => build_everything(),
-        ["--list"] => list(),
-        ["--build", version] => build_version(version),
-        ["--assemble"] => assemble_prebuilt(),
-        _ => Err("Usage: cargo xtask site [--list | --build VERSION | --assemble]".into()),
+pub fn run(options: &Options) -> Outcome {
+    if options.list {
+        list()
+    } else if let Some(version) = &options.build {
+        build_version(version)
+    } else if options.assemble {
+        assemble_prebuilt()
+    } else {
+        build_everything()
     }
 }
 

@@ -7,6 +7,7 @@ use std::path::PathBuf;
 use std::thread::{self, ScopedJoinHandle};
 use std::time::Instant;
 
+use clap::builder::PossibleValuesParser;
 use dynamo_seeds::Sample;
 
 use crate::report::Report;
@@ -54,14 +55,41 @@ impl Effort {
     }
 }
 
+/// Which steps to run.
+#[derive(clap::Parser)]
+pub struct Options {
+    /// Run everything else that CI runs, with the release page.
+    #[arg(long)]
+    rest: bool,
+    /// Try ten times the random runs, and run all browser tests.
+    #[arg(long)]
+    full: bool,
+    /// Also lint.
+    #[arg(long)]
+    lint: bool,
+    /// Also test in Firefox and WebKit.
+    #[arg(long)]
+    browsers: bool,
+    /// Resume at this step.
+    #[arg(long, value_name = "STEP", value_parser = step_parser(), hide_possible_values = true)]
+    from: Option<String>,
+    /// Only these steps, and the builds that they need.
+    #[arg(value_name = "STEP", value_parser = step_parser())]
+    steps: Vec<String>,
+}
+
+fn step_parser() -> PossibleValuesParser {
+    PossibleValuesParser::new(LINT.iter().chain(TEST).map(|step| step.name))
+}
+
 /// The subcommand `test`.
-pub fn test(args: &[String]) -> Outcome {
-    run(parse(DEFAULT.iter().copied().collect(), args)?)
+pub fn test(options: &Options) -> Outcome {
+    run(choose(DEFAULT.iter().copied().collect(), options))
 }
 
 /// The subcommand `lint`.
-pub fn lint(args: &[String]) -> Outcome {
-    run(parse(names(LINT), args)?)
+pub fn lint(options: &Options) -> Outcome {
+    run(choose(names(LINT), options))
 }
 
 struct Chosen {
@@ -74,59 +102,47 @@ fn names(table: &[Step]) -> BTreeSet<&'static str> {
 }
 
 /// Selects steps. `implied` are those that run without arguments.
-fn parse(mut implied: BTreeSet<&'static str>, args: &[String]) -> Outcome<Chosen> {
+fn choose(mut implied: BTreeSet<&'static str>, options: &Options) -> Chosen {
     let mut steps: Vec<&Step> = LINT.iter().chain(TEST).collect();
-    let known = |name: &String| -> Outcome<&'static Step> {
-        steps.iter().copied().find(|step| step.name == name).ok_or_else(|| {
-            let names: Vec<_> = steps.iter().map(|step| step.name).collect();
-            format!("There is no step `{name}`. Available steps: {}.", names.join(" "))
-        })
-    };
-    let (mut effort, mut from, mut rest) = (Effort::Usual, None, false);
+    let effort = if options.full { Effort::Full } else { Effort::Usual };
+    if options.lint {
+        implied.extend(names(LINT));
+    }
+    if options.browsers {
+        implied.extend(["dist", "browsers"]);
+    }
     let mut named = BTreeSet::new();
-    let mut args = args.iter();
-    while let Some(arg) = args.next() {
-        match arg.as_str() {
-            "--full" => effort = Effort::Full,
-            "--lint" => implied.extend(names(LINT)),
-            "--browsers" => implied.extend(["dist", "browsers"]),
-            "--rest" => rest = true,
-            "--from" => from = Some(known(args.next().ok_or("--from needs the name of a step.")?)?),
-            flag if flag.starts_with('-') => {
-                let options = "--full, --lint, --browsers, --rest, --from";
-                return Err(format!("There is no option {flag}. Available options: {options}."));
-            }
-            _ => {
-                let step = known(arg)?;
-                named.extend(step.needs.into_iter().chain([step.name]));
-            }
+    for step in &steps {
+        if options.steps.iter().any(|name| name == step.name) {
+            named.insert(step.name);
+            named.extend(step.needs);
         }
     }
     // Asked for by name, `smoke` tests every feature.
     if named.contains("smoke") {
         named.insert("basics");
     }
-    if rest {
+    if options.rest {
         implied = &names(LINT) | &names(TEST);
         implied.retain(|name| *name != "journeys" && !DEFAULT.contains(name));
         implied.insert("dev");
     }
-    if effort == Effort::Full && (rest || implied.contains("basics")) {
+    if effort == Effort::Full && (options.rest || implied.contains("basics")) {
         implied.extend(["slow", "markup", "model", "dask", "dist", "smoke", "journeys"]);
     }
-    if let Some(from) = from {
-        implied.insert(from.name);
-        if names(LINT).contains(from.name) {
+    if let Some(first) = steps.iter().position(|step| Some(step.name) == options.from.as_deref()) {
+        implied.insert(steps[first].name);
+        if first < LINT.len() {
             implied.extend(names(LINT));
         }
-        steps.drain(..steps.iter().take_while(|step| step.name != from.name).count());
+        steps.drain(..first);
     }
     let mut selected = if named.is_empty() { implied } else { named };
     if selected.contains("journeys") {
         selected.remove("remaining");
     }
     steps.retain(|step| selected.contains(step.name));
-    Ok(Chosen { steps, effort })
+    Chosen { steps, effort }
 }
 
 fn run(Chosen { steps, effort }: Chosen) -> Outcome {
@@ -247,11 +263,14 @@ fn write_times(times: &BTreeMap<String, f64>) {
 
 #[cfg(test)]
 mod tests {
-    use super::{DEFAULT, LINT, Lane, Step, TEST, parse, phases};
+    use clap::Parser;
+
+    use super::{DEFAULT, LINT, Lane, Options, Step, TEST, choose, phases};
 
     fn steps(args: &str) -> Result<Lane, String> {
-        let args: Vec<String> = args.split_whitespace().map(str::to_owned).collect();
-        Ok(parse(DEFAULT.iter().copied().collect(), &args)?.steps)
+        let words = ["test"].into_iter().chain(args.split_whitespace());
+        let options = Options::try_parse_from(words).map_err(|error| error.to_string())?;
+        Ok(choose(DEFAULT.iter().copied().collect(), &options).steps)
     }
 
     fn chosen(args: &str) -> Result<String, String> {
@@ -311,7 +330,7 @@ mod tests {
     fn a_wrong_name_is_refused_with_the_right_ones() {
         let error = chosen("jorneys").unwrap_err();
         assert!(
-            error.starts_with("There is no step `jorneys`. Available steps: format "),
+            error.contains("jorneys") && error.contains("possible values: format, "),
             "{error}"
         );
         assert!(chosen("--from").is_err() && chosen("--ful").is_err());

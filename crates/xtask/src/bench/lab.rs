@@ -5,19 +5,21 @@ use std::env::consts::EXE_SUFFIX;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use super::Options;
 use crate::baseline::{self, BASELINE};
 use crate::shell::{self, command, root};
 use crate::tools::{self, Tool};
 use crate::{Outcome, browser, page};
 
 /// Prints the comparison.
-pub fn run(old_page: Option<PathBuf>, options: &[&str]) -> Outcome {
+pub fn run(options: &Options) -> Outcome {
     tools::ensure(&[Tool::Browser])?;
-    let old_page = old_page.map_or_else(|| baseline::build_page(BASELINE), Ok)?;
+    let old_page = options.baseline.clone().map_or_else(|| baseline::build_page(BASELINE), Ok)?;
     let baseline = build_baseline(BASELINE)?;
     let cli = build_cli(root())?;
     page::build()?;
-    shell::run(browser::node(&["bench/lab.mjs"]).args([cli, baseline, old_page]).args(options))
+    let mut node = browser::node(&["bench/lab.mjs"]);
+    shell::run(node.args([cli, baseline, old_page]).args(options.rounds_argument()))
 }
 
 pub fn build_cli(source: &Path) -> Outcome<PathBuf> {
