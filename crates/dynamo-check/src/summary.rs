@@ -110,8 +110,11 @@ impl fmt::Display for Summary {
         ))?;
         match self.discarded_writes {
             0 => Ok(()),
-            1 => f.write_str(" Last write wins discarded 1 acknowledged write."),
-            count => write!(f, " Last write wins discarded {count} acknowledged writes."),
+            count => write!(
+                f,
+                " Last write wins discarded {}.",
+                english::counted(count, "acknowledged write")
+            ),
         }
     }
 }

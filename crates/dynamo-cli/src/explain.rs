@@ -115,8 +115,7 @@ fn losses(review: &Review) -> Option<String> {
     let is_allowed = review.findings.iter().all(|finding| finding.status != Status::Violated);
     let lost = match review.summary.lost_writes {
         0 => return None,
-        1 => "1 acknowledged write".into(),
-        count => format!("{count} acknowledged writes"),
+        count => english::counted(count, "acknowledged write"),
     };
     is_allowed.then(|| format!("Clients lost {lost}. Dynamo allows that in a run like this one."))
 }

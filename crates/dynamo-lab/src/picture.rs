@@ -6,6 +6,7 @@ use std::fmt::Display;
 
 use dynamo_scene::chart::{Chart, Line, Mark, Scale};
 use dynamo_scene::shape::number;
+use dynamo_sim::english;
 
 use crate::experiment::name;
 use crate::histogram::{Example, Histogram, share_range};
@@ -77,7 +78,10 @@ impl Dot {
     fn says(&self, place: String, unit: Unit) -> String {
         let [value, low, high] = [self.y, self.range.0, self.range.1].map(|it| unit.show(it));
         match self.y == 0.0 && self.total > 0 {
-            true => format!("{place}: none observed in {} (below {high})", thousands(self.total)),
+            true => format!(
+                "{place}: none observed in {} (below {high})",
+                english::thousands(self.total)
+            ),
             false => share_at(place, value, low, high),
         }
     }
@@ -484,14 +488,6 @@ pub(crate) fn significant(value: f64, digits: u32) -> String {
         unit *= 10.0;
     }
     crate::csv::decimal(libm::round(value * unit) / unit)
-}
-
-/// A count for people: `5,000`.
-pub(crate) fn thousands(count: u64) -> String {
-    match count {
-        0..1_000 => count.to_string(),
-        _ => format!("{},{:03}", thousands(count / 1_000), count % 1_000),
-    }
 }
 
 fn share_at(

@@ -7,7 +7,7 @@ mod spacing;
 use dynamo_core::merkle::{Below, FAN_OUT, Path, Tree};
 use dynamo_core::node::sync::{Compare, ExchangeEnd, Found, Hashes, Places};
 use dynamo_core::{Fact, Hash, Key, Message, NodeId, Versions};
-use dynamo_sim::{EventId, Moment, Run, TraceEvent, View};
+use dynamo_sim::{EventId, Moment, Run, TraceEvent, View, english};
 
 use crate::exchange::Exchange;
 use crate::phrases::key_words;
@@ -82,10 +82,6 @@ fn differences(view: &View, nodes: [NodeId; 2]) -> Vec<Key> {
 
 fn is_past(id: Option<EventId>, events: usize) -> bool {
     id.is_some_and(|id| (id.0 as usize) < events)
-}
-
-fn count(number: usize, one: &str, many: &str) -> String {
-    format!("{number} {}", if number == 1 { one } else { many })
 }
 
 impl Search {
@@ -268,7 +264,7 @@ impl Search {
             return "Each replica keeps a tree of hashes over its keys. These are empty.".into();
         }
         let [from, to] = self.bounds.map(|node| view.name(node));
-        let keys = count(self.keys(), "key", "keys");
+        let keys = english::counted(self.keys(), "key");
         format!(
             "This tree covers {keys}: the ring’s range from {from} to {to}. Each hash summarises all keys below it."
         )
@@ -296,8 +292,8 @@ impl Search {
         let [one, other] = self.nodes.map(|it| view.name(it));
         let (found, keys) = (self.stale.len() + self.overtaken, self.searched_keys());
         let shared = match keys {
-            Some(keys) => count(keys, "key", "keys"),
-            None => count(self.trees, "tree", "trees"),
+            Some(keys) => english::counted(keys, "key"),
+            None => english::counted(self.trees, "tree"),
         };
         let among = keys.map_or(shared.clone(), |keys| format!("{keys}"));
         match &self.exchange {
@@ -316,8 +312,8 @@ impl Search {
             }
             Some(_) if !self.is_over(events) => format!("{one} and {other} search {shared}"),
             Some(exchange @ Exchange { ended: Some((_, ExchangeEnd::Agreed)), .. }) => {
-                let hashes = count(exchange.hashes(), "hash", "hashes");
-                let stale = count(found, "stale key", "stale keys");
+                let hashes = english::counted_as(exchange.hashes(), "hash", "hashes");
+                let stale = english::counted(found, "stale key");
                 let trees = if keys.is_some() { String::new() } else { format!(" of {shared}") };
                 match found {
                     0 if keys.is_none() => {

@@ -24,7 +24,8 @@ pub fn unused_lines(markdown: &str) -> Vec<String> {
 /// Names the parts of a link that were left out.
 pub fn ignored_parts(names: &[String]) -> String {
     let quoted: Vec<String> = names.iter().map(|name| format!("“{}”", text(name))).collect();
-    let (parts, were) = if names.len() == 1 { ("part", "was") } else { ("parts", "were") };
+    let parts = english::form(names.len(), "part", "parts");
+    let were = english::form(names.len(), "was", "were");
     format!("The link’s {parts} {} could not be used, and {were} ignored.", quoted.join(", "))
 }
 
@@ -68,9 +69,10 @@ pub fn slug(title: &str) -> String {
     spaced.split_whitespace().collect::<Vec<_>>().join("-")
 }
 
-/// The text with a capital at the start.
-pub fn capital(text: &str) -> String {
-    english::capitalized(text)
+/// A clause as the start of a sentence. A name with a digit, such as `n3`, keeps its spelling.
+pub fn capitalized_unless_name(clause: &str) -> String {
+    let is_name = clause.split(' ').next().is_some_and(|word| word.contains(char::is_numeric));
+    if is_name { clause.into() } else { english::capitalized(clause) }
 }
 
 /// A key in a sentence.

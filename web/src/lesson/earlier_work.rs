@@ -6,6 +6,7 @@ use std::rc::Rc;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::session::{Action, Session};
 use dynamo_session::storage::homework::{Attempt, Question};
+use dynamo_sim::english;
 
 use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
@@ -81,9 +82,8 @@ fn attempt_card(dispatch: &Dispatch, study: &Study, attempt: &Attempt) -> Html {
         Some(name) => format!("{number}, handed in as {name}"),
         None => number,
     };
-    let count = study.tasks.len();
-    let noun = if count == 1 { "task" } else { "tasks" };
-    let done = format!("{} of {count} {noun} done", attempt.tasks_done(study));
+    let tasks = english::counted(study.tasks.len(), "task");
+    let done = format!("{} of {tasks} done", attempt.tasks_done(study));
     let label = format!("Continue: {title}");
     let onclick = answer(dispatch, Some(attempt.clone()));
     html! {

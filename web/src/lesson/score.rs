@@ -5,6 +5,7 @@ use dynamo_session::course::standing::Standing;
 use dynamo_session::course::study::Study;
 use dynamo_session::course::task::TaskKind;
 use dynamo_session::storage::homework::Keeping;
+use dynamo_sim::english;
 
 use crate::kit::prelude::*;
 
@@ -46,8 +47,7 @@ pub fn points(study: &Study, results: &Results) -> Html {
             let standing = Standing::of(&study.tasks, results);
             let rest = match standing.open {
                 0 => String::new(),
-                1 => ", with 1 graded task left".into(),
-                open => format!(", with {open} graded tasks left"),
+                open => format!(", with {} left", english::counted(open, "graded task")),
             };
             let score = standing.text().unwrap_or_default();
             format!("You earned {worth} of 1 point. Your score is {score}{rest}.")

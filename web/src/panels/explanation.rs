@@ -15,8 +15,8 @@ use dynamo_session::shown::Shown;
 use dynamo_session::shown::phrase::verb;
 use dynamo_session::trace::flags;
 use dynamo_session::trace::walkthrough::Walkthrough;
-use dynamo_sim::EventId;
 use dynamo_sim::explain::Question;
+use dynamo_sim::{EventId, english};
 use gloo_timers::callback::Timeout;
 
 use crate::kit::dialog::focus;
@@ -69,7 +69,7 @@ fn subject(answer: &Answer) -> String {
     match answer {
         Answer::Steps(walkthrough) => {
             let started = &walkthrough.started;
-            let name = words::capital(verb(started));
+            let name = english::capitalized(verb(started));
             format!("{name} of {} by {}", text(started.key.as_str()), started.request.client)
         }
         Answer::Story(story) => {

@@ -6,6 +6,7 @@ use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::insight::{Insight, Piece, pieces, unbroken};
 use dynamo_session::tour::prediction::Prediction;
 use dynamo_session::tour::suggestion::Step;
+use dynamo_sim::english;
 
 use super::quorums;
 use crate::kit::pane::{pane, rewind};
@@ -79,8 +80,7 @@ pub fn Tour(TourProps { shown, chapter, is_playing, after }: &TourProps) -> Html
         let spoken = is_first.then(|| answers.unwrap_or_default().join(", or "));
         let onclick =
             dispatch.callback::<MouseEvent>(answer.map_or(Touring::Next, Touring::Predict));
-        let mut label = unbroken(label);
-        label.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
+        let label = english::capitalized(&unbroken(label));
         html! {
             <button key={index} type="button" class={classes!("button", "is-main", is_first.then_some("next"))} data-next={spoken} data-answer={answer.map(|it| it.to_string())} {onclick}>{ label }</button>
         }

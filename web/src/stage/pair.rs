@@ -6,12 +6,11 @@ use std::rc::Rc;
 
 use dynamo_check::audit::health::Outcome;
 use dynamo_scene::Pick;
-use dynamo_scene::words::overview::counted;
 use dynamo_session::session::Branching;
 use dynamo_session::shown::health::{WHY_LATEST, counts};
 use dynamo_session::shown::pair::Beside;
 use dynamo_session::shown::{Shown, Side, sides};
-use dynamo_sim::Command;
+use dynamo_sim::{Command, english};
 use yew::prelude::*;
 
 use crate::kit::hooks::{REDUCED_MOTION, use_media};
@@ -136,9 +135,9 @@ fn score(
     };
     html! {
         <div class="twin-score">
-            <h2>{ name }{ " " }<small>{ counted((ok + stale + failed) as u32, "request") }</small></h2>
+            <h2>{ name }{ " " }<small>{ english::counted(ok + stale + failed, "request") }</small></h2>
             { count(Outcome::Failed, "failed", "is-failed") }
-            { count(Outcome::Stale, if stale == 1 { "stale read" } else { "stale reads" }, "is-stale") }
+            { count(Outcome::Stale, english::form(stale, "stale read", "stale reads"), "is-stale") }
         </div>
     }
 }

@@ -4,7 +4,7 @@
 use dynamo_core::NodeId;
 use dynamo_scene::overview::shares::automatic_scale;
 use dynamo_scene::overview::{Forecast, Placement, share};
-use dynamo_scene::words::overview::{counted, unit};
+use dynamo_scene::words::overview::unit;
 use dynamo_session::shown::{Shown, rings};
 use dynamo_sim::{View, english};
 
@@ -53,7 +53,7 @@ pub fn Load(LoadProps { shown, is_free }: &LoadProps) -> Html {
                     { comparison(title, it.moved(), it.modulo) }
                     <ul class="plain flows">
                         { for it.flows.iter().take(MOST_FLOWS).map(flow) }
-                        if more > 0 { <li>{ counted(more, "more transfer") }</li> }
+                        if more > 0 { <li>{ english::counted(more, "more transfer") }</li> }
                     </ul>
                 </>
             }
@@ -126,7 +126,7 @@ fn counts(view: &View, placement: &Placement, dispatch: &Dispatch) -> Html {
     let copies = if n > 1 { ", and the next nodes also store copies" } else { "" };
     html! {
         <div class="key-counts">
-            <p><b>{ format!("{} × {}, and shares", english::counted(keys, "key"), counted(n.into(), "replica")) }</b></p>
+            <p><b>{ format!("{} × {}, and shares", english::counted(keys, "key"), english::counted(n, "replica")) }</b></p>
             <ul class="plain">{ for view.nodes.keys().filter_map(count) }</ul>
             if keys > 0 { { tag::hint(format!("Counts differ from shares: the sample is small{copies}.")) } }
         </div>

@@ -23,7 +23,7 @@
 use dynamo_core::collections::Set;
 use dynamo_core::{NodeId, Replica, RequestId, Store};
 use dynamo_sim::trace::{Ended, Started};
-use dynamo_sim::{EventId, Finding, Time, TraceEvent};
+use dynamo_sim::{EventId, Finding, Time, TraceEvent, english};
 
 use crate::causes::{Evidence, gap};
 use crate::check::Named;
@@ -164,14 +164,10 @@ impl Property for Overlap {
 
     fn eventually(&self, _: Time, known: &Known) -> Option<Verdict> {
         let (count, first) = self.skipped.as_ref().filter(|_| !self.has_breach)?;
-        Some(first.after(
-            match *count {
-                1 => "skipped 1 stale read that R + W > N does not cover: ".to_string(),
-                count => format!(
-                    "skipped {count} stale reads that R + W > N does not cover, for example: "
-                ),
-            },
-            known,
-        ))
+        let reads = english::counted(*count, "stale read");
+        let example = english::form(*count, "", ", for example");
+        Some(
+            first.after(format!("skipped {reads} that R + W > N does not cover{example}: "), known),
+        )
     }
 }

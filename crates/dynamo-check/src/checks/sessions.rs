@@ -8,7 +8,7 @@
 
 use dynamo_core::RequestId;
 use dynamo_sim::trace::{Access, Ended, Started};
-use dynamo_sim::{Finding, Status, Time, TraceEvent};
+use dynamo_sim::{Finding, Status, Time, TraceEvent, english};
 
 use crate::causes::Evidence;
 use crate::check::Named;
@@ -89,10 +89,8 @@ impl Property for Sessions {
 
     fn eventually(&self, _: Time, known: &Known) -> Option<Verdict> {
         let skipped = Some(known.activity.failed).filter(|it| *it > 0 && !self.has_breach)?;
-        let detail = Some(match skipped {
-            1 => "skipped 1 request that failed or timed out".to_string(),
-            _ => format!("skipped {skipped} requests that failed or timed out"),
-        });
+        let requests = english::counted(skipped, "request");
+        let detail = Some(format!("skipped {requests} that failed or timed out"));
         Some(Finding { detail, ..Finding::plain(NAME, Status::Holds) }.into())
     }
 }

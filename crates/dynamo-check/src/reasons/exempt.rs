@@ -4,6 +4,7 @@
 use std::fmt::Display;
 
 use dynamo_core::{RequestId, Versioning};
+use dynamo_sim::english;
 
 use super::{Wording, disk_fault, name};
 use crate::causes::{Causes, Evidence, Gap, Known, Reason, Repeat, Revival, Source};
@@ -53,24 +54,21 @@ const DISK_FAULT: Detail = Detail::fixed(
 
 /// The commands and settings that caused a result, as an addition to its statement.
 pub(crate) fn cite(source: Source, causes: &Causes, known: &Known) -> String {
-    let list = |faults: &[usize], word: &str| {
-        let mut text = String::new();
-        for (place, fault) in faults.iter().map(|it| &known.faults.all[*it]).enumerate() {
-            if place > 0 {
-                text += if place + 1 < faults.len() { ", " } else { word };
-            }
-            let command = known.cluster.setup().print_command(&fault.command);
-            text += &match fault.time {
-                Some(time) => format!("`{command}` at {time}"),
-                None => format!("`{}`", command.trim_start_matches("set ")),
-            };
+    let describe = |index: &usize| {
+        let fault = &known.faults.all[*index];
+        let command = known.cluster.setup().print_command(&fault.command);
+        match fault.time {
+            Some(time) => format!("`{command}` at {time}"),
+            None => format!("`{}`", command.trim_start_matches("set ")),
         }
-        text
     };
+    let described = |faults: &[usize]| faults.iter().map(describe).collect::<Vec<_>>();
     match source {
-        _ if !causes.confirmed.is_empty() => format!(" (see {})", list(&causes.confirmed, " and ")),
+        _ if !causes.confirmed.is_empty() => {
+            format!(" (see {})", english::listed(&described(&causes.confirmed)))
+        }
         _ if !causes.possible.is_empty() => {
-            format!(" (possible cause: {})", list(&causes.possible, " or "))
+            format!(" (possible cause: {})", english::alternatives(&described(&causes.possible)))
         }
         Source::Delay(delay) => format!(" (after a delay of {delay})"),
         _ => String::new(),

@@ -134,14 +134,15 @@ fn left_out(check: &str, skipped: u32, known: &Known) -> Option<String> {
         "repair" if it.repairs > 0 && !has_dots => {
             "manual repairs, since only versions=dotted keeps every write".into()
         }
-        "hints" if skipped > 0 => match skipped {
-            1 => "the hint window of 1 hint whose primary was not a member".to_string(),
-            _ => format!("the hint window of {skipped} hints whose primary was not a member"),
-        },
-        "membership" if skipped > 0 => match skipped {
-            1 => "the reason for 1 rejection".to_string(),
-            _ => format!("the reasons for {skipped} rejections"),
-        },
+        "hints" if skipped > 0 => format!(
+            "the hint window of {} whose primary was not a member",
+            english::counted(skipped, "hint")
+        ),
+        "membership" if skipped > 0 => format!(
+            "the {} for {}",
+            english::form(skipped, "reason", "reasons"),
+            english::counted(skipped, "rejection")
+        ),
         "repair" if skipped > 0 => format!(
             "read repair after {} that a fault or membership change disturbed",
             english::counted(skipped, "read")

@@ -7,7 +7,6 @@ use dynamo_scene::steps::naming::{Naming, Style};
 use dynamo_scene::steps::obstacles::kept_copy;
 use dynamo_scene::steps::writes::Fate;
 use dynamo_scene::words::Names;
-use dynamo_scene::words::overview::counted;
 use dynamo_sim::{View, english};
 
 use super::effects::{Action, Effect};
@@ -129,7 +128,7 @@ fn sentence(view: &View, effect: &Effect, what: &str) -> String {
 
 /// Counts the effects of workloads that no row tells.
 pub fn totals(effects: &[Effect]) -> Option<String> {
-    let mut counts = BTreeMap::new();
+    let mut counts = BTreeMap::<&str, u32>::new();
     for effect in effects {
         let noun = match effect.action {
             Action::Hint => "stored hint",
@@ -146,6 +145,6 @@ pub fn totals(effects: &[Effect]) -> Option<String> {
         *counts.entry(noun).or_default() += 1;
     }
     let parts: Vec<String> =
-        counts.iter().rev().map(|(noun, count)| counted(*count, noun)).collect();
+        counts.iter().rev().map(|(noun, count)| english::counted(*count, noun)).collect();
     (!parts.is_empty()).then(|| format!("The traffic also led to {}.", english::listed(&parts)))
 }

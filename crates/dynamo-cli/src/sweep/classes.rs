@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use dynamo_lab::Verdict;
+use dynamo_sim::english;
 
 /// The summary lists this many seeds of a class.
 const SEEDS_SHOWN: usize = 10;
@@ -54,7 +55,7 @@ impl Classes {
         let mut text = format!("\n{failed} of {total} seeds failed.\n");
         for ((check, _), Class { seeds, example }) in &self.0 {
             let shown: Vec<String> = seeds.iter().take(SEEDS_SHOWN).map(u64::to_string).collect();
-            let noun = if seeds.len() == 1 { "seed" } else { "seeds" };
+            let noun = english::form(seeds.len(), "seed", "seeds");
             let more = if seeds.len() > SEEDS_SHOWN { ", ..." } else { "" };
             let (count, shown) = (seeds.len(), shown.join(", "));
             text += &format!("{count:>7} {check}: {noun} {shown}{more}\n        {example}\n");

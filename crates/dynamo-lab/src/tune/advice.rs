@@ -1,6 +1,7 @@
 //! The advice in words: what to choose, its weaknesses, and where the model differs.
 
 use dynamo_core::Strictness;
+use dynamo_sim::english;
 
 use super::figures::{KINDS, Punctuality, millis};
 use super::{
@@ -9,7 +10,6 @@ use super::{
 };
 use crate::csv::decimal;
 use crate::histogram::samples_needed;
-use crate::picture::thousands;
 
 pub(super) const DISJOINT: &str = "Local quorums need not overlap";
 const LOW_RF: &str = "ScyllaDB advises against an RF below 3 in any data centre.";
@@ -52,14 +52,6 @@ pub struct Pick {
     pub weaknesses: Vec<(String, bool)>,
     /// What happens under each of [`Advice::failures`], once it has been simulated.
     pub outcomes: Vec<Option<Outcome>>,
-}
-
-/// `a`, `a and b`, or `a, b and c`.
-fn list(parts: &[&str], word: &str) -> String {
-    match parts {
-        [rest @ .., last] if !rest.is_empty() => format!("{} {word} {last}", rest.join(", ")),
-        _ => parts.concat(),
-    }
 }
 
 /// The most serious requirement that a row does not meet.
@@ -123,8 +115,8 @@ impl Tuning {
                     " Too few samples to confirm the target: p{} needs {} reads and as many writes, \
                      which takes {} runs.",
                     inputs.text(Input::Percentile),
-                    thousands(samples_needed(inputs.percentile)),
-                    thousands(self.runs_needed())
+                    english::thousands(samples_needed(inputs.percentile)),
+                    english::thousands(self.runs_needed())
                 ),
                 _ => continue,
             };
@@ -193,7 +185,7 @@ impl Tuning {
             (Requirement::Target, &in_time),
         ];
         let names: Vec<&str> = names.iter().filter(|it| unmet.has(it.0)).map(|it| it.1).collect();
-        let names = list(&names, "and");
+        let names = english::listed(&names);
         let (headline, mut reason) = match picks[0].role {
             Role::KeepsData => (
                 "Your requirements conflict".into(),
@@ -210,7 +202,7 @@ impl Tuning {
                     self.merit(picks[0].configuration)
                 );
                 if self.punctuality(trial) == Punctuality::Meets {
-                    let (share, kinds) = (inputs.text(Input::Percentile), list(&kinds, "and"));
+                    let (share, kinds) = (inputs.text(Input::Percentile), english::listed(&kinds));
                     reason +=
                         &format!(". {share}% of {kinds} succeed within {target}\u{a0}ms {during}");
                     reason += ". Latency under other failures did not affect the choice";
@@ -248,7 +240,7 @@ impl Tuning {
                 outages.push(scenario.circumstance());
             }
         }
-        let fails = format!("Requests can fail {}.", list(&outages, "or"));
+        let fails = format!("Requests can fail {}.", english::alternatives(&outages));
         let hidden = match [Scenario::TwoDown, Scenario::Partition]
             .map(|of| it.hides_keys(of, inputs))
         {

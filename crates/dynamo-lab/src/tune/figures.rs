@@ -2,10 +2,12 @@
 
 use std::fmt::Display;
 
+use dynamo_sim::english;
+
 use super::inputs::Inputs;
 use crate::histogram::{Example, Histogram, Point, samples_needed, share_range};
 use crate::measure::Measure;
-use crate::picture::{significant, thousands};
+use crate::picture::significant;
 use crate::result::CellResult;
 
 /// A latency in milliseconds, or a rate in percent.
@@ -118,7 +120,7 @@ impl Figures {
 fn without_estimate(samples: u64) -> Figure {
     let (text, uncertainty) = match samples {
         0 => ("–", String::new()),
-        _ => ("too few samples", format!("only {}", thousands(samples))),
+        _ => ("too few samples", format!("only {}", english::thousands(samples))),
     };
     Figure { samples, text: text.to_string(), uncertainty, ..Figure::default() }
 }
@@ -153,7 +155,7 @@ fn rate(hits: u64, samples: u64) -> Figure {
     let [value, low, high] = [hits as f64 / samples as f64, low, high].map(|it| it * 100.0);
     let show = |value: f64| significant(value, if value < 1.0 { 2 } else { 3 });
     let (text, uncertainty) = match hits {
-        0 => ("none observed".to_string(), format!("in {}", thousands(samples))),
+        0 => ("none observed".to_string(), format!("in {}", english::thousands(samples))),
         _ => (format!("{}%", show(value)), interval(show(low), show(high))),
     };
     Figure { value: Some(value), low: Some(low), high: Some(high), samples, text, uncertainty }

@@ -10,7 +10,6 @@ use super::fit::Timing;
 use super::inputs::millis;
 use super::{Configuration, Input, Inputs, Scenario, System};
 use crate::measure::Scope;
-use crate::picture::thousands;
 
 /// Requests of one run are correlated, so runs are short.
 const REQUESTS_PER_KEY: u64 = 20;
@@ -214,7 +213,7 @@ impl<'a> Traffic<'a> {
         );
         text += &format!(
             "Requests per second: {rate} on {keys} hot keys, {reads}% reads.",
-            rate = thousands(self.rate),
+            rate = english::thousands(self.rate),
             keys = self.keys,
             reads = inputs.text(Input::Reads)
         );

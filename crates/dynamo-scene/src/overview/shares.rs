@@ -1,10 +1,9 @@
 //! What tokens and weights do to the nodes' shares of the ring (4.2).
 
 use dynamo_core::{Change, Member, Ring, Strategy};
-use dynamo_sim::{Setup, View};
+use dynamo_sim::{Setup, View, english};
 
 use super::{Rebalance, share, share_range};
-use crate::phrases::overview::counted;
 
 /// With this many tokens, shares follow the weights closely.
 pub const MANY_TOKENS: u16 = 128;
@@ -38,7 +37,7 @@ pub fn name(ring: &Ring) -> String {
             "Listed tokens".into()
         }
         Strategy::RandomRanges { tokens: 1 } if has_hashed_tokens(ring) => "1 hashed token".into(),
-        Strategy::RandomRanges { tokens } => counted(tokens.into(), "token"),
+        Strategy::RandomRanges { tokens } => english::counted(tokens, "token"),
         Strategy::RandomOwners { .. } => "Strategy 2".into(),
         Strategy::EqualShares { .. } => "Strategy 3".into(),
     }
@@ -161,7 +160,7 @@ fn tokens_caption(old: &Ring, new: &Ring) -> String {
         {
             let is_unlucky = tokens > earlier && width(new) > width(old);
             let note = if is_unlucky { " By chance, that is less even." } else { "" };
-            let each = counted(tokens.into(), "token");
+            let each = english::counted(tokens, "token");
             format!("With {each} each, nodes own {now}; with {earlier}, {}.{note}", spread(old))
         }
         (Strategy::RandomRanges { tokens: 2.. }, Some(hashed)) => {
@@ -189,7 +188,7 @@ fn weight_caption(view: &View, ring: &Ring, member: &Member, new_keys: i64) -> S
         // A token also makes its node a replica of the ranges before it, however short its own is.
         Some(_) if new_keys > 0 => format!(
             "{name} owns only {owned}%, but stores {} as a replica. Weights need many tokens.",
-            counted(new_keys as u32, "more key")
+            english::counted(new_keys, "more key")
         ),
         Some(0) => format!(
             "{name} gained nothing: its {tokens} fell into its own range. Weights need many tokens."

@@ -86,7 +86,7 @@ pub fn recovery_found(found: &Recovery) -> Option<String> {
     let broken =
         (broken > 0).then(|| format!("finds {} corrupted", english::counted(broken, "record")));
     let told: Vec<String> = [torn, broken].into_iter().flatten().collect();
-    (!told.is_empty()).then(|| told.join(" and "))
+    (!told.is_empty()).then(|| english::listed(&told))
 }
 
 fn clock_wrong(node: impl Display, drift: impl Display) -> String {

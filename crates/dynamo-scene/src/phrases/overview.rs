@@ -1,12 +1,7 @@
 //! Phrases that the pictures, views and captions of All keys and Gossip share.
 
 use dynamo_core::{Change, Strategy};
-use dynamo_sim::View;
-
-/// A count with a noun whose plural adds an s.
-pub fn counted(count: u32, noun: &str) -> String {
-    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
-}
+use dynamo_sim::{View, english};
 
 /// A change as news: `n6 is joining`.
 pub fn news(view: &View, change: &Change) -> String {
@@ -19,7 +14,7 @@ pub fn news(view: &View, change: &Change) -> String {
         }
         Change::Replicas(n) => format!("N becomes {n}"),
         Change::Strategy(Strategy::RandomRanges { tokens }) => {
-            format!("Nodes get {} each", counted((*tokens).into(), "token"))
+            format!("Nodes get {} each", english::counted(*tokens, "token"))
         }
         Change::Strategy(Strategy::RandomOwners { .. }) => "The ring changes to strategy 2".into(),
         Change::Strategy(Strategy::EqualShares { .. }) => "The ring changes to strategy 3".into(),

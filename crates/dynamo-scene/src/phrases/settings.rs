@@ -1,6 +1,7 @@
 //! Settings in words, without the syntax of a script.
 
 use dynamo_core::{Knob, Strictness};
+use dynamo_sim::english;
 use dynamo_sim::latency::{Latency, Model};
 use dynamo_sim::script::{LinkCommand, Setting};
 
@@ -52,8 +53,5 @@ fn latency(latency: Latency) -> String {
 
 /// The label of a sloppy quorum that needs some primaries.
 pub fn sloppy_with_primaries(count: u8) -> String {
-    match count {
-        1 => "Sloppy, with at least 1 primary replica".to_string(),
-        _ => format!("Sloppy, with at least {count} primary replicas"),
-    }
+    format!("Sloppy, with at least {}", english::counted(count, "primary replica"))
 }

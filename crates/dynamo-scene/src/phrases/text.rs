@@ -25,10 +25,9 @@ pub fn shortened(text: &str, most: usize) -> String {
     short
 }
 
-/// Names in a row: `n1`, `n1 and n2`, `n1, n2 and n3`.
-pub fn listed<T: ToString>(names: &[T]) -> String {
-    let names: Vec<String> = names.iter().map(ToString::to_string).collect();
-    if names.is_empty() { "none".into() } else { english::listed(&names) }
+/// Names in a row: `n1`, `n1 and n2`, `n1, n2 and n3`, or `none`.
+pub fn listed(names: &[impl Display]) -> String {
+    if names.is_empty() { "none".into() } else { english::listed(names) }
 }
 
 /// When something happened, to the millisecond: `104 ms`, `1.004 s`, `5.2 s`.

@@ -1,10 +1,10 @@
 //! Draws a search: one row for each level, and the two replicas of the key at the bottom.
 
 use dynamo_core::{Hash, Versioning, Versions};
-use dynamo_sim::{Trace, View};
+use dynamo_sim::{Trace, View, english};
 
 use super::spacing::{CardDetail, Demand, Spacing};
-use super::{Level, Search, count, is_past};
+use super::{Level, Search, is_past};
 use crate::canvas::{Canvas, TEXT, cut, label_width};
 use crate::excerpt;
 use crate::layout::area::Area;
@@ -105,7 +105,7 @@ impl Search {
         } else if keys == 0 && self.shared > 0 {
             "an empty range".into()
         } else if keys < self.shared {
-            format!("a range of {}", count(keys, "key", "keys"))
+            format!("a range of {}", english::counted(keys, "key"))
         } else {
             String::new()
         };
@@ -234,14 +234,20 @@ impl Painter<'_> {
             x += width;
         }
         self.canvas.add("skipped-keys", Shape::Dots { d: dots, size: 3.2 });
-        let skipped = cells.iter().filter(|it| !it.1 || !is_known).map(|it| it.0.len()).sum();
+        let skipped: usize =
+            cells.iter().filter(|it| !it.1 || !is_known).map(|it| it.0.len()).sum();
         let has_skipped = skipped > 0;
-        let skipped = count(skipped, "key", "keys");
+        let skipped = english::counted(skipped, "key");
         let differing = cells.iter().filter(|it| it.1).count();
         let (text, more) = match (is_known, level.is_leaf) {
             (false, _) => ("Not compared".into(), skipped),
-            (_, true) => (count(differing, "key differs", "keys differ"), skipped + " equal"),
-            _ => (count(differing, "branch differs", "branches differ"), skipped + " skipped"),
+            (_, true) => {
+                (english::counted_as(differing, "key differs", "keys differ"), skipped + " equal")
+            }
+            _ => (
+                english::counted_as(differing, "branch differs", "branches differ"),
+                skipped + " skipped",
+            ),
         };
         self.heading(y, Some(from.x), &text, if has_skipped { &more } else { "" });
         next

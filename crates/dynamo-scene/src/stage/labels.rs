@@ -3,6 +3,7 @@
 use std::fmt::Display;
 
 use dynamo_core::{Endpoint, Ring, Strategy};
+use dynamo_sim::english;
 
 use super::parts::belief::Difference;
 use super::parts::room::{Room, beside, edges, inward, touching};
@@ -238,8 +239,11 @@ fn notes(scene: &Scene<'_>) -> Vec<(&'static str, Font, String)> {
         ));
         notes.push(match scene.differences.len() {
             0 => ("eyes.count", Font::Bold("eyes-note"), "up to date".into()),
-            1 => ("eyes.count", Font::Bold("differs-word"), "1 discrepancy".into()),
-            many => ("eyes.count", Font::Bold("differs-word"), format!("{many} discrepancies")),
+            count => (
+                "eyes.count",
+                Font::Bold("differs-word"),
+                english::counted_as(count, "discrepancy", "discrepancies"),
+            ),
         });
     }
     for difference in &scene.differences {

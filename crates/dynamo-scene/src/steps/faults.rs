@@ -16,7 +16,6 @@ use super::timeline::{At, Step, Timeline};
 use crate::condition::NodeFault;
 use crate::overview::shares::{has_hashed_tokens, spread};
 use crate::overview::{Belief, Damage, Inventory, Placement, Reason};
-use crate::phrases::overview::counted;
 use crate::phrases::{Names, disk_fault, key_words, listed, loss, refused};
 
 /// The subject of a command's step, and the node that it applies to.
@@ -324,9 +323,11 @@ pub(super) fn damage(view: &View, placement: &Placement) -> Option<String> {
         (0, _) => " missing",
         _ => " stale or missing",
     };
-    parts.extend((stale + missing > 0).then(|| counted(stale + missing, "replica") + state));
+    parts.extend(
+        (stale + missing > 0).then(|| english::counted(stale + missing, "replica") + state),
+    );
     parts.extend((hints > 0).then(|| waiting_hints(view, inventory)));
-    parts.extend((conflicts > 0).then(|| counted(conflicts, "key") + " with siblings"));
+    parts.extend((conflicts > 0).then(|| english::counted(conflicts, "key") + " with siblings"));
     let loads = view.ring.members().iter().map(|it| inventory.load(it.node).keys);
     let (least, most) = (loads.clone().min()?, loads.max()?);
     let shares = has_hashed_tokens(&view.ring)
@@ -354,7 +355,7 @@ pub(super) fn damage(view: &View, placement: &Placement) -> Option<String> {
 
 /// The number of hints. Those on nodes that are down are stated, because their tiles show none.
 fn waiting_hints(view: &View, inventory: &Inventory) -> String {
-    let total = counted(inventory.damage.hints, "hint");
+    let total = english::counted(inventory.damage.hints, "hint");
     let down = NodeFault::Down.nodes(view).into_iter();
     let holders: Vec<NodeId> = down.filter(|node| inventory.load(*node).hints > 0).collect();
     let unseen: u32 = holders.iter().map(|node| inventory.load(*node).hints).sum();
@@ -368,7 +369,8 @@ fn waiting_hints(view: &View, inventory: &Inventory) -> String {
 pub(super) fn suspicions(view: &View, node: NodeId, beliefs: &[Belief]) -> String {
     let (name, is_up) = (view.name(node), view.nodes[&node].is_up());
     let suspecting = || beliefs.iter().filter(|it| it.is_down).map(|it| it.by);
-    let (who, verb) = (named(view, suspecting()), if suspecting().count() == 1 { "s" } else { "" });
+    let who = named(view, suspecting());
+    let verb = english::form(suspecting().count(), "suspects", "suspect");
     match suspecting().count() {
         0 if is_up && beliefs.iter().any(|it| it.reason == Reason::Reply) => {
             format!("{name} has replied, so no node suspects it.")
@@ -379,7 +381,7 @@ pub(super) fn suspicions(view: &View, node: NodeId, beliefs: &[Belief]) -> Strin
         }
         0 => format!("{name} is down, but no node notices until a request to it times out."),
         count if count == beliefs.len() && !is_up => format!("Every node suspects {name}."),
-        _ if is_up => format!("{name} is running, but {who} suspect{verb} it after a timeout."),
-        _ => format!("Failure detection is local: only {who} suspect{verb} {name}."),
+        _ if is_up => format!("{name} is running, but {who} {verb} it after a timeout."),
+        _ => format!("Failure detection is local: only {who} {verb} {name}."),
     }
 }

@@ -14,7 +14,7 @@ use crate::gossip::{self, Spread};
 use crate::overview::shares::Shares;
 use crate::overview::{Hop, Rebalance, Telling};
 use crate::phrases::members::{self, completed};
-use crate::phrases::overview::{counted, news, unit};
+use crate::phrases::overview::{news, unit};
 use crate::phrases::{key_words, length};
 
 #[derive(Clone, Debug, Default)]
@@ -183,7 +183,7 @@ pub(super) fn with_earlier_change(narrator: &Narrator<'_>, caption: String) -> S
 
 /// In All keys: what a change has moved, or what it waits for.
 pub(super) fn moves(view: &View, it: &Rebalance) -> String {
-    let (moved, [old, new]) = (counted(it.moved(), unit(view)), &it.rings);
+    let (moved, [old, new]) = (english::counted(it.moved(), unit(view)), &it.rings);
     let givers = || named(view, it.flows.keys().map(|it| it.0));
     let takers = || named(view, it.flows.keys().map(|it| it.1));
     let is_only = |node: NodeId| it.flows.keys().all(|it| it.1 == node);

@@ -21,7 +21,7 @@ pub fn waits(view: &View, change: &Change, stall: &Stall) -> String {
         return format!("{change} waits, because {reason}.");
     }
     let is_up = |node: &&NodeId| view.nodes.get(node).is_some_and(|node| node.is_up());
-    let verb = if stall.missing.len() == 1 { "is" } else { "are" };
+    let verb = english::form(stall.missing.len(), "is", "are");
     let state = match stall.missing.iter().filter(is_up).count() {
         0 => format!("{verb} down"),
         // A client may well be on their side of a partition.

@@ -257,5 +257,5 @@ pub(super) fn collected(it: &Narrator<'_>, by: Endpoint, key: &Key) -> String {
         None => "Garbage collection:".into(),
     };
     let ((who, count), key) = (affected(it, by), key_words(key));
-    format!("{cause} {who} drop{} the tombstone of {key}.", if count == 1 { "s" } else { "" })
+    format!("{cause} {who} {} the tombstone of {key}.", english::form(count, "drops", "drop"))
 }

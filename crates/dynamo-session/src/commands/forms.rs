@@ -6,8 +6,6 @@ use dynamo_sim::script::{
 };
 use dynamo_sim::{Command, Setup, english};
 
-use crate::words::capital;
-
 /// The errors in the fields of an operation.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct OperationErrors {
@@ -115,7 +113,7 @@ fn keep<T, E: ToString>(result: Result<T, E>, error: &mut Option<String>) -> Opt
 /// The text as a sentence: with a capital at the start and a full stop at the end.
 pub fn sentence(text: &str) -> String {
     let stop = if text.ends_with('.') { "" } else { "." };
-    format!("{}{stop}", capital(text))
+    format!("{}{stop}", english::capitalized(text))
 }
 
 /// The node with this name.

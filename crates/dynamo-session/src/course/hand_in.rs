@@ -3,7 +3,7 @@
 use dynamo_core::{RequestId, wire};
 use dynamo_lessons::practice::Problem;
 use dynamo_lessons::{Block, Question, plain};
-use dynamo_sim::Command;
+use dynamo_sim::{Command, english};
 use itertools::Itertools;
 
 use super::moves::Moves;
@@ -88,8 +88,7 @@ impl HandIn<'_> {
         let earned: f64 = tasks.iter().map(|task| self.points(task)).sum();
         let score = self.results.score(self.study);
         let percent = (score * 100.0).round();
-        let unit = if tasks.len() == 1 { "point" } else { "points" };
-        let points = format!("{earned} of {} {unit}", tasks.len());
+        let points = format!("{earned} of {}", english::counted(tasks.len(), "point"));
         // A score never falls, even if a later version of the lesson has other tasks.
         if score * tasks.len() as f64 > earned + 0.001 {
             return format!("{percent}%, kept from an earlier visit (now {points})");
@@ -155,8 +154,7 @@ impl HandIn<'_> {
         let outcome = if is_solved { "Solved" } else { "Solution shown" };
         let outcome = match self.results.hints.get(&task.number).copied().unwrap_or(0) {
             0 => outcome.into(),
-            1 => format!("{outcome} after 1 tip"),
-            tips => format!("{outcome} after {tips} tips"),
+            tips => format!("{outcome} after {}", english::counted(tips, "tip")),
         };
         let Some(moves) = (self.moves)(task.number) else {
             return vec![format!("{outcome}, moves not recorded")];

@@ -8,7 +8,7 @@ use dynamo_core::{Key, wire};
 use dynamo_lessons::practice::Problem;
 use dynamo_lessons::{Act, Block, Event, Inline, Lesson, Step, Target, plain};
 use dynamo_sim::script::Line;
-use dynamo_sim::{Command, EventId, Moment, Place, Script, Setup, Time};
+use dynamo_sim::{Command, EventId, Moment, Place, Script, Setup, Time, english};
 
 use crate::course::pages::Pages;
 use crate::course::prose::prose;
@@ -350,8 +350,6 @@ fn improve_heading(step: &mut Step) {
 
 /// A text as the start of a sentence. A name such as `n3` keeps its spelling.
 pub(super) fn capitalized(text: &str) -> String {
-    let mut text = text.to_string();
     let is_name = text.as_bytes().get(1).is_some_and(u8::is_ascii_digit);
-    text.get_mut(..1).filter(|_| !is_name).into_iter().for_each(str::make_ascii_uppercase);
-    text
+    if is_name { text.into() } else { english::capitalized(text) }
 }

@@ -5,9 +5,9 @@ use std::rc::Rc;
 use dynamo_core::RequestId;
 use dynamo_scene::Pick;
 use dynamo_scene::words::{Tone, setback, tone};
-use dynamo_sim::View;
 use dynamo_sim::account::Account;
 use dynamo_sim::trace::Ended;
+use dynamo_sim::{View, english};
 
 use super::sight::{Magnifier, Sight};
 use crate::document::replay::{Difference, Replayed, Verdict, latency, returned};
@@ -15,7 +15,6 @@ use crate::selection::{Mode, Selection};
 use crate::session::{Session, VALUES_STAY};
 use crate::trace::shared::SharedRun;
 use crate::trace::{flags, replies};
-use crate::words::capital;
 
 /// One command in both runs.
 pub struct Comparison {
@@ -177,7 +176,9 @@ fn before_repair(run: &SharedRun, end: &View, get: RequestId) -> Option<View> {
 fn step(replayed: &Replayed, index: usize, difference: &Option<Difference>) -> String {
     match (difference, replayed.change_of_latency(&replayed.turns[index])) {
         (Some(difference), _) => format!("In the replay, {}.", difference.clause),
-        (None, Some(change)) => format!("The result is the same. {}.", capital(&change)),
+        (None, Some(change)) => {
+            format!("The result is the same. {}.", english::capitalized(&change))
+        }
         (None, None) => "This step ends in the same way in both runs.".into(),
     }
 }
@@ -197,7 +198,7 @@ fn result(run: &SharedRun, view: &View, id: RequestId) -> Option<(Tone, String)>
     let text = match (ended, returned(view, id)) {
         (_, Some(versions)) => format!("Returned {versions} in {took}"),
         (Ended::Stored, _) => format!("Succeeded in {took}"),
-        _ => format!("{} after {took}", capital(setback(ended)?)),
+        _ => format!("{} after {took}", english::capitalized(setback(ended)?)),
     };
     Some(match flag {
         Some(anomaly) => (Tone::Unknown, format!("{}. {text}", flags::title(anomaly))),

@@ -5,12 +5,11 @@ use dynamo_scene::condition::{Stall, unfinished};
 use dynamo_scene::members;
 use dynamo_scene::steps::obstacles::{EVERY_MEMBER, failed_transfer};
 use dynamo_scene::words::Names;
-use dynamo_sim::{Command, View};
+use dynamo_sim::{Command, View, english};
 
 use super::{Concern, Problem, Remedy, named};
 use crate::commands::offers::is_offered;
 use crate::trace::shared::SharedRun;
-use crate::words::capital;
 
 /// The change that is blocked when the next click applies, or else the one in the picture.
 pub(super) fn change(run: &SharedRun, in_turn: &View, on_screen: &View) -> Option<Problem> {
@@ -29,7 +28,7 @@ fn blocked(run: &SharedRun, view: &View) -> Option<Problem> {
             (format!("N = {n}"), format!("Until then, requests use N = {in_effect}."))
         }
         _ => (
-            capital(&members::change(change, Names::of(view))),
+            english::capitalized(&members::change(change, Names::of(view))),
             failed_transfer(view, &stall).map_or(EVERY_MEMBER.into(), |reason| reason + "."),
         ),
     };

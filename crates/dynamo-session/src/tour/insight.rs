@@ -142,13 +142,16 @@ impl Scene<'_> {
 
     /// Nodes as part of a sentence.
     fn names(&self, nodes: &[NodeId]) -> String {
-        listed(nodes.iter().map(|it| self.view.name(*it)).collect())
+        let names: Vec<String> = nodes.iter().map(|it| self.view.name(*it)).collect();
+        english::listed(&names)
     }
 
     /// The same for versions, each of which the page draws as its chip.
     fn versions(&self, puts: &[RequestId]) -> String {
         let name = |put: &RequestId| versions(self.view, self.key, &mut [*put].into_iter());
-        listed(puts.iter().map(|it| format!("{VERSION}{}{VERSION}", name(it))).collect())
+        let names: Vec<String> =
+            puts.iter().map(|it| format!("{VERSION}{}{VERSION}", name(it))).collect();
+        english::listed(&names)
     }
 
     /// A version with its value.
@@ -182,13 +185,4 @@ impl Scene<'_> {
     fn down(&self) -> Vec<NodeId> {
         self.view.nodes.iter().filter(|(_, it)| !it.is_up()).map(|(id, _)| *id).collect()
     }
-}
-
-fn listed(names: Vec<String>) -> String {
-    english::listed(&names)
-}
-
-/// The form of a word for one thing, or else for several.
-fn form<T>(things: &[T], one: &'static str, several: &'static str) -> &'static str {
-    if things.len() == 1 { one } else { several }
 }

@@ -7,10 +7,11 @@ use dynamo_core::NodeId;
 use dynamo_scene::steps::explanation::opening;
 use dynamo_scene::words;
 use dynamo_sim::explain::Question;
-use dynamo_sim::{EventId, Finding, Moment, Setup, View};
+use dynamo_sim::{EventId, Finding, Moment, Setup, View, english};
 
 use crate::trace::shared::SharedRun;
 use crate::trace::walkthrough::Walkthrough;
+use crate::words::capitalized_unless_name;
 
 /// The result of one check.
 #[derive(Clone, Debug, PartialEq)]
@@ -56,10 +57,8 @@ impl Verdict {
     pub fn of(rows: &[FindingRow]) -> Verdict {
         let status =
             rows.first().filter(|row| row.needs_attention()).map_or("ok", |row| row.status);
-        let checks = match rows.iter().filter(|row| row.status == status).count() {
-            1 => "1 check".into(),
-            count => format!("{count} checks"),
-        };
+        let checks =
+            english::counted(rows.iter().filter(|row| row.status == status).count(), "check");
         let (title, detail) = match status {
             "violated" => {
                 (format!("{checks} failed."), "A guarantee that should hold is violated.")
@@ -185,14 +184,10 @@ fn rows(findings: &[Finding], setup: &Setup) -> Vec<FindingRow> {
 }
 
 /// A sentence that begins with the name of a request or node keeps its spelling.
-fn capitalized(mut sentence: String, setup: &Setup) -> String {
+fn capitalized(sentence: String, setup: &Setup) -> String {
     let word = sentence.split(' ').next().unwrap_or_default();
-    let is_name = word.contains(|it: char| it.is_ascii_digit())
-        || (1..=setup.nodes).any(|node| setup.name(NodeId(node)) == word);
-    if let Some(first) = sentence.get_mut(..1).filter(|_| !is_name) {
-        first.make_ascii_uppercase();
-    }
-    sentence
+    let is_node = (1..=setup.nodes).any(|node| setup.name(NodeId(node)) == word);
+    if is_node { sentence } else { capitalized_unless_name(&sentence) }
 }
 
 #[cfg(test)]

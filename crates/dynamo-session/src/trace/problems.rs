@@ -7,7 +7,7 @@ use dynamo_sim::world::{Limit, MAX_RECORDS, MAX_WORK, Truncation};
 use dynamo_sim::{ParseError, Time, TraceEvent, english, idle, transcript};
 
 use crate::trace::shared::SharedRun;
-use crate::words::{differs, search, text};
+use crate::words::{differs, text};
 
 /// A line of a script that was refused.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -90,7 +90,7 @@ pub fn cut_short(run: &SharedRun) -> Option<String> {
                 "The run stopped at {stopped} instead of {end}: it reached the limit of {} \
                      events or {} MB. Nothing after that was played or checked. Use fewer nodes, \
                      fewer requests or a shorter run.",
-                search::thousands(MAX_RECORDS),
+                english::thousands(MAX_RECORDS),
                 MAX_BYTES >> 20
             )
         }
@@ -136,7 +136,7 @@ fn run_is_long() -> String {
 
 /// Says that a run has the maximum size, and where it ends.
 fn run_is_full(known_until: Time) -> String {
-    let records = search::thousands(MAX_RECORDS);
+    let records = english::thousands(MAX_RECORDS);
     format!(
         "The run reached the limit of {records} events or {} MB at {known_until}. Start a new \
          run, or rewind.",

@@ -2,6 +2,7 @@
 
 use dynamo_core::Quorum;
 use dynamo_lab::Goal;
+use dynamo_sim::english;
 use dynamo_sim::swarm::FaultKind;
 
 /// The allowed faults and the number of runs, shown while these settings are folded away.
@@ -10,7 +11,7 @@ pub fn means(troubles: &[FaultKind], bound: &str) -> String {
     let names: Vec<_> = names.collect();
     let names = if names.is_empty() { "No faults".to_string() } else { names.join(", ") };
     let bound: String = bound.trim().chars().take(12).collect();
-    format!("{}; at most {bound} runs", super::capital(&names.to_ascii_lowercase()))
+    format!("{}; at most {bound} runs", english::capitalized(&names.to_ascii_lowercase()))
 }
 
 /// The maximum number of runs in a search.
@@ -59,19 +60,10 @@ pub fn void(quorum: Quorum) -> String {
     )
 }
 
-/// A number with its thousands separated.
-pub fn thousands(number: u32) -> String {
-    match number {
-        0..1_000 => number.to_string(),
-        _ => {
-            format!("{},{:03}", thousands(number / 1_000), number % 1_000)
-        }
-    }
-}
-
 /// Says how far a search has come.
 pub fn progress(tried: u32, bound: u32, rate: u32) -> String {
-    let (tried, bound, rate) = (thousands(tried), thousands(bound), thousands(rate));
+    let (tried, bound, rate) =
+        (english::thousands(tried), english::thousands(bound), english::thousands(rate));
     format!("{tried} of {bound} runs, {rate} per second")
 }
 
@@ -89,12 +81,15 @@ pub fn stopped(tried: u32) -> String {
 }
 
 fn worlds(count: u32) -> String {
-    if count == 1 { "1 run".to_string() } else { format!("{} runs", thousands(count)) }
+    format!("{} {}", english::thousands(count), english::form(count, "run", "runs"))
 }
 
 /// Says that a run was found and opened.
 pub fn found(tried: u32) -> String {
-    format!("Found in run {}. Undo (Ctrl Z) returns to your own run.", thousands(tried + 1))
+    format!(
+        "Found in run {}. Undo (Ctrl Z) returns to your own run.",
+        english::thousands(tried + 1)
+    )
 }
 
 /// The title of a found run, as a comment of its script.

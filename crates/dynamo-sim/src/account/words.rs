@@ -244,10 +244,9 @@ impl Words<'_> {
 
     /// A clause as the beginning of a sentence. The name of a node keeps its case.
     pub fn capitalized(text: String) -> String {
-        let word = ["the ", "a one-way ", "every ", "only "]
-            .into_iter()
-            .find(|word| text.starts_with(word));
-        word.map_or_else(|| text.clone(), |_| text[..1].to_ascii_uppercase() + &text[1..])
+        let ordinary_starts = ["the ", "a one-way ", "every ", "only "];
+        let is_ordinary = ordinary_starts.iter().any(|start| text.starts_with(start));
+        if is_ordinary { english::capitalized(&text) } else { text }
     }
 
     fn short(self, claim: &Claim) -> Option<Clause> {

@@ -1,5 +1,7 @@
 //! What the author of an unknown word may have meant, by meaning or by spelling.
 
+use crate::english;
+
 use super::aliases::{self, Aliases};
 use super::error::{LONGEST_NAME, edit_distance};
 
@@ -71,8 +73,7 @@ pub(super) fn closest(word: &str, keywords: &[&'static str], aliases: Aliases) -
         found.push(format!("`{term}`"));
         left.retain(|it| it.2 != keyword);
     }
-    let last = found.pop()?;
-    Some(if found.is_empty() { last } else { found.join(", ") + " or " + &last })
+    (!found.is_empty()).then(|| english::alternatives(&found))
 }
 
 /// The closest names of events, among these.

@@ -6,6 +6,7 @@ use std::fmt::Display;
 use dynamo_core::{ClientId, Duration, Endpoint, NodeId, RequestId, Strictness, Zone};
 
 use super::limits::{MAX_CLIENTS, MAX_TIME};
+use crate::english;
 use crate::time::{Moment, Time, duration};
 
 /// Reads digits without a sign.
@@ -107,9 +108,6 @@ pub(super) fn one_of<T: Copy + Display>(all: &[T], text: &str) -> Result<T, Stri
 }
 
 /// The index of a name. The error lists them all: `a, b or c`.
-fn position(mut names: Vec<String>, text: &str) -> Result<usize, String> {
-    names.iter().position(|name| name == text).ok_or_else(|| {
-        let last = names.pop().unwrap_or_default();
-        [&names.join(", "), " or ", &last].concat()
-    })
+fn position(names: Vec<String>, text: &str) -> Result<usize, String> {
+    names.iter().position(|name| name == text).ok_or_else(|| english::alternatives(&names))
 }

@@ -5,6 +5,7 @@ mod hit;
 use std::rc::Rc;
 
 use dynamo_session::course::search::{self, Correction, Entry, Found, Index};
+use dynamo_sim::english;
 use itertools::Itertools;
 use wasm_bindgen_futures::spawn_local;
 
@@ -73,9 +74,9 @@ fn status(found: &Found) -> String {
     let scope = if missing.is_empty() { "" } else { " for the rest" };
     sentences.push(match found.hits.len() {
         0 => "Try another word, or browse the glossary.".into(),
-        1 => format!("1 result{scope}."),
+
         search::MOST_HITS => format!("The best {} results{scope}.", search::MOST_HITS),
-        count => format!("{count} results{scope}."),
+        count => format!("{}{scope}.", english::counted(count, "result")),
     });
     sentences.join(" ")
 }

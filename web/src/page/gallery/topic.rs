@@ -11,6 +11,7 @@ use dynamo_session::document::route::Route;
 use dynamo_session::session::Navigate;
 use dynamo_session::tour::chapter::Chapter;
 use dynamo_session::tour::famous::Famous;
+use dynamo_sim::english;
 use itertools::Itertools;
 
 use super::picture::Picture;
@@ -19,7 +20,6 @@ use crate::kit::tag;
 use crate::lesson::onward::{self, Link};
 use crate::platform::manual;
 use crate::state::store::Dispatch;
-use crate::words;
 
 /// The class of each row of a card.
 const ROW: &str = "topic-link";
@@ -76,14 +76,14 @@ impl Cards<'_> {
         let on_open = onward::open(self.dispatch, Next::Lesson(entry.clone(), step));
         let link = Link::new(&Route::Lesson(entry.name.clone(), step), on_open);
         let label = label(&format!("{number}."), &entry.title, status(self, &entry.name));
-        link.draw(ROW, Some(words::capital(&entry.aim)), label)
+        link.draw(ROW, Some(english::capitalized(&entry.aim)), label)
     }
 
     fn practice(&self, lessons: &[Entry]) -> Option<Html> {
         let names = lessons.iter().map(|entry| entry.name.as_str()).collect_vec();
         let set = drill::of(&names)?;
         let kinds = Kind::ALL.iter().filter(|kind| set.count(**kind) > 0);
-        let title = words::capital(&kinds.map(|kind| kind.title().to_lowercase()).join(", "));
+        let title = english::capitalized(&kinds.map(|kind| kind.title().to_lowercase()).join(", "));
         let about = format!("{} problems", set.entries().count());
         let link = onward::link_to_practice(self.dispatch, set);
         Some(link.draw(ROW, Some(about), label("Practice", &title, None)))

@@ -3,6 +3,7 @@
 use dynamo_session::session::Session;
 use dynamo_session::storage::library::{Kind, Listed, Status};
 use dynamo_session::storage::workspace::Workspace;
+use dynamo_sim::english;
 
 use crate::adapters::{files, library, upkeep};
 use crate::kit::hooks::use_window_event;
@@ -88,7 +89,7 @@ fn untitled_runs(mut runs: Vec<Listed>, dispatch: &Dispatch) -> Html {
             if cleared > 0 {
                 <div class="work-row is-deleted">
                     <div class="work-text" role="status">
-                        <b>{ cleared }{ if cleared == 1 { " untitled run" } else { " untitled runs" } }</b>
+                        <b>{ english::counted(cleared, "untitled run") }</b>
                         { tag::hint("Deleted") }
                     </div>
                     <div class="work-actions">{ button("Undo", restore) }</div>

@@ -4,6 +4,7 @@ use dynamo_core::ClientId;
 use dynamo_scene::words::instant;
 use dynamo_session::shown::Shown;
 use dynamo_session::sort::InOrder;
+use dynamo_sim::english;
 use itertools::Itertools;
 use yew::prelude::*;
 
@@ -23,8 +24,7 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: ClientId) -> Html {
     let own = own.in_order(|view| view.event).collect_vec();
     let remark = match own.len() {
         0 => "has sent no request yet".into(),
-        1 => "has sent 1 request".into(),
-        count => format!("has sent {count} requests"),
+        count => format!("has sent {}", english::counted(count, "request")),
     };
     let mut routing = Vec::new();
     if let Some(zone) = shown.run.get().script().setup.client_zones.get(&id) {

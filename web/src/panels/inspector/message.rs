@@ -15,7 +15,7 @@ use dynamo_session::trace::hold::{overtaking_get, release};
 use dynamo_session::trace::index::endpoint_pick;
 use dynamo_sim::script::MessageFault;
 use dynamo_sim::trace::TraceEvent;
-use dynamo_sim::{Command, EventId, Time, hold};
+use dynamo_sim::{Command, EventId, Time, english, hold};
 use yew::prelude::*;
 
 use super::layout::{facts, title};
@@ -82,7 +82,7 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: EventId) -> Html {
     let transcript =
         line.map(|line| tag::fold("In a transcript", html! { <code class="dot">{ line }</code> }));
     Html::from_iter([
-        title(format!("Message {purpose}{is_copy}"), &words::capital(purpose), route),
+        title(format!("Message {purpose}{is_copy}"), &english::capitalized(purpose), route),
         html! {
             <>
                 { faults(shown, dispatch, id, &sent.name) }

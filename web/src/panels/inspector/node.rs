@@ -19,7 +19,6 @@ use crate::kit::tag;
 use crate::kit::text::fact;
 use crate::parts::phrase;
 use crate::state::store::Dispatch;
-use crate::words::capital;
 
 /// What the user has opened in a node's inspector.
 pub struct Opened {
@@ -49,7 +48,8 @@ pub fn inspect(shown: &Shown, dispatch: &Dispatch, id: NodeId, open: &Opened) ->
         Some(standing) => format!("is {state} ({standing})"),
         None => format!("is {state}, and owns {}% of the ring", share(&shown.view.ring, id)),
     };
-    let conditions = signs(node).into_iter().map(|sign| Html::from(capital(&sign.said) + "."));
+    let conditions =
+        signs(node).into_iter().map(|sign| Html::from(english::capitalized(&sign.said) + "."));
     Html::from_iter([
         title(remark),
         actions::actions(shown, dispatch, id, &open.menu),

@@ -8,6 +8,7 @@ use dynamo_session::shown::phrase::{Phrase, verb};
 use dynamo_session::shown::{Shown, is_put};
 use dynamo_session::sort::InOrder;
 use dynamo_session::trace::flags;
+use dynamo_sim::english;
 use dynamo_sim::explain::Question;
 use dynamo_sim::trace::{Ended, Started};
 use dynamo_sim::view::RequestView;
@@ -18,7 +19,6 @@ use crate::kit::tag;
 use crate::kit::text::{length, text};
 use crate::parts::{chip, link, why};
 use crate::state::store::Dispatch;
-use crate::words::capital;
 
 /// How many versions of a response are listed in a history.
 const MOST_VERSIONS: usize = 8;
@@ -34,7 +34,7 @@ pub fn history(
     let mut rows = Vec::new();
     for view in all.iter().rev().take(most) {
         let started = &view.started;
-        let name = format!("{} {}", capital(verb(started)), text(&about(started)));
+        let name = format!("{} {}", english::capitalized(verb(started)), text(&about(started)));
         let name = link(dispatch, Pick::Request(started.request), name);
         let content = slot(name, values(shown, view, MOST_VERSIONS).unwrap_or_default());
         rows.push(

@@ -4,10 +4,10 @@ use std::cell::RefCell;
 use std::fmt::Display;
 
 use dynamo_lab::study::Study;
+use dynamo_sim::english;
 use yew::prelude::*;
 
 use crate::kit::tag;
-use crate::words::search::thousands;
 
 pub(crate) const USE_CLUSTER: &str = "Use the current cluster";
 pub(crate) const ADD_RUNS: &str = "Add more runs";
@@ -36,7 +36,6 @@ impl Phase<'_> {
 
     /// A screen reader is told when it stops, not at every update. `ready` is the status before.
     pub fn progress(self, ready: &str) -> Html {
-        let count = |number: u64| thousands(u32::try_from(number).unwrap_or(u32::MAX));
         let (mut bar, mut status) = (html! {}, String::new());
         match self {
             Phase::Ready => status = ready.into(),
@@ -45,12 +44,12 @@ impl Phase<'_> {
                 bar = html! {
                     <div class="search">
                         <progress max={seeds.to_string()} value={played.to_string()} aria-label="Runs completed" />
-                        { tag::hint(format!("{} of {} runs for each of {cells} combinations", count(played), count(seeds))) }
+                        { tag::hint(format!("{} of {} runs for each of {cells} combinations", english::thousands(played), english::thousands(seeds))) }
                     </div>
                 };
             }
             Phase::Stopped(study, seeds) if study.borrow().seeds() >= seeds => {
-                status = based_on(count(study.borrow().runs()));
+                status = based_on(english::thousands(study.borrow().runs()));
             }
             Phase::Stopped(..) => status = STOPPED.into(),
         }

@@ -11,6 +11,7 @@ use std::rc::Rc;
 use dynamo_lab::study::Study;
 use dynamo_lab::tune::{Depth, Input, Inputs, Tuning};
 use dynamo_session::shown::Shown;
+use dynamo_sim::english;
 use dynamo_sim::script::half_width;
 
 use super::phase::Phase;
@@ -24,7 +25,6 @@ use crate::panels::laboratory::phase::{ADD_RUNS, STOPPED, USE_CLUSTER, based_on}
 use crate::platform::{clipboard, location};
 use crate::state::store::use_dispatch;
 use crate::words::NOT_COPIED;
-use crate::words::search::thousands;
 use answer::Answer;
 
 /// From this width on, the form stands beside the answer, as in `web/styles/panels.css`.
@@ -236,7 +236,7 @@ pub fn Tune(props: &TuneProps) -> Html {
         _ if !is_current => ("Update", Phase::Ready.progress("")),
         Some((study, end)) if state.is_going => ("Stop", Phase::Going(study, *end).progress("")),
         Some(_) => ("Resume", Phase::Ready.progress(STOPPED)),
-        None => (ADD_RUNS, Phase::Ready.progress(&based_on(thousands(runs as u32)))),
+        None => (ADD_RUNS, Phase::Ready.progress(&based_on(english::thousands(runs)))),
     };
     let (submit, copy) = (store.callback(State::submit), store.clone());
     html! {

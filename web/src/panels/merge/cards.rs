@@ -5,6 +5,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use dynamo_session::merge::{Comparison, Draft, Line, Rule, Start, folds};
+use dynamo_sim::english;
 use yew::prelude::*;
 
 use super::layout::Layout;
@@ -160,7 +161,7 @@ impl Cards<'_> {
 
     /// Every card shows the fold, but the keyboard stops at only one of them.
     fn fold(&self, at: usize, first: &Line, count: usize) -> Strip {
-        let label = format!("{count} equal {}", if count == 1 { "row" } else { "rows" });
+        let label = english::counted(count, "equal row");
         let button = |is_copy: bool| {
             html! {
                 <button type="button" class="merge-fold" aria-expanded={self.unfolded.contains(&at).to_string()}

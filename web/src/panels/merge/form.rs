@@ -9,6 +9,7 @@ use dynamo_scene::letters::{hue, is_own_label};
 use dynamo_session::merge::{Comparison, Draft, Merging};
 use dynamo_session::session::{Action, Merge};
 use dynamo_session::shown::Shown;
+use dynamo_sim::english;
 use itertools::Itertools;
 
 use super::cards::Cards;
@@ -134,7 +135,7 @@ pub fn MergeTable(MergeTableProps { shown, merging, brief }: &MergeTableProps) -
 
     let count = cards.warnings.get();
     let warnings = (count > 0).then(|| {
-        let label = format!("{count} {}", if count == 1 { "warning" } else { "warnings" });
+        let label = english::counted(count, "warning");
         button("merge-jump is-warning", label, move |_| {
             let visited = visited_warnings.replace_with(|visited| *visited + 1);
             focus_first(&format!("#warning-{}", visited % count));

@@ -11,7 +11,7 @@ use super::slices::use_slices;
 use crate::kit::fields::use_select;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::words::capital;
+use crate::words::capitalized_unless_name;
 
 /// The checklist begins with this many conditions, besides those that are ticked.
 const SHORT: usize = 3;
@@ -113,9 +113,7 @@ fn Condition(ConditionProps { phrase, labels, chosen, on_choose }: &ConditionPro
     let (now, toggled) = (chosen.unwrap_or(0), chosen.xor(Some(0)));
     let (node, onchange) =
         use_select(now.to_string(), on_choose.reform(|it: String| it.parse().ok()));
-    // The names of nodes and clients keep their case.
-    let is_name = phrase.split(' ').next().is_some_and(|it| it.contains(char::is_numeric));
-    let text = if is_name { phrase.clone() } else { capital(phrase) };
+    let text = capitalized_unless_name(phrase);
     html! {
         <div class="goal-condition">
             <label><input type="checkbox" checked={chosen.is_some()} onchange={on_choose.reform(move |_| toggled)} />{ text }</label>

@@ -16,7 +16,7 @@ use crate::node_class;
 use crate::overview::shares::{Shares, has_hashed_tokens, spread};
 use crate::overview::{Damage, Placement, Rebalance, Risk, State, share};
 use crate::phrases::members;
-use crate::phrases::overview::{counted, unit};
+use crate::phrases::overview::unit;
 use crate::pick::Pick;
 use crate::shape::{Item, Shape};
 use crate::stage::messages::flight::part;
@@ -53,14 +53,14 @@ pub(in crate::stage) fn content(
     if gain != 0 {
         let signed = format!("{gain:+}").replace('-', "−");
         // Above a share, a bare number would read as a percentage.
-        let noun = if gain.abs() == 1 { "key" } else { "keys" };
+        let noun = english::form(gain.abs(), "key", "keys");
         let full = if owned.is_some() { format!("{signed} {noun}") } else { signed.clone() };
         tile.roles.push(role(full).or(signed));
     }
     tile.roles.extend((weight > 1).then(|| role(format!("×{weight}"))));
     let standing = members::standing(scene.view, node);
     let keys = english::counted(load.keys, "key");
-    let hints = counted(load.hints, "hint");
+    let hints = english::counted(load.hints, "hint");
     let outage = placement.outage.as_ref();
     let is_apart = outage.is_some_and(|it| !it.reaches(node)) && state.is_up();
     if is_apart {
@@ -172,7 +172,7 @@ pub(in crate::stage) fn paint_hints(
     for (node, spot) in plan.nodes.iter().filter(|_| !plan.detail.has_body()) {
         let hints = placement.inventory.load(*node).hints;
         let text = if hints > 0 {
-            Some(counted(hints, "hint"))
+            Some(english::counted(hints, "hint"))
         } else {
             shown_share(scene, placement, *node)
         };
@@ -195,7 +195,8 @@ pub(in crate::stage) fn paint_hints(
 fn headline(scene: &Scene<'_>, it: &Rebalance, moved: Look) -> Vec<Line<'static>> {
     let (view, is_roomy) = (scene.view, scene.plan.size.width > 500.0);
     let percent = |count: u32| (200 * count + it.replicas) / (2 * it.replicas);
-    let all = if is_roomy { counted(it.replicas, unit(view)) } else { it.replicas.to_string() };
+    let all =
+        if is_roomy { english::counted(it.replicas, unit(view)) } else { it.replicas.to_string() };
     let mut count = format!("{} of {all}", it.moved());
     let (mut lines, mut modulo) = (Vec::new(), None);
     let title = match &it.change {
@@ -213,7 +214,7 @@ fn headline(scene: &Scene<'_>, it: &Rebalance, moved: Look) -> Vec<Line<'static>
         }
         Change::Replicas(n) => {
             count += " new";
-            format!("{n} {} each", if *n == 1 { "copy" } else { "copies" })
+            english::counted_as(*n, "copy", "copies") + " each"
         }
         _ => {
             modulo = it.modulo.map(percent);
@@ -282,8 +283,8 @@ pub(in crate::stage) fn paint_notes(
             {
                 continue;
             }
-            (State::Hint, count) => counted(count, "hint"),
-            (State::Sibling, count) => counted(count, "conflict"),
+            (State::Hint, count) => english::counted(count, "hint"),
+            (State::Sibling, count) => english::counted(count, "conflict"),
             (_, count) => {
                 let Damage { stale, missing, .. } = inventory.damage;
                 let all = if state == State::Stale { stale } else { missing };
@@ -327,7 +328,7 @@ pub(in crate::stage) fn paint_notes(
         }
         lines.push(key);
     } else if count > 0 {
-        let each = if is_roomy { counted(n.into(), "replica") } else { n.to_string() };
+        let each = if is_roomy { english::counted(n, "replica") } else { n.to_string() };
         lines.push(Line::new(
             "total",
             "note",
@@ -373,7 +374,7 @@ pub(in crate::stage) fn paint_notes(
         Some(Pick::Node(node)) if change.is_none() => {
             let next = crate::stage::ring::ring_after_join(view, *node);
             let (ring, verb) = next.map_or((&*view.ring, "has"), |it| (it, "will have"));
-            let tokens = counted(ring.marks_of(*node).count() as u32, "token");
+            let tokens = english::counted(ring.marks_of(*node).count(), "token");
             let share = share(ring, *node);
             [format!("{} {verb} {tokens}", view.name(*node)), format!("{share}% of the ring")]
         }

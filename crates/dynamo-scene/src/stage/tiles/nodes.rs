@@ -141,11 +141,11 @@ pub(in crate::stage) fn card(scene: &Scene<'_>, node: NodeId, state: &NodeView) 
 fn other_keys(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Option<Note> {
     let own = usize::from(scene.focus.is_some_and(|it| state.replica(it).is_some()));
     let count = state.disk.len() - replicas::hints(state).count() - own;
-    let (keys, other) = (english::counted(count, "key"), if count == 1 { "key" } else { "keys" });
+
     let note = match scene.focus {
-        Some(_) => Note::new("keys", Style::Remark, format!("{count} other {other}"))
+        Some(_) => Note::new("keys", Style::Remark, english::counted(count, "other key"))
             .or(english::counted(count + own, "key")),
-        None => Note::new("keys", Style::Remark, keys),
+        None => Note::new("keys", Style::Remark, english::counted(count, "key")),
     };
     (count > 0 && scene.sees_into(node)).then(|| note.optional())
 }
@@ -285,7 +285,7 @@ fn other_hints(scene: &Scene<'_>, node: NodeId, state: &NodeView) -> Option<Note
     let owners: Vec<NodeId> = hints().map(|it| it.0).collect::<Set<_>>().into();
     let (count, names) = (hints().count(), scene.names(&owners));
     let more = if count < replicas::hints(state).count() { "+" } else { "" };
-    let short = format!("{more}{count} hint{}", if count == 1 { "" } else { "s" });
+    let short = format!("{more}{}", english::counted(count, "hint"));
     let note = Note::new("other-hints", Style::Hint, format!("{short} for {names}")).or(short);
     (count > 0).then(|| {
         note.titled(format!("Hints: {} stores {count} keys for {names}", scene.view.name(node)))

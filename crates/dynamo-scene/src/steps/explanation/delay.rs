@@ -4,7 +4,7 @@
 
 use dynamo_core::{Duration, Endpoint, NodeId, Timer};
 use dynamo_sim::account::{Account, Cause, Claim, Detour, Fault, Statement};
-use dynamo_sim::{Trace, View};
+use dynamo_sim::{Trace, View, english};
 
 use crate::inspect::cost::{Awaited, Wait, waits};
 use crate::phrases::{Names, length, listed};
@@ -81,7 +81,7 @@ impl<'a> Delay<'a> {
             }
         }
         if !self.fallbacks.is_empty() {
-            let noun = if self.fallbacks.len() == 1 { "fallback" } else { "fallbacks" };
+            let noun = english::form(self.fallbacks.len(), "fallback", "fallbacks");
             let quorum = if self.account.is_get() { "R" } else { "W" };
             effects
                 .push(format!("counted {noun} {} toward {quorum}", nodes(names, &self.fallbacks)));

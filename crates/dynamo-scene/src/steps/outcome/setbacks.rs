@@ -5,7 +5,7 @@ use std::mem::discriminant;
 use dynamo_core::{Refusal, Strictness};
 use dynamo_sim::account::{Account, Claim, Fault};
 use dynamo_sim::trace::{Doubt, Ended};
-use dynamo_sim::{Trace, View};
+use dynamo_sim::{Trace, View, english};
 
 use crate::phrases::{Names, is_unconfirmed};
 use crate::steps::explanation::delay::Delay;
@@ -46,8 +46,8 @@ pub(super) fn failure(
                 && cause.len() <= LONGEST_CAUSES
                 && failure.decisive.iter().all(|it| !matches!(it.claim, Claim::Rings { .. })) =>
         {
-            let primaries = if *needed == 1 { "primary" } else { "primaries" };
-            format!("{client}’s strict {verb} fails: {cause}; it needs {needed} {primaries}.")
+            let primaries = english::counted_as(*needed, "primary", "primaries");
+            format!("{client}’s strict {verb} fails: {cause}; it needs {primaries}.")
         }
         (Ended::Unknown(_), _) if is_unconfirmed(ended) => {
             format!("{client}’s {verb} is not confirmed: {cause}.")

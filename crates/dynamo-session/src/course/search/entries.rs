@@ -2,12 +2,12 @@
 
 use dynamo_lessons::practice::Kind;
 use dynamo_lessons::{Block, Lesson, plain};
+use dynamo_sim::english;
 
 use super::words::{self, Word};
 use crate::course::progress::lessons;
 use crate::tour::chapter::Chapter;
 use crate::tour::famous::{Famous, RUNS};
-use crate::words::capital;
 
 /// Where a hit leads.
 #[derive(Clone, Debug, PartialEq)]
@@ -106,7 +106,8 @@ pub(super) fn course() -> Vec<Entry> {
     }
     for chapter in Chapter::all() {
         let row = chapter.row();
-        let mut entry = Entry::new(Place::Chapter(chapter), row.heading, &capital(row.subjects));
+        let mut entry =
+            Entry::new(Place::Chapter(chapter), row.heading, &english::capitalized(row.subjects));
         let heading = format!("Tour, chapter {}: {}", chapter.number(), row.subjects);
         entry.headings.push(Passage::new(&heading));
         entries.push(entry);
@@ -127,7 +128,7 @@ fn steps(listed: &dynamo_lessons::Entry, number: usize, lesson: &Lesson) -> Vec<
     let entry = |step: usize, text: &str, conclusions: &str| {
         let place = Place::Lesson { name: listed.name.clone(), number, step };
         let mut entry = Entry::new(place, &lesson.title, text);
-        entry.headings.push(Passage::new(&capital(&listed.aim)));
+        entry.headings.push(Passage::new(&english::capitalized(&listed.aim)));
         entry.conclusions = sentences(conclusions);
         entry
     };

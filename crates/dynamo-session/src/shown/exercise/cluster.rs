@@ -2,8 +2,8 @@
 
 use dynamo_core::{Change, ClientId, Endpoint, Member, NodeId, Strategy, Strictness};
 use dynamo_scene::words::Names;
-use dynamo_sim::Command;
 use dynamo_sim::script::{Cut, Line, LinkCommand, Setting, node};
+use dynamo_sim::{Command, english};
 use itertools::Itertools;
 
 use super::{Control, Row};
@@ -11,7 +11,7 @@ use crate::commands::forms;
 use crate::commands::offers::{is_offered, quorum_limits, requested_strategy};
 use crate::commands::presets::Preset;
 use crate::session::Action;
-use crate::words::{capital, crash_zone, labels, restart_zone};
+use crate::words::{crash_zone, labels, restart_zone};
 
 fn change(change: Change) -> Action {
     Action::in_turn(Command::Membership { change, via: None })
@@ -107,7 +107,7 @@ impl Row<'_> {
                 labels::menu_item(name, rest)
             }
             "crash" | "restart" | "wipe" | "pause" | "resume" | "restore" | "repair" | "leave"
-            | "remove" | "replace" => capital(name),
+            | "remove" | "replace" => english::capitalized(name),
             _ => labels::command(name).into(),
         };
         let rest = if rest.starts_with("via") { "" } else { rest };

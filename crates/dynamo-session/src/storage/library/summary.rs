@@ -4,7 +4,7 @@ use dynamo_lessons::{Act, Lesson};
 use dynamo_scene::stage::fitted;
 use dynamo_scene::steps::{Step, lines};
 use dynamo_sim::script::OperationKind;
-use dynamo_sim::{Command, Place, Saved, Script, Setup, Tree};
+use dynamo_sim::{Command, Place, Saved, Script, Setup, Tree, english};
 
 use super::{Content, Entry, Kind, revision};
 use crate::course::outline::{Role, graded};
@@ -42,9 +42,9 @@ fn empty_title(script: &Script) -> String {
 fn details(kind: &str, counts: &[(usize, &str)]) -> String {
     let mut text = kind.to_string();
     for (index, (count, noun)) in counts.iter().filter(|it| it.0 > 0).enumerate() {
-        let plural = if noun.ends_with("ch") { "es" } else { "s" };
+        let ending = if noun.ends_with("ch") { "es" } else { "s" };
         text += if index == 0 { " · " } else { ", " };
-        text += &format!("{count} {noun}{}", if *count == 1 { "" } else { plural });
+        text += &english::counted_as(*count, noun, &format!("{noun}{ending}"));
     }
     text
 }

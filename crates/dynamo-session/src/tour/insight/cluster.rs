@@ -2,9 +2,9 @@
 
 use dynamo_core::{NodeId, Strategy};
 use dynamo_scene::steps::{Kind, Step, Subject};
-use dynamo_sim::Command;
+use dynamo_sim::{Command, english};
 
-use super::{Insight, Scene, form};
+use super::{Insight, Scene};
 use crate::tour::chapter::Chapter;
 use crate::trace::cluster::is_changing;
 
@@ -68,7 +68,11 @@ fn gossip(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
             ),
         ),
         (_, [_, ..], []) => Insight::new(
-            format!("{} {} down, and nobody knows", scene.names(&down), form(&down, "is", "are")),
+            format!(
+                "{} {} down, and nobody knows",
+                scene.names(&down),
+                english::form(down.len(), "is", "are")
+            ),
             "No monitor watches the nodes. A crash shows only as a reply that does not come.",
         ),
         (_, [_, ..], [node]) if step.kind == Kind::Request => Insight::new(
@@ -76,7 +80,11 @@ fn gossip(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
             "It coordinated the request, and got no reply. *Failure detection* is local: each node decides from its own timeouts whom to avoid. Dynamo’s gossip carries joins, departures and tokens, but no suspicions.",
         ),
         (Subject::Restart, [], []) => Insight::new(
-            format!("{} {} back in use", scene.names(&step.nodes), form(&step.nodes, "is", "are")),
+            format!(
+                "{} {} back in use",
+                scene.names(&step.nodes),
+                english::form(step.nodes.len(), "is", "are")
+            ),
             "A node pings those that it suspects, and one reply ends the suspicion.",
         ),
         (Subject::Get(_), [], []) if has_restarted(scene) => Insight::new(

@@ -2,8 +2,9 @@
 
 use dynamo_scene::replicas::merged;
 use dynamo_scene::steps::{Step, Subject, Tampering};
+use dynamo_sim::english;
 
-use super::{Insight, Scene, form};
+use super::{Insight, Scene};
 
 /// The result of a command, unless [`state`] says all.
 pub(super) fn of(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
@@ -52,7 +53,7 @@ pub(super) fn state(scene: &Scene<'_>) -> Option<Insight> {
     let (replicas, w) = (view.primaries(scene.key), usize::from(view.settings.quorum.w()));
     let (all, left) = (replicas.len(), replicas.iter().filter(|it| !down.contains(it)).count());
     let who = if down.len() > 3 { format!("{} nodes", down.len()) } else { scene.names(&down) };
-    let heading = format!("{who} {} down", form(&down, "is", "are"));
+    let heading = format!("{who} {} down", english::form(down.len(), "is", "are"));
     let text = match left {
         _ if !view.minted.contains_key(scene.key) => {
             "A node that is down keeps what is on its disk.".into()

@@ -5,11 +5,12 @@ use dynamo_scene::replicas::merged;
 use dynamo_scene::steps::Step;
 use dynamo_scene::words::length;
 use dynamo_sim::account::{Claim, Statement};
+use dynamo_sim::english;
 use dynamo_sim::hold;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
 
-use super::{Insight, Scene, form};
+use super::{Insight, Scene};
 use crate::commands::proposal::{is_shopping_list, written};
 use crate::tour::chapter::Chapter;
 
@@ -111,11 +112,11 @@ fn replicated(scene: &Scene<'_>, put: &RequestView) -> Option<Insight> {
         .with_quorums(),
         Chapter::Repair if is_everywhere => Insight::new(
             "The replicas agree",
-            format!("{nodes} {} {version} on disk. Replicas are the first nodes of a key’s *preference list*, which runs clockwise from its hash (▲). Any of them can coordinate a request.", form(&holders, "has", "have")),
+            format!("{nodes} {} {version} on disk. Replicas are the first nodes of a key’s *preference list*, which runs clockwise from its hash (▲). Any of them can coordinate a request.", english::form(holders.len(), "has", "have")),
         ),
         _ => Insight::new(
             if is_everywhere { "The replicas agree" } else { "The put reached some replicas" },
-            format!("{nodes} {} {version} on disk.", form(&holders, "has", "have")),
+            format!("{nodes} {} {version} on disk.", english::form(holders.len(), "has", "have")),
         ),
     })
 }
@@ -180,10 +181,14 @@ fn one_sided(scene: &Scene<'_>, put: &RequestView) -> Option<Insight> {
     let help = match &fallbacks(scene, put)[..] {
         [] => String::new(),
         all => {
-            format!(" thanks to {} {}", form(all, "fallback", "fallbacks"), scene.names(all))
+            format!(
+                " thanks to {} {}",
+                english::form(all.len(), "fallback", "fallbacks"),
+                scene.names(all)
+            )
         }
     };
-    let (nodes, verb) = (scene.names(&unaware), form(&unaware, "knows", "know"));
+    let (nodes, verb) = (scene.names(&unaware), english::form(unaware.len(), "knows", "know"));
     let text =
         format!("{effect}. The put is confirmed{help}, although {nodes} {verb} nothing of it.");
     Some(Insight::new(format!("{} {change} on its side", id.client), text))
@@ -207,15 +212,15 @@ fn hinted(scene: &Scene<'_>, put: &RequestView) -> Option<Insight> {
     let counted = account.quorum(account.success()?);
     absent.retain(|node| counted.iter().all(|it| it.node != *node));
     absent.first()?;
-    let (nodes, verb) = (scene.names(&holders), form(&holders, "stands", "stand"));
+    let (nodes, verb) = (scene.names(&holders), english::form(holders.len(), "stands", "stand"));
     let rule = match put.started.strictness {
         Strictness::Sloppy => " In this *sloppy quorum*, a fallback counts toward W.",
         _ => "",
     };
     let text = format!(
         "Further clockwise, {nodes} {verb} in as {}. {} the write apart from its own data, as a *hint*.{rule}",
-        form(&holders, "a *fallback*", "*fallbacks*"),
-        form(&holders, "It keeps", "Each keeps"),
+        english::form(holders.len(), "a *fallback*", "*fallbacks*"),
+        english::form(holders.len(), "It keeps", "Each keeps"),
     );
     Some(Insight::new(format!("The put succeeded without {}", scene.names(&absent)), text))
 }
@@ -297,12 +302,12 @@ pub(super) fn handoff(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
     owners.first()?;
     Some(match latest.len() {
         ..=1 => Insight::new(
-            format!("{} {} caught up", scene.names(&owners), form(&owners, "has", "have")),
+            format!("{} {} caught up", scene.names(&owners), english::form(owners.len(), "has", "have")),
             "A fallback keeps trying to reach the replica that its hint is for. Then it delivers its hint and deletes it. This is called *hinted handoff*.",
         ),
         _ => Insight::new(
             "The two writes have met",
-            format!("Fallbacks delivered them as hints. Neither put had the other in its context, so they conflict: {} now {} both, as *siblings*.", scene.names(&owners), form(&owners, "keeps", "keep")),
+            format!("Fallbacks delivered them as hints. Neither put had the other in its context, so they conflict: {} now {} both, as *siblings*.", scene.names(&owners), english::form(owners.len(), "keeps", "keep")),
         ),
     })
     .filter(|_| latest.len() <= 2)

@@ -6,12 +6,11 @@ use dynamo_scene::steps::counted_fallbacks;
 use dynamo_scene::steps::explanation::opening;
 use dynamo_scene::steps::naming::{Naming, Style};
 use dynamo_scene::words::{refusal, setback_predicate};
-use dynamo_sim::Run;
 use dynamo_sim::account::End;
 use dynamo_sim::trace::{Access, Doubt, Ended};
+use dynamo_sim::{Run, english};
 
 use super::Writer;
-use super::common::plural;
 
 /// That sentence.
 pub(super) struct Outcome {
@@ -181,8 +180,8 @@ impl Writer<'_> {
             (Ended::Failed(why), _) => refusal(why),
             (_, Some(Some((_, End::Rejected(why))))) => refusal(&why),
             (Ended::Unknown(Doubt::TooFewAcks { answers, needed }), _) => {
-                let plural = plural((*needed).into());
-                format!("it got {answers} of {needed} required acknowledgement{plural} in time")
+                let needed = english::counted(*needed, "required acknowledgement");
+                format!("it got {answers} of {needed} in time")
             }
             (Ended::Stored | Ended::Found { .. }, _) => String::new(),
         }

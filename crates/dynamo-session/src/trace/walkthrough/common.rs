@@ -407,7 +407,3 @@ fn has_responded(attempt: &Attempt, node: NodeId) -> bool {
 fn ids(contacts: &[&Contact]) -> Vec<NodeId> {
     contacts.iter().map(|contact| contact.replica.node).collect()
 }
-
-pub(super) fn plural(count: usize) -> &'static str {
-    if count == 1 { "" } else { "s" }
-}

@@ -62,7 +62,7 @@ impl Writer<'_> {
     fn replies(&self, quorums: &Quorums) -> Step {
         let needed = self.account.started.needed;
         let step = self.step(
-            &format!("Wait for R = {needed} {}", if needed == 1 { "reply" } else { "replies" }),
+            &format!("Wait for R = {}", english::counted_as(needed, "reply", "replies")),
             "The first R replies are enough, whether or not they agree.",
         );
         let mut step = self.quorum(step, quorums, &|contact, _| match &contact.returned[..] {

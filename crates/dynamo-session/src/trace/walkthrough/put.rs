@@ -7,9 +7,8 @@ use dynamo_core::{Endpoint, Fact, NodeId, RequestId, Slot, Store, Versioning, Ve
 use dynamo_scene::stage::Quorums;
 use dynamo_sim::account::End;
 use dynamo_sim::trace::Access;
-use dynamo_sim::{EventId, TraceEvent};
+use dynamo_sim::{EventId, TraceEvent, english};
 
-use super::common::plural;
 use super::{Line, State, Step, Writer};
 
 impl Writer<'_> {
@@ -29,7 +28,7 @@ impl Writer<'_> {
         };
         let needed = self.account.started.needed;
         let quorum = self.step(
-            &format!("Wait for W = {needed} acknowledgement{}", plural(needed.into())),
+            &format!("Wait for W = {}", english::counted(needed, "acknowledgement")),
             "The coordinator responds once W nodes have stored the version.",
         );
         let mut steps = vec![

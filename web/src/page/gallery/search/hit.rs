@@ -5,7 +5,8 @@ use dynamo_session::address;
 use dynamo_session::course::search::{Hit, Piece, Place};
 use dynamo_session::document::route::Route;
 use dynamo_session::session::Navigate;
-use dynamo_session::words::{capital, slug};
+use dynamo_session::words::slug;
+use dynamo_sim::english;
 
 use crate::kit::prelude::*;
 use crate::lesson::onward::{self, Link};
@@ -18,7 +19,7 @@ const PROBLEMS: u8 = 2;
 pub fn row(dispatch: &Dispatch, hit: &Hit) -> Html {
     let quote: Html = hit.quote.iter().map(piece).collect();
     let content = html! {
-        <><small>{ source(hit) }</small>{ " " }<b>{ capital(&hit.title) }</b>{ " " }<span>{ quote }</span></>
+        <><small>{ source(hit) }</small>{ " " }<b>{ english::capitalized(&hit.title) }</b>{ " " }<span>{ quote }</span></>
     };
     html! { <li>{ link(dispatch, hit, content) }</li> }
 }

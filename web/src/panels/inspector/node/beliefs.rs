@@ -18,7 +18,6 @@ use crate::kit::tag;
 use crate::panels::inspector::layout::{discrepancy, list, section, tile, tiles};
 use crate::parts::phrase;
 use crate::state::store::Dispatch;
-use crate::words::capital;
 
 /// Two rows of tiles. With more peers, only suspected ones get a tile.
 const MOST_TILES: usize = 8;
@@ -90,7 +89,7 @@ fn errors(shown: &Shown, id: NodeId, node: &NodeView) -> Vec<String> {
         }
     }
     if !undetected.is_empty() {
-        let verb = if undetected.len() == 1 { "is" } else { "are" };
+        let verb = english::form(undetected.len(), "is", "are");
         let others = shown.names().list(&undetected);
         all.insert(0, format!("{name} has not detected that {others} {verb} down."));
     }
@@ -112,7 +111,7 @@ pub fn membership(shown: &Shown, dispatch: &Dispatch, id: NodeId, node: &NodeVie
             }
             Stage::InEffect => "applied".to_string(),
         };
-        let change = capital(&members::change(&entry.change, shown.names()));
+        let change = english::capitalized(&members::change(&entry.change, shown.names()));
         rows.push((change + &format!(", submitted to {}: {stage}", name(stamp.by))).into());
     }
     if let Some(pending) = known.agreed() {

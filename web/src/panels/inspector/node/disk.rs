@@ -61,8 +61,7 @@ pub fn rows(
         let name = match hints {
             _ if is_whole => "Show fewer".into(),
             0 => format!("Show all {keys}"),
-            1 => format!("Show all: {keys} and 1 hint"),
-            _ => format!("Show all: {keys} and {hints} hints"),
+            _ => format!("Show all: {keys} and {}", english::counted(hints, "hint")),
         };
         let toggle = shows_all.setter().to_callback().reform(move |_: MouseEvent| !is_whole);
         rows.push(tag::button("link", name, toggle));

@@ -145,7 +145,7 @@ impl Author<'_> {
             step.say(&format!("The quorums do not overlap{remark}"), &[]);
             format!("No node is in both quorums, so the read misses {missed}.")
         } else {
-            let verb = if both.len() == 1 { "is" } else { "are" };
+            let verb = english::form(both.len(), "is", "are");
             format!("{} {verb} in both quorums, but did not return {missed}.", self.names(&both))
         };
         step.picture.caption = Some(caption);

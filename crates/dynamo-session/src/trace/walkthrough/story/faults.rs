@@ -6,7 +6,7 @@ use dynamo_core::{Endpoint, NodeId, RequestId, Subject, TaskKind};
 use dynamo_scene::steps::writes::{Fate, Write};
 use dynamo_sim::script::{Cut, FaultKind};
 use dynamo_sim::trace::Access;
-use dynamo_sim::{Command, EventId, TraceEvent, View};
+use dynamo_sim::{Command, EventId, TraceEvent, View, english};
 
 use super::plot::{Event, Kind};
 use super::{Author, holders};
@@ -62,7 +62,7 @@ impl Author<'_> {
 
     fn title(&self, event: &Event, nodes: &[NodeId]) -> String {
         let they = |singular: &str, plural: &str| {
-            format!("{} {}", self.names(nodes), if nodes.len() == 1 { singular } else { plural })
+            format!("{} {}", self.names(nodes), english::form(nodes.len(), singular, plural))
         };
         match event.kind {
             Kind::Crash => they("crashes", "crash"),
@@ -126,11 +126,10 @@ impl Author<'_> {
                 nodes.push(node);
             }
         }
-        let was = match nodes.len() {
-            0 => return None,
-            1 => "was",
-            _ => "were",
-        };
+        if nodes.is_empty() {
+            return None;
+        }
+        let was = english::form(nodes.len(), "was", "were");
         let version = self.name(flag.write);
         Some(Line::text(&format!("{} also had {version}, but {was} down", self.names(&nodes))))
     }
