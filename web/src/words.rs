@@ -13,17 +13,17 @@ use dynamo_sim::Moment;
 use dynamo_sim::trace::Loss;
 pub use forms::*;
 
-pub(crate) const NOT_SAVED: &str = "The browser could not save the file.";
-pub(crate) const SCRIPT_LABEL: &str = "Script of this run";
-pub(crate) const SEE_AN_EXAMPLE: &str = "See an example";
-pub(crate) const SAVE_AS_A_FILE: &str = "Save as a file";
-pub(crate) const OPEN_A_FILE: &str = "Open a file";
-pub(crate) const N_LABEL: &str = "N: replicas per key";
-pub(crate) const R_LABEL: &str = "R: responses per get";
-pub(crate) const W_LABEL: &str = "W: acknowledgements per put";
+// Labels of controls.
 pub(crate) const CREATE_A_CONFLICT: &str = "Create a conflict";
+pub(crate) const OPEN_A_FILE: &str = "Open a file";
+pub(crate) const SAVE_AS_A_FILE: &str = "Save as a file";
+pub(crate) const SEE_AN_EXAMPLE: &str = "See an example";
+pub(crate) const USE_CLUSTER: &str = "Use the current cluster";
+
+// What the browser refused.
 pub(crate) const NOT_COPIED: &str =
     "The browser did not allow copying: select the text and copy it.";
+pub(crate) const NOT_SAVED: &str = "The browser could not save the file.";
 
 /// Says why a message did not arrive.
 pub fn loss(why: Loss) -> &'static str {
@@ -65,18 +65,18 @@ pub const KEYS: [(&str, &str); 15] = [
     ("↑ and ↓", "in Messages: select the previous or next message"),
 ];
 
-// Explanations.
-
 /// The question why a replica holds its versions of a key.
 pub fn replica_question(node: &str, key: &Key, moment: Moment) -> String {
     let time = dynamo_scene::words::instant(moment.time);
     format!("Why is {node}'s replica of {key} in this state at {time}?")
 }
 
+/// The label of the button under a list that shows only some keys.
 pub(crate) fn more_keys(count: impl Display) -> String {
     format!("Show more keys ({count} left)")
 }
 
+/// What a view of one key says instead of its versions.
 pub(crate) fn not_written(key: impl Display) -> String {
     format!("{key} has not been written yet.")
 }

@@ -10,7 +10,6 @@
 //! ```
 
 use std::fmt;
-use std::fmt::Display;
 use std::str::FromStr;
 
 use dynamo_core::Change;
@@ -23,7 +22,7 @@ use dynamo_sim::{Command, Moment, Script, Seed, Setup};
 
 use crate::rejection::foreseen;
 
-const EXPERIMENT_AXIS: &str = "NAME=VALUES, such as r=1..3 or loss=0,1%,5%";
+const EXPECTED_AXIS: &str = "NAME=VALUES, such as r=1..3 or loss=0,1%,5%";
 
 /// The most combinations of values.
 pub const MAX_CELLS: usize = 1_000;
@@ -50,7 +49,7 @@ impl FromStr for Axis {
 
     /// Reads `r=1..3`, `loss=0,1%,5%` or, for values that have commas, `zones=A|B`.
     fn from_str(text: &str) -> Result<Axis, String> {
-        let (name, values) = text.split_once('=').ok_or(EXPERIMENT_AXIS)?;
+        let (name, values) = text.split_once('=').ok_or(EXPECTED_AXIS)?;
         let name = name.trim().to_ascii_lowercase();
         let name = setting_name(&name).map_or(name, String::from);
         if !names().any(|it| it == name) {
@@ -65,8 +64,8 @@ impl FromStr for Axis {
         let values = values.split(mark).map(str::trim).filter(|value| !value.is_empty());
         let values: Vec<String> = values.flat_map(range).collect();
         match values.len() {
-            0 => Err(EXPERIMENT_AXIS.to_string()),
-            count if count > MAX_CELLS => Err(too_many(MAX_CELLS)),
+            0 => Err(EXPECTED_AXIS.to_string()),
+            count if count > MAX_CELLS => Err(too_many_cells()),
             _ => Ok(Axis { name, values }),
         }
     }
@@ -139,7 +138,7 @@ impl Experiment {
     ) -> Result<Experiment, String> {
         let count = axes.iter().try_fold(1usize, |all, axis| all.checked_mul(axis.values.len()));
         if count.is_none_or(|count| count > MAX_CELLS) {
-            return Err(too_many(MAX_CELLS));
+            return Err(too_many_cells());
         }
         for (index, axis) in axes.iter().enumerate() {
             if axes[..index].iter().any(|other| other.name == axis.name) {
@@ -307,8 +306,8 @@ fn at_start(command: Command) -> Line {
     Line { comments: Vec::new(), trigger: Trigger::At(Moment::default()), command }
 }
 
-fn too_many(most: impl Display) -> String {
-    format!("at most {most} combinations")
+fn too_many_cells() -> String {
+    format!("at most {MAX_CELLS} combinations")
 }
 
 #[cfg(test)]

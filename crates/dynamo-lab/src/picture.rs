@@ -82,7 +82,7 @@ impl Dot {
                 "{place}: none observed in {} (below {high})",
                 english::thousands(self.total)
             ),
-            false => share_at(place, value, low, high),
+            false => estimate_text(place, value, low, high),
         }
     }
 }
@@ -325,7 +325,7 @@ fn percentiles(measure: Measure, results: &[CellResult], published: &[Published]
     let mut picture = draw(cells(results), y, lines, &|dot| {
         let high = if dot.range.1 < f64::MAX { time(dot.range.1) } else { "∞".to_string() };
         let result = &results[dot.place.cell];
-        let says = share_at(combination(&result.cell), time(dot.y), time(dot.range.0), high);
+        let says = estimate_text(combination(&result.cell), time(dot.y), time(dot.range.0), high);
         match result.failed(measure) {
             (failed, all) if failed.total() > 0 => {
                 format!("{says}; {} failed", percent(ratio(failed.total(), all)))
@@ -490,7 +490,7 @@ pub(crate) fn significant(value: f64, digits: u32) -> String {
     crate::csv::decimal(libm::round(value * unit) / unit)
 }
 
-fn share_at(
+fn estimate_text(
     place: impl Display,
     value: impl Display,
     low: impl Display,

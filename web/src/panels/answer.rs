@@ -421,7 +421,7 @@ fn concurrent(shown: &Shown, put: &RequestView) -> Option<Html> {
         html! { <>{ for stale }{ version(shown, &put.started.key, other.with) }</> }
     };
     Some(woven([list(others.iter().map(named).collect())], |[versions]| match reason {
-        Some(reason) => format!("Concurrent with {versions}: {reason}.") + " ",
+        Some(reason) => format!("Concurrent with {versions}: {reason}. "),
         None => format!("Concurrent with {versions}. "),
     }))
 }

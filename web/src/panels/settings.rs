@@ -23,8 +23,8 @@ use crate::state::store::{Dispatch, use_dispatch};
 use draft::{Draft, use_draft};
 use row::{in_words, row};
 
-const NEW_RUN_PRESET: &str = "N, R, W preset";
-const PRESET_ABOUT: &str = "Configurations from section 6 of the paper.";
+const PRESET_LABEL: &str = "N, R, W preset";
+const PRESET_HINT: &str = "Configurations from section 6 of the paper.";
 
 const APPLY: &str = "Apply";
 const ABOUT: &str = "Apply changes the running cluster from now on. Replay shows your steps with \
@@ -153,7 +153,7 @@ fn Form(FormProps { initial, current, members, has_steps }: &FormProps) -> Html 
         }
     };
     let common: Vec<_> = COMMON.into_iter().filter_map(SettingSpec::find).collect();
-    let has_presets = NEW_RUN_PRESET.contains(&query.trim().to_ascii_lowercase());
+    let has_presets = PRESET_LABEL.contains(&query.trim().to_ascii_lowercase());
     let is_none_found = !has_presets && !SETTINGS.iter().any(is_found);
     let body = html! {
         <form id="settings" {onsubmit}>
@@ -220,7 +220,7 @@ fn help_box(draft: &Draft, focused: Option<&'static str>) -> Html {
             };
             format!("`{}` {began}{}", standard_term(spec.name), help(spec, &initial))
         }
-        None if focused == Some(PRESET) => PRESET_ABOUT.into(),
+        None if focused == Some(PRESET) => PRESET_HINT.into(),
         None => ABOUT.into(),
     };
     html! {
@@ -278,7 +278,7 @@ fn presets(draft: &Draft) -> Html {
         }
     };
     let field =
-        Field { id: "set-preset", label: NEW_RUN_PRESET, hint: PRESET_ABOUT, ..Field::default() };
+        Field { id: "set-preset", label: PRESET_LABEL, hint: PRESET_HINT, ..Field::default() };
     let (mut of, mut now) = (vec![("", "custom")], "");
     for (label, values) in PRESETS {
         of.push((label, label));

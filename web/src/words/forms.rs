@@ -2,6 +2,11 @@
 
 use dynamo_lab::picture::{RATE_LABEL, SKEW_LABEL};
 
+pub(crate) const N_LABEL: &str = "N: replicas per key";
+pub(crate) const R_LABEL: &str = "R: responses per get";
+pub(crate) const W_LABEL: &str = "W: acknowledgements per put";
+pub(crate) const SCRIPT_LABEL: &str = "Script of this run";
+
 /// The fields of a workload, in the order of a script: name, label, hint.
 pub const LOAD_FIELDS: [(&str, &str, &str); 6] = [
     ("clients", "Clients", "c1, c2, ... take turns; at most 64."),

@@ -7,7 +7,7 @@ use dynamo_sim::View;
 use dynamo_sim::script::LinkCommand;
 use itertools::Itertools;
 
-const SHARE_ABOUT: &str = "From 0 to 0.9. Leave empty to use the network setting.";
+const RATE_HINT: &str = "From 0 to 0.9. Leave empty to use the network setting.";
 
 /// The directions in which messages can be stopped.
 pub const STOPS: [(Stops, &str); 3] = [
@@ -46,8 +46,8 @@ pub const LINK_FIELDS: [(&str, &str, &str); 3] = [
         "Link latency",
         "For example, constant-50ms. Leave empty to use the network setting.",
     ),
-    ("loss", "Link loss rate", SHARE_ABOUT),
-    ("copies", "Link duplication rate", SHARE_ABOUT),
+    ("loss", "Link loss rate", RATE_HINT),
+    ("copies", "Link duplication rate", RATE_HINT),
 ];
 
 /// The state of a link.

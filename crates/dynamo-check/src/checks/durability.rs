@@ -88,7 +88,7 @@ impl Property for Durability {
                         None => breach.into(),
                     });
                 }
-                let detail = Some(format!("{}", STRANDED));
+                let detail = Some(STRANDED.to_string());
                 found = Some(
                     Finding { status: Status::NotYetDue(Wait::Mending), detail, ..breach }.into(),
                 );

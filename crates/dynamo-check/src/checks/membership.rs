@@ -286,7 +286,7 @@ impl Property for MembershipCheck {
             Finding { node, detail, ..Finding::plain(NAME, status) }
         };
         if let Some(change) = self.unheard.first() {
-            let finding = stuck(None, ignored(self.told(change, known)));
+            let finding = stuck(None, unrecorded_by(self.told(change, known)));
             return Some(self.blame_order(change, finding).into());
         }
         let (change, holder) = self.unspread(known)?;
@@ -308,12 +308,12 @@ impl Property for MembershipCheck {
                 let breach = self.blame_order(change, Finding::plain(NAME, Status::Violated));
                 return Some(Verdict::exempt(evidence, 1, breach, known));
             }
-            None => stuck(None, ignored(self.told(change, known))),
+            None => stuck(None, unrecorded_by(self.told(change, known))),
         };
         Some(self.blame_order(change, finding).into())
     }
 }
 
-fn ignored(node: impl Display) -> String {
+fn unrecorded_by(node: impl Display) -> String {
     format!("{node} neither recorded nor rejected the change")
 }

@@ -7,7 +7,7 @@ use dynamo_sim::english;
 
 use crate::known::Known;
 
-const REPAIR: &str = "repairs updated the stale replicas and no others";
+const REPAIRS_WERE_EXACT: &str = "repairs updated the stale replicas and no others";
 
 /// A number of things, and the same in words.
 type Amount = (u32, String);
@@ -63,11 +63,15 @@ pub(super) fn sentence(
             amount(it.acknowledged + it.reads, "request", "no successful requests"),
         ),
         "repair" if let repairs @ 1.. = it.completed_repairs => (
-            REPAIR,
+            REPAIRS_WERE_EXACT,
             (repairs, format!("{} and {}", english::counted(repairs, "manual repair"), reads.1)),
         ),
         "repair" => (
-            if config.read_repair { REPAIR } else { "read repair is off and wrote nothing" },
+            if config.read_repair {
+                REPAIRS_WERE_EXACT
+            } else {
+                "read repair is off and wrote nothing"
+            },
             reads,
         ),
         "hints" => ("every hint was delivered", amount(it.hints, "hint", "no hints")),
@@ -99,11 +103,11 @@ pub(super) fn sentence(
     };
     if let Some(note) = note {
         return Some(match count {
-            0 => noted("no read could be checked", note),
+            0 => with_note("no read could be checked", note),
             _ if let Some(rest) = left_out(check, skipped, known) => {
-                noted(partly_checked(property, checked, rest), note)
+                with_note(partly_checked(property, checked, rest), note)
             }
-            _ => noted(wholly_checked(property, checked), note),
+            _ => with_note(wholly_checked(property, checked), note),
         });
     }
     Some(match left_out(check, skipped, known) {
@@ -165,7 +169,7 @@ fn left_out(check: &str, skipped: u32, known: &Known) -> Option<String> {
     })
 }
 
-fn noted(result: impl Display, note: impl Display) -> String {
+fn with_note(result: impl Display, note: impl Display) -> String {
     format!("{result}; {note}")
 }
 

@@ -1,7 +1,5 @@
 //! Words for joins and leaves, and how a node stands to the ring.
 
-use std::fmt::Display;
-
 use dynamo_core::{BadChange, Change, NodeId, Strategy};
 use dynamo_sim::{View, english};
 
@@ -22,10 +20,10 @@ pub fn change(change: &Change, names: Names<'_>) -> String {
             Strategy::RandomRanges { tokens: 1 } => "the change to one token per node".into(),
             Strategy::RandomRanges { tokens } => format!("the change to {tokens} tokens per node"),
             Strategy::RandomOwners { partitions, .. } => {
-                change_strategy(format!("2 ({partitions} partitions)"))
+                format!("the change to strategy 2 ({partitions} partitions)")
             }
             Strategy::EqualShares { partitions } => {
-                change_strategy(format!("3 ({partitions} partitions)"))
+                format!("the change to strategy 3 ({partitions} partitions)")
             }
         },
     }
@@ -69,8 +67,4 @@ pub fn standing(view: &View, node: NodeId) -> Option<&'static str> {
         Standing::Left => Some("has left"),
         Standing::Outsider => Some("not a member"),
     }
-}
-
-fn change_strategy(strategy: impl Display) -> String {
-    format!("the change to strategy {strategy}")
 }

@@ -34,19 +34,22 @@ pub fn listed(names: &[impl Display]) -> String {
 pub fn instant(time: Time) -> String {
     let millis = (time.as_micros() + 500) / 1_000;
     match (millis / 1_000, millis % 1_000) {
-        (0, millis) => duration_millis(millis),
+        (0, millis) => format!("{millis} ms"),
         (whole, 0) => format!("{whole} s"),
-        (whole, part) => seconds(whole, format!("{part:03}").trim_end_matches('0')),
+        (whole, part) => {
+            let decimals = format!("{part:03}");
+            format!("{whole}.{} s", decimals.trim_end_matches('0'))
+        }
     }
 }
 
 /// A length of time for people: `8 ms`, `0.13 s`, `12 s`.
 pub fn length(length: Duration) -> String {
     match length.as_micros() {
-        micros @ ..100_000 => duration_millis((micros + 500) / 1_000),
+        micros @ ..100_000 => format!("{} ms", (micros + 500) / 1_000),
         micros @ ..10_000_000 => {
             let hundredths = (micros + 5_000) / 10_000;
-            seconds(hundredths / 100, format_args!("{:02}", hundredths % 100))
+            format!("{}.{:02} s", hundredths / 100, hundredths % 100)
         }
         micros => format!("{} s", (micros + 500_000) / 1_000_000),
     }
@@ -58,14 +61,6 @@ pub(crate) fn isolated(text: &str) -> String {
     let is_right_to_left =
         |c| matches!(c, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{fefc}');
     if text.chars().any(is_right_to_left) { format!("\u{2068}{text}\u{2069}") } else { text.into() }
-}
-
-fn duration_millis(count: impl Display) -> String {
-    format!("{count} ms")
-}
-
-fn seconds(whole: impl Display, part: impl Display) -> String {
-    format!("{whole}.{part} s")
 }
 
 #[cfg(test)]

@@ -87,7 +87,7 @@ pub(super) fn paint_pointers(scene: &Scene<'_>, items: &mut Vec<Item>) {
             let class =
                 format!("pointer{state} {}", if is_outage { "neutral" } else { node_class(*node) });
             let item = Item::new(format!("token.{node}"), class, Shape::Path { d });
-            items.push(item.titled(token(view.name(*node))));
+            items.push(item.titled(token_title(view.name(*node))));
             continue;
         }
         let (at, class) = (plan.polar(spot.angle, plan.band), format!("tether token{state}"));
@@ -97,7 +97,7 @@ pub(super) fn paint_pointers(scene: &Scene<'_>, items: &mut Vec<Item>) {
             Shape::Line { from: spot.at, to: at },
         ));
         let shape = Shape::Circle { at, radius: if plan.detail.has_body() { 6.0 } else { 3.5 } };
-        let title = token(view.name(*node));
+        let title = token_title(view.name(*node));
         items.push(Item::new(format!("token.{node}"), class, shape).titled(title));
     }
     tokens::Labels::of(scene).paint(scene, items);
@@ -116,7 +116,7 @@ fn paint_ranges(scene: &Scene<'_>, numbers: &tokens::Labels, items: &mut Vec<Ite
         let shape = Shape::Path { d: plan.arc(plan.band, from + gap, from + sweep - gap) };
         let name = scene.view.name(owner);
         let item = Item::new(format!("vnode.{}", partition.0), class(scene, owner), shape);
-        items.push(item.titled(ring_label_range(&name)).picking(Pick::Node(owner)));
+        items.push(item.titled(range_title(&name)).picking(Pick::Node(owner)));
         let (middle, room) = (plan.polar(from + sweep / 2.0, plan.band), sweep * plan.band);
         if is_coloured && plan.size.mode == Mode::Key && room >= LABELLED && !numbers.cover(middle)
         {
@@ -146,7 +146,7 @@ fn paint_samples(scene: &Scene<'_>, items: &mut Vec<Item>) {
             format!("vnodes.{owner}")
         };
         let item = Item::new(id, class(scene, owner), Shape::Path { d });
-        let title = ring_label_range(scene.view.name(owner));
+        let title = range_title(scene.view.name(owner));
         items.push(item.titled(title).picking(Pick::Node(owner)));
     }
 }
@@ -205,7 +205,7 @@ fn paint_tokens(scene: &Scene<'_>, items: &mut Vec<Item>) {
             };
             let class = format!("{class} {}", node_class(node));
             let item = Item::new(format!("token.{node}.{index}"), class, shape);
-            items.push(item.titled(token(scene.view.name(node))));
+            items.push(item.titled(token_title(scene.view.name(node))));
         }
     }
 }
@@ -223,10 +223,10 @@ pub(super) fn shares(ring: &Ring) -> Map<NodeId, String> {
     dynamo_core::collections::map(sweeps.iter().map(|(node, sweep)| (*node, percent(*sweep))))
 }
 
-fn token(owner: impl Display) -> String {
+fn token_title(owner: impl Display) -> String {
     format!("A token of {owner}")
 }
 
-fn ring_label_range(owner: impl Display) -> String {
+fn range_title(owner: impl Display) -> String {
     format!("A range of {owner}")
 }

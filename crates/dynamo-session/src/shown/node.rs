@@ -1,7 +1,5 @@
 //! What the ring cannot show of a node: why it suspects another, and what it waits for.
 
-use std::fmt::Display;
-
 use dynamo_core::{Endpoint, Fact, NodeId, Operation, RequestId, Subject, TaskKind, Timer};
 use dynamo_scene::stage::{FLUSHES_BUFFER, SCANS_FOR_HINTS};
 use dynamo_scene::words::{instant, length};
@@ -131,8 +129,8 @@ fn disk_work(operation: &Operation) -> String {
     match operation {
         Operation::Update { slot, .. } => format!("write {}", text(slot.key.as_str())),
         Operation::Merge { slot, .. } => format!("merge {}", text(slot.key.as_str())),
-        Operation::Read { key } => node_card_read(text(key.as_str())),
-        Operation::ReadSlot { slot } => node_card_read(text(slot.key.as_str())),
+        Operation::Read { key } => format!("read {}", text(key.as_str())),
+        Operation::ReadSlot { slot } => format!("read {}", text(slot.key.as_str())),
         Operation::Examine { key } => format!("check for a tombstone of {}", text(key.as_str())),
         Operation::Remove { slot, .. } => format!("delete {}", text(slot.key.as_str())),
         Operation::ScanHints { .. } => "scan hints".into(),
@@ -162,8 +160,4 @@ fn timer_work(shown: &Shown, timer: &Timer) -> Phrase {
         Timer::Repair => "checks the progress of its repair",
         Timer::Exchange => "starts anti-entropy",
     })
-}
-
-fn node_card_read(key: impl Display) -> String {
-    format!("read {key}")
 }

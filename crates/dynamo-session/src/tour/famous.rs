@@ -9,7 +9,7 @@ use crate::selection::Mode;
 use crate::selection::look::Look;
 use crate::selection::tab::Tab;
 
-const ORIGINAL: &str = "Replay the original";
+const REPLAY_ORIGINAL: &str = "Replay the original";
 
 /// An example.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -257,7 +257,7 @@ impl Famous {
     /// What to try instead, with labels. The original takes the place of a variation that is open,
     /// so that the buttons stay where they are.
     pub fn alternatives(self) -> Vec<(&'static str, Famous)> {
-        let original = (ORIGINAL, named(self.name).unwrap_or(self));
+        let original = (REPLAY_ORIGINAL, named(self.name).unwrap_or(self));
         let own = VARIATIONS.into_iter().filter(|(_, run)| run.name == self.name);
         own.map(|it| if it.1 == self { original } else { it }).collect()
     }
@@ -331,7 +331,7 @@ mod tests {
             assert_eq!(requests(variation), requests(example), "{label}");
             let offered = example.alternatives();
             let place = offered.iter().position(|it| *it == (label, variation)).expect(label);
-            assert_eq!(variation.alternatives()[place], (ORIGINAL, example));
+            assert_eq!(variation.alternatives()[place], (REPLAY_ORIGINAL, example));
             assert_eq!(variation.next(), example.next());
         }
     }

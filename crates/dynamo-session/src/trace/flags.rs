@@ -39,11 +39,11 @@ pub fn label(run: &SharedRun, flag: &Flag) -> String {
         Anomaly::LostWrite => "write lost".to_string(),
         Anomaly::Resurrected(_) => format!("resurrected {version}"),
         Anomaly::MissedOwnWrite => format!("stale: missed {version}"),
-        Anomaly::MissedSibling => short_sibling(&version),
+        Anomaly::MissedSibling => missed_label(&version),
         Anomaly::WentBack => "went back".into(),
         _ => format!("stale: missed {version}"),
     };
-    if label.chars().count() <= LABEL { label } else { short_sibling(version) }
+    if label.chars().count() <= LABEL { label } else { missed_label(version) }
 }
 
 /// The label of a request in the message diagram, which has less room.
@@ -69,6 +69,6 @@ pub fn severity(anomaly: Anomaly) -> &'static str {
     }
 }
 
-fn short_sibling(version: impl Display) -> String {
+fn missed_label(version: impl Display) -> String {
     format!("missed {version}")
 }

@@ -73,7 +73,7 @@ pub(super) fn read(text: &str, levels: Option<Levels>) -> Result<u8, String> {
         ("quorum", Some(replicas)) => Ok(replicas / 2 + 1),
         ("all", Some(replicas)) => Ok(replicas),
         _ if let Some(expected) = unsupported(text) => Err(expected),
-        (_, Some(_)) => quorum_number(text).map_err(or_level),
+        (_, Some(_)) => quorum_number(text).map_err(number_or_level),
         (_, None) => quorum_number(text),
     }
 }
@@ -102,6 +102,6 @@ pub(super) fn unsupported(text: &str) -> Option<String> {
     }
 }
 
-pub(crate) fn or_level(number: impl Display) -> String {
+pub(crate) fn number_or_level(number: impl Display) -> String {
     format!("{number}, or one, quorum or all")
 }

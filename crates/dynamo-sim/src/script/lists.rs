@@ -12,7 +12,7 @@ use super::values::{client, endpoint, named_node, zone};
 use crate::latency::Latency;
 use crate::script::words::list_of_at_most;
 
-const SEEDS: &str = "up to 8 nodes, such as \"n1 n2\"";
+const SEED_NODES: &str = "up to 8 nodes, such as \"n1 n2\"";
 const LATENCIES: &str = "message types or links and their latencies, such as \"write: \
     exponential-6ms, n1 to n3: constant-40ms, read n1 to n2: constant-9ms\"";
 
@@ -154,8 +154,8 @@ pub(super) fn show_ids<T: Listed>(ids: &[T]) -> String {
 }
 
 pub(super) fn seeds(text: &str, names: &[String]) -> Result<Vec<NodeId>, String> {
-    let seeds = ids(text, names, SEEDS).ok().filter(|seeds| seeds.len() <= 8);
-    seeds.ok_or_else(|| SEEDS.to_string())
+    let seeds = ids(text, names, SEED_NODES).ok().filter(|seeds| seeds.len() <= 8);
+    seeds.ok_or_else(|| SEED_NODES.to_string())
 }
 
 pub(super) fn weights(text: &str, names: &[String]) -> Result<Map<NodeId, u8>, String> {

@@ -9,7 +9,7 @@ use super::setting_table::read_n;
 use super::setup::Setup;
 use super::token::Token;
 use super::words::Words;
-use crate::script::setting::fact_field;
+use crate::script::setting::name_and_value;
 
 /// Selects [`Setup::textbook`] in place of the defaults.
 pub(super) const TEXTBOOK: &str = "textbook";
@@ -26,7 +26,7 @@ pub(super) fn read_setup(words: &mut Words) -> Result<Setup, ParseError> {
         let name = token.text.split_once('=').map_or("", |(name, _)| name);
         let keyword = aliases::keyword(name, &names, aliases::SETTINGS);
         let Some(field) = FIELDS.iter().find(|field| Some(field.name) == keyword) else {
-            let expected = fact_field("nodes=5, n=3 or mode=strict");
+            let expected = name_and_value("nodes=5, n=3 or mode=strict");
             return Err(match aliases::setting_name(name) {
                 Some(_) => words.error(
                     &token,
@@ -60,7 +60,7 @@ pub(super) fn read_setup(words: &mut Words) -> Result<Setup, ParseError> {
             false => token.text.split_once('=').unwrap_or_default().1.to_ascii_lowercase(),
         };
         (field.read)(&mut setup, &value)
-            .map_err(|expected| words.error(token, to_be(token.name(), expected)))?;
+            .map_err(|expected| words.error(token, expected_of_field(token.name(), expected)))?;
         // A small cluster lowers the default N, as a small N lowers R and W.
         if field.name == "nodes" && setup.nodes < setup.quorum.n().into() && !is_given("n") {
             read_n(&mut setup, &value).map_err(|expected| words.error(token, expected))?;
@@ -81,11 +81,11 @@ pub(super) fn read_setup(words: &mut Words) -> Result<Setup, ParseError> {
     if let Some((name, expected)) = setup.contradiction() {
         let blamed = given.iter().find(|(_, field)| field.name == name);
         return Err(match blamed {
-            Some((token, _)) => words.error(token, to_be(token.name(), expected)),
+            Some((token, _)) => words.error(token, expected_of_field(token.name(), expected)),
             None => {
                 let field = FIELDS.iter().find(|field| field.name == name);
                 let default = field.map(|it| format!("the default {name}={}", (it.show)(&setup)));
-                let expected = to_be(name, expected);
+                let expected = expected_of_field(name, expected);
                 words.error_at(words.end, &default.unwrap_or_default(), expected)
             }
         });
@@ -106,6 +106,6 @@ fn fit_textbook_ring(setup: &mut Setup, is_given: &dyn Fn(&str) -> bool) {
     }
 }
 
-fn to_be(field: impl Display, expected: impl Display) -> String {
+fn expected_of_field(field: impl Display, expected: impl Display) -> String {
     format!("{field} to be {expected}")
 }

@@ -99,7 +99,7 @@ pub(super) fn names(only_live: bool) -> Vec<&'static str> {
 
 /// What an error says should follow `set`.
 pub(super) fn expected() -> String {
-    fact_field("r=1, mode=strict or detector=phi")
+    name_and_value("r=1, mode=strict or detector=phi")
 }
 
 /// Reads NAME=VALUE. The error is none if the name is unknown or the value is missing.
@@ -132,6 +132,6 @@ impl fmt::Display for Setting {
     }
 }
 
-pub(crate) fn fact_field(names: impl Display) -> String {
+pub(crate) fn name_and_value(names: impl Display) -> String {
     format!("NAME=VALUE, such as {names}")
 }

@@ -23,7 +23,7 @@ use super::syntax::{
 };
 use super::values::{number, quorum_number};
 use super::{layout, lists};
-use crate::script::levels::or_level;
+use crate::script::levels::number_or_level;
 
 /// The label of the setting `not-found`.
 pub const NOT_FOUND_LABEL: &str = "“Not found” responses";
@@ -379,7 +379,7 @@ fn level(setup: &Setup, text: &str) -> Result<u8, String> {
     match levels::read(text, Some(Levels::of(setup))) {
         Ok(needed) if needed <= n => Ok(needed),
         _ if let Some(expected) = levels::unsupported(text) => Err(expected),
-        _ => Err(or_level(format!("a number from 1 to N = {n}"))),
+        _ => Err(number_or_level(format!("a number from 1 to N = {n}"))),
     }
 }
 

@@ -98,7 +98,7 @@ impl<S: Syntax> Syntax for Or<S> {
 
     fn read(&self, text: &str, names: &[String]) -> Result<Self::Value, String> {
         let value = (text != self.0).then(|| self.1.read(text, names));
-        value.transpose().map_err(|expected| [self.0, " or ", &expected].concat())
+        value.transpose().map_err(|expected| format!("{} or {expected}", self.0))
     }
 
     fn show(&self, value: &Self::Value) -> String {
@@ -114,7 +114,7 @@ impl Syntax for Optional {
 
     fn read(&self, text: &str, names: &[String]) -> Result<Self::Value, String> {
         let value = (text != "never" && text != self.0).then(|| self.1.read(text, names));
-        value.transpose().map_err(|expected| [self.0, " or ", &expected].concat())
+        value.transpose().map_err(|expected| format!("{} or {expected}", self.0))
     }
 
     fn show(&self, value: &Self::Value) -> String {

@@ -14,7 +14,7 @@ use super::values::{client, named_node, request};
 use super::words::Words;
 use crate::script::words::a_client;
 
-const SCRIPT_LINE: &str = "a command, such as put, get, crash, restart, partition, heal or set";
+const A_COMMAND: &str = "a command, such as put, get, crash, restart, partition, heal or set";
 
 /// The first words of all commands.
 pub(super) fn names() -> Vec<&'static str> {
@@ -51,7 +51,7 @@ pub(super) fn command(words: &mut Words, others: &[&'static str]) -> Result<Comm
     if words.peek().is_some_and(|word| OPERATIONS.contains(&word)) {
         return operation(words, ClientId(1), 0);
     }
-    let token = words.take(SCRIPT_LINE)?;
+    let token = words.take(A_COMMAND)?;
     if let Some(request) = request(&token.text) {
         return operation(words, request.client, request.operation);
     }
@@ -91,13 +91,13 @@ fn unknown(words: &mut Words, token: &Token, others: &[&'static str]) -> ParseEr
         }
     } else if let Some(setting) = live.filter(|_| !token.value().is_empty()) {
         let meant = Some(format!("`set {}={}`", standard_term(setting), token.value()));
-        ParseError { meant, ..words.error(token, SCRIPT_LINE) }
+        ParseError { meant, ..words.error(token, A_COMMAND) }
     } else if named_node(&token.text, &words.names).is_some() {
         words.error(token, format!("the command before its node, as in `crash {}`", token.written))
     } else if setting_name(token.name()).is_some() {
         words.error(token, "`setup` or `set` before a setting")
     } else {
         let keywords = [&names(), others].concat();
-        words.unknown_keyword(token, &keywords, aliases::COMMANDS, SCRIPT_LINE)
+        words.unknown_keyword(token, &keywords, aliases::COMMANDS, A_COMMAND)
     }
 }

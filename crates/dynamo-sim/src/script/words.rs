@@ -7,7 +7,7 @@ use dynamo_core::{Duration, Endpoint, Key, MessageKind, NodeId, RequestId, Value
 
 use super::aliases::{self, Aliases};
 use super::command::MessageRef;
-use super::error::{ParseError, nearest};
+use super::error::{END_OF_LINE, ParseError, nearest};
 use super::levels::Levels;
 use super::limits::{MAX_CLIENTS, MAX_LISTED, MAX_TIME, MAX_WORDS};
 use super::setting::{self, Setting};
@@ -20,7 +20,6 @@ use crate::time::{Moment, duration, unit};
 
 pub(crate) const A_ZONE: &str = "the name of a zone, such as east";
 pub(crate) const A_NODE: &str = "a node, such as n3";
-const NOTHING_MORE: &str = "the end of the line";
 
 /// The words of one line, read from left to right.
 #[derive(Clone)]
@@ -225,9 +224,9 @@ impl Words {
             None => Ok(()),
             Some(token) if token.text == "for" => {
                 let note = " (to end a fault, add lines such as `wait 10s` and `restart n1`)";
-                Err(self.error(&token, [NOTHING_MORE, note].concat()))
+                Err(self.error(&token, format!("{END_OF_LINE}{note}")))
             }
-            Some(token) => Err(self.error(&token, NOTHING_MORE)),
+            Some(token) => Err(self.error(&token, END_OF_LINE)),
         }
     }
 
@@ -391,8 +390,8 @@ impl Words {
     /// A message by its kind, request, sender and receiver.
     pub(super) fn message(&mut self) -> Result<MessageRef, ParseError> {
         let kinds = MessageKind::ALL.map(|kind| kind.name());
-        let expected = String::from("a message type: write, write-ack, read, read-reply and so on");
-        let token = self.take(&expected)?;
+        let expected = "a message type: write, write-ack, read, read-reply and so on";
+        let token = self.take(expected)?;
         let kind = MessageKind::ALL.into_iter().find(|kind| kind.name() == token.text);
         let kind = kind.ok_or_else(|| self.unknown_keyword(&token, &kinds, &[], expected))?;
         let request = self.request()?;

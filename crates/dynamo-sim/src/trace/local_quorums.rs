@@ -128,15 +128,15 @@ pub(super) fn warnings(setup: &Setup, trace: &Trace, until: Time) -> Vec<String>
             TraceEvent::CommandApplied { command, .. } => {
                 settings.apply(command);
                 match command {
-                    Command::Membership { change, .. } => last_change = after(change, now),
+                    Command::Membership { change, .. } => last_change = after_command(change, now),
                     Command::Set(Setting::R(_) | Setting::W(_) | Setting::Mode(_)) => {
-                        (cause, unchecked) = (after(command, now), Some(now));
+                        (cause, unchecked) = (after_command(command, now), Some(now));
                     }
                     Command::Operation(operation) => {
                         let has_options =
                             operation.needed.is_some() || operation.strictness.is_some();
                         last_command =
-                            has_options.then(|| (operation.request, after(command, now)));
+                            has_options.then(|| (operation.request, after_command(command, now)));
                     }
                     _ => {}
                 }
@@ -170,6 +170,6 @@ pub(super) fn warnings(setup: &Setup, trace: &Trace, until: Time) -> Vec<String>
     found.sentences
 }
 
-fn after(command: impl Display, time: impl Display) -> String {
+fn after_command(command: impl Display, time: impl Display) -> String {
     format!("After `{command}` at {time}")
 }

@@ -107,11 +107,10 @@ fn engine(kind: EngineKind, view: &NodeView) -> String {
         }
         (EngineKind::Log, found) => {
             let records = english::counted(view.records as usize, "record");
-            let told = found.as_ref().and_then(dynamo_scene::words::recovery_found);
-            format!(
-                "log of {records}{}",
-                told.map_or_else(String::new, |found| format!("; recovery {found}"))
-            )
+            match found.as_ref().and_then(dynamo_scene::words::recovery_found) {
+                Some(found) => format!("log of {records}; recovery {found}"),
+                None => format!("log of {records}"),
+            }
         }
     }
 }

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::kit::tag;
 
-const PUBLISHED: &str = "Comparison with published results";
+const COMPARISON_TITLE: &str = "Comparison with published results";
 
 /// Every point with what stands there.
 pub fn numbers(picture: &Picture) -> Html {
@@ -56,9 +56,9 @@ pub fn published(results: &[CellResult], theirs: &[Published]) -> Html {
     }
     html! {
         <section>
-            { tag::heading(PUBLISHED) }
+            { tag::heading(COMPARISON_TITLE) }
             <div class="scroll-x"><table class="table">
-                <caption class="hidden">{ PUBLISHED }</caption>
+                <caption class="hidden">{ COMPARISON_TITLE }</caption>
                 <thead><tr>
                     <th scope="col">{ "Combination" }</th>
                     <th scope="col">{ "Reads, p99.9" }</th>

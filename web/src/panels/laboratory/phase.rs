@@ -1,7 +1,6 @@
 //! The button that starts, stops and extends a study, and its progress.
 
 use std::cell::RefCell;
-use std::fmt::Display;
 
 use dynamo_lab::study::Study;
 use dynamo_sim::english;
@@ -9,7 +8,6 @@ use yew::prelude::*;
 
 use crate::kit::tag;
 
-pub(crate) const USE_CLUSTER: &str = "Use the current cluster";
 pub(crate) const ADD_RUNS: &str = "Add more runs";
 pub(crate) const STOPPED: &str = "Stopped. These are the results so far.";
 
@@ -49,7 +47,7 @@ impl Phase<'_> {
                 };
             }
             Phase::Stopped(study, seeds) if study.borrow().seeds() >= seeds => {
-                status = based_on(english::thousands(study.borrow().runs()));
+                status = based_on(study.borrow().runs());
             }
             Phase::Stopped(..) => status = STOPPED.into(),
         }
@@ -57,6 +55,7 @@ impl Phase<'_> {
     }
 }
 
-pub(crate) fn based_on(runs: impl Display) -> String {
-    format!("Based on {runs} runs.")
+/// The status of a study that has reached its number of seeds.
+pub(crate) fn based_on(runs: u64) -> String {
+    format!("Based on {} runs.", english::thousands(runs))
 }

@@ -11,7 +11,6 @@ use std::rc::Rc;
 use dynamo_lab::study::Study;
 use dynamo_lab::tune::{Depth, Input, Inputs, Tuning};
 use dynamo_session::shown::Shown;
-use dynamo_sim::english;
 use dynamo_sim::script::half_width;
 
 use super::phase::Phase;
@@ -21,10 +20,10 @@ use crate::kit::fields::on_submit;
 use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
 use crate::kit::tag;
-use crate::panels::laboratory::phase::{ADD_RUNS, STOPPED, USE_CLUSTER, based_on};
+use crate::panels::laboratory::phase::{ADD_RUNS, STOPPED, based_on};
 use crate::platform::{clipboard, location};
 use crate::state::store::use_dispatch;
-use crate::words::NOT_COPIED;
+use crate::words::{NOT_COPIED, USE_CLUSTER};
 use answer::Answer;
 
 /// From this width on, the form stands beside the answer, as in `web/styles/panels.css`.
@@ -236,7 +235,7 @@ pub fn Tune(props: &TuneProps) -> Html {
         _ if !is_current => ("Update", Phase::Ready.progress("")),
         Some((study, end)) if state.is_going => ("Stop", Phase::Going(study, *end).progress("")),
         Some(_) => ("Resume", Phase::Ready.progress(STOPPED)),
-        None => (ADD_RUNS, Phase::Ready.progress(&based_on(english::thousands(runs)))),
+        None => (ADD_RUNS, Phase::Ready.progress(&based_on(runs))),
     };
     let (submit, copy) = (store.callback(State::submit), store.clone());
     html! {

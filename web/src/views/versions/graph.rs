@@ -84,16 +84,16 @@ impl<'a> Graph<'a> {
         let own = self.by_timestamp.iter().filter(|ranked| ranked.put == it.put);
         let outranked = own.flat_map(|ranked| &ranked.newer_than).map(|at| &self.by_timestamp[*at]);
         let clauses = [
-            (String::from("descends from "), bases),
-            ("overwrites ".into(), unseen),
-            (String::from("concurrent with "), self.at(&it.in_conflict).collect()),
+            ("descends from", bases),
+            ("overwrites", unseen),
+            ("concurrent with", self.at(&it.in_conflict).collect()),
             (
-                "has a later timestamp than ".into(),
+                "has a later timestamp than",
                 outranked.filter(|old| !self.seen.has(it, old)).collect(),
             ),
         ];
         let clauses = clauses.into_iter().filter(|(_, others)| !others.is_empty());
-        clauses.map(|(relation, others)| relation + &self.names(&others)).collect()
+        clauses.map(|(relation, others)| format!("{relation} {}", self.names(&others))).collect()
     }
 
     /// Whether a node stores it, and none stores a version that replaces it.

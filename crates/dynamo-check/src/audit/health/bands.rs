@@ -62,11 +62,11 @@ impl Bands {
         match &record.event {
             TraceEvent::NodeCrashed { node } => {
                 self.down.insert(*node);
-                self.set(BandKind::Node, health_down(self.setup.name(*node)), true, now);
+                self.set(BandKind::Node, down_label(self.setup.name(*node)), true, now);
                 self.change_machine(*node, now, &MachineState::crash);
             }
             TraceEvent::NodeStarted { boot } if self.down.remove(&boot.node) => {
-                self.set(BandKind::Node, health_down(self.setup.name(boot.node)), false, now);
+                self.set(BandKind::Node, down_label(self.setup.name(boot.node)), false, now);
             }
             TraceEvent::CommandApplied { command, .. } => self.command(command, now),
             _ if has_new_ring && memberships.unsettled(&self.down).is_none() => {
@@ -158,6 +158,6 @@ impl Bands {
     }
 }
 
-fn health_down(node: impl Display) -> String {
+fn down_label(node: impl Display) -> String {
     format!("{node} down")
 }

@@ -133,7 +133,7 @@ fn standing(view: &View, account: &Account, at: Endpoint) -> Option<Standing> {
     let lacks_primaries = (voters.len() == needed || attempt.responders().len() >= needed)
         && matches!(started.strictness, Strictness::Primaries(_))
         && voters.len() < required.into();
-    let primaries = lacks_primaries.then(|| ring_label_primaries(voters.len(), required));
+    let primaries = lacks_primaries.then(|| primaries_label(voters.len(), required));
     let has_timer = |node: NodeId| {
         let deadline = dynamo_core::Timer::Deadline(started.request);
         view.nodes.get(&node).is_some_and(|it| it.timers.contains_key(&deadline))
@@ -154,7 +154,7 @@ fn standing(view: &View, account: &Account, at: Endpoint) -> Option<Standing> {
 fn rejection(why: Refusal) -> String {
     match why {
         Refusal::TooFewReachable { reachable, .. } => format!("{reachable} reachable"),
-        Refusal::TooFewPrimaries { reachable, needed } => ring_label_primaries(reachable, needed),
+        Refusal::TooFewPrimaries { reachable, needed } => primaries_label(reachable, needed),
         Refusal::TooFewAnswers { .. } | Refusal::NoAnswer => "timed out".into(),
         Refusal::BadContext(_) | Refusal::NoRoom => "rejected".into(),
     }
@@ -176,6 +176,6 @@ fn result(request: &RequestView) -> Option<Standing> {
     Some((state, Vec::new(), Some(reason)))
 }
 
-fn ring_label_primaries(count: impl Display, needed: impl Display) -> String {
+fn primaries_label(count: impl Display, needed: impl Display) -> String {
     format!("{count} of {needed} primaries")
 }

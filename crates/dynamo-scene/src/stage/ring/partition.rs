@@ -130,7 +130,7 @@ pub(in crate::stage) fn paint_links(scene: &Scene<'_>, items: &mut Vec<Item>) {
         let names = Names::of(scene.view);
         let link = format!("from {} to {}", names.endpoint(from), names.endpoint(to));
         let (kind, title) = match blockage {
-            Blockage::Cut => ("cut", nothing_passes(link)),
+            Blockage::Cut => ("cut", messages_dropped(link)),
             Blockage::Held => ("held", format!("Messages are held back {link}.")),
         };
         let id = format!("{kind}.link.{from}.{to}");
@@ -175,10 +175,10 @@ pub(in crate::stage) fn sentence(scene: &Scene<'_>) -> String {
     let told: Vec<String> = links.chunk_by(|a, b| a.0 == b.0).map(from).collect();
     match told.is_empty() {
         true => split,
-        false => format!("{split} {}", nothing_passes(told.join(", "))).trim().into(),
+        false => format!("{split} {}", messages_dropped(told.join(", "))).trim().into(),
     }
 }
 
-fn nothing_passes(told: impl Display) -> String {
+fn messages_dropped(told: impl Display) -> String {
     format!("Messages are dropped {told}.")
 }

@@ -14,7 +14,7 @@ use crate::stage::parts::preference::{Choice, Step, Walk, is_down};
 use crate::stage::parts::scene::Scene;
 use crate::stage::parts::text::{SMALLEST, centred};
 
-const SKIPPED_TOKENS: &str = "Skipped: this node is already in the preference list";
+const ALREADY_LISTED: &str = "Skipped: this node is already in the preference list";
 pub(crate) const SKIPPED_ZONE: &str = "skipped, to spread the replicas across zones";
 
 /// The radius of the disc with a rank.
@@ -99,7 +99,7 @@ pub(in crate::stage) fn paint_line(scene: &Scene<'_>, items: &mut Vec<Item>) {
         repeats(scene, walk).iter().map(|it| cross(plan.polar(angle + it, radius), 4.5)).collect();
     if !crosses.is_empty() {
         let item = Item::new("walk.repeats", "walk repeat", Shape::Path { d: crosses });
-        items.push(item.titled(SKIPPED_TOKENS));
+        items.push(item.titled(ALREADY_LISTED));
     }
 }
 
@@ -142,7 +142,7 @@ pub(in crate::stage) fn paint_steps(scene: &Scene<'_>, items: &mut Vec<Item>) {
                 "place skipped",
                 Shape::Circle { at, radius: RANK },
             );
-            items.push(disc.titled(SKIPPED_TOKENS));
+            items.push(disc.titled(ALREADY_LISTED));
             items.push(Item::new(
                 format!("skip.{index}.sign"),
                 "walk crossed",

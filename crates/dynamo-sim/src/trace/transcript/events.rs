@@ -1,7 +1,5 @@
 //! The row of each kind of event.
 
-use std::fmt::Display;
-
 use dynamo_core::storage::Content;
 use dynamo_core::{Endpoint, NodeId, Operation, Outcome, Recovery, Removal};
 
@@ -149,7 +147,7 @@ impl RowWriter<'_> {
             (Operation::Update { slot, .. }, Outcome::Updated { dot, versions }) => {
                 let name = self.names.mark(&slot.key, versions.mark(dot));
                 let holds = self.names.versions(&slot.key, versions);
-                (format!("writes {} as {name}", place(self.names, slot)), row_holds(holds))
+                (format!("writes {} as {name}", place(self.names, slot)), format!("stores {holds}"))
             }
             (Operation::Update { slot, .. }, Outcome::Rejected(why)) => {
                 (format!("{} rejected", place(self.names, slot)), bad_context(*why).to_string())
@@ -159,7 +157,7 @@ impl RowWriter<'_> {
                 let place = place(self.names, slot);
                 let what =
                     if *changed { format!("merges {place}") } else { format!("{place} unchanged") };
-                (what, row_holds(holds))
+                (what, format!("stores {holds}"))
             }
             (Operation::Remove { slot, .. }, Outcome::Removal(Removal::Removed)) => {
                 (format!("deletes {}", place(self.names, slot)), String::new())
@@ -213,8 +211,4 @@ fn broken(names: &DotNames, found: &Recovery) -> String {
         all.push(format!("unreadable records: {}", found.nameless));
     }
     all.join(", ")
-}
-
-fn row_holds(versions: impl Display) -> String {
-    format!("stores {versions}")
 }

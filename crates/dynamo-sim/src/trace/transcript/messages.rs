@@ -108,8 +108,8 @@ impl RowWriter<'_> {
                 }
             },
             Message::Hashes(hashes) => match &hashes.found {
-                Found::OtherScope(_) => String::from("hashes none: different ring or N"),
-                Found::Below(below) if below.is_empty() => String::from("hashes none: all equal"),
+                Found::OtherScope(_) => "hashes none: different ring or N".to_string(),
+                Found::Below(below) if below.is_empty() => "hashes none: all equal".to_string(),
                 Found::Below(below) => {
                     let hashes: usize = below.iter().map(|(_, _, below)| below.len()).sum();
                     let roots = below.iter().filter(|(_, path, _)| *path == Path::ROOT).count();
@@ -131,7 +131,7 @@ impl RowWriter<'_> {
             Message::RangeConfirm(offer) => {
                 format!("range-confirm {}", english::counted(offer.ranges, "range"))
             }
-            Message::Ping(_) => String::from("ping (repeats until it responds)"),
+            Message::Ping(_) => "ping (repeats until it responds)".to_string(),
             Message::Pong(_) => "pong".to_string(),
             Message::RingPoll(_) => "ring-poll".to_string(),
             Message::RingReply(reply) => {
