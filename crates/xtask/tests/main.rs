@@ -5,4 +5,5 @@ mod git_history;
 mod imports;
 mod install;
 mod layout;
+mod vocabulary;
 mod workflow;
