@@ -57,7 +57,7 @@ fn right_answer(session: &Session) -> Option<&'static str> {
         let expected = match right {
             Some(right) if right == *answer => format!("As you predicted: {right}."),
             Some(right) => format!("The run says otherwise: {right}."),
-            None => "No answer came true.".into(),
+            None => "None of the options came true.".into(),
         };
         assert_eq!(verdict.text, expected);
     }

@@ -110,7 +110,7 @@ journey("Gossip shows who told whom, and what nodes believe about the selected o
   const after = await stage(page).locator("text", { hasText: /^[\d.]+\sm?s$/ }).textContent();
   await page.getByRole("tabpanel").getByText(`n2 heard it from n1 after ${after}`).waitFor();
   assert.deepEqual(await page.locator(".curve-name").allTextContents(), ["n1", "n2"]);
-  await caption(page, "The news stops at the partition: it cannot reach n3.");
+  await caption(page, "The update stops at the partition: it cannot reach n3.");
   assert.match(await onRing(page, "n3").getAttribute("aria-label"), /not yet/);
   await onRing(page, "n3").click();
   await stage(page).locator("text", { hasText: "no reply in 25 ms" }).first().waitFor();

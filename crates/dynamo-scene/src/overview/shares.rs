@@ -159,14 +159,14 @@ fn tokens_caption(old: &Ring, new: &Ring) -> String {
             if let Strategy::RandomRanges { tokens: earlier @ 2.. } = old.strategy() =>
         {
             let is_unlucky = tokens > earlier && width(new) > width(old);
-            let note = if is_unlucky { " By chance, that is less even." } else { "" };
+            let note = if is_unlucky { " This random draw is less even." } else { "" };
             let each = english::counted(tokens, "token");
             format!("With {each} each, nodes own {now}; with {earlier}, {}.{note}", spread(old))
         }
         (Strategy::RandomRanges { tokens: 2.. }, Some(hashed)) => {
             let verdict = match width(new) < width(hashed) {
                 true => "Virtual nodes even out the shares",
-                false => "By chance, these shares are no more even",
+                false => "This random draw is no more even",
             };
             // The user has just seen better shares than either of these.
             let was_by_hand =

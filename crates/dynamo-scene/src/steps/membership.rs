@@ -261,12 +261,12 @@ pub(super) fn spread(view: &View, spread: &Spread, tellings: &[Telling], hops: &
         Some(_) if !uninformed.iter().any(runs) => {
             format!("Every running node knows, but not {others}.")
         }
-        _ if !informed.iter().any(runs) => "The news stops: no running node knows it.".into(),
+        _ if !informed.iter().any(runs) => "The update stops: no running node knows it.".into(),
         _ if !view.links.cuts.is_empty()
             && uninformed.iter().any(runs)
             && !uninformed.iter().any(can_hear) =>
         {
-            format!("The news stops at the partition: it cannot reach {others}.")
+            format!("The update stops at the partition: it cannot reach {others}.")
         }
         None => format!("An administrator tells {name}, and no other node."),
         Some(from) => format!("{} gossips with {name}, which now knows too.", view.name(from)),

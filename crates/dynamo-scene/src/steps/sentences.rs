@@ -31,7 +31,7 @@ pub fn state(view: &View, overview: Overview<'_>, routing: Option<&str>) -> Opti
                 .or_else(|| faults::damage(view, placement))?,
         },
         Overview::Gossip(Rumour::Nothing) => {
-            "Add a node to see the news spread, or crash one to see who notices.".into()
+            "Add a node to see the update spread, or crash one to see who notices.".into()
         }
         Overview::Gossip(Rumour::Change(it, tellings, hops)) => {
             membership::spread(view, it, tellings, hops)

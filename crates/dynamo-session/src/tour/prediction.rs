@@ -86,7 +86,7 @@ impl Prediction {
         let text = match outcome.map(|it| self.answers()[it]) {
             Some(it) if is_right => format!("As you predicted: {it}."),
             Some(it) => format!("The run says otherwise: {it}."),
-            None => "No answer came true.".into(),
+            None => "None of the options came true.".into(),
         };
         Verdict { is_right, text }
     }

@@ -107,7 +107,7 @@ fn hashed_tokens_have_shares_before_and_after_and_no_count_contradicts_them() {
     let unlucky = press(&press(&hashed, Input::Tokens(8)), Input::Tokens(32));
     assert_eq!(
         caption(&unlucky),
-        "With 32 tokens each, nodes own 12–24%; with 8, 17–25%. By chance, that is less even."
+        "With 32 tokens each, nodes own 12–24%; with 8, 17–25%. This random draw is less even."
     );
 }
 

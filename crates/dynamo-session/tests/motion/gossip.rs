@@ -96,7 +96,7 @@ fn the_news_stops_at_a_partition_and_continues_after_heal() {
     let far = gossip::latest(&view(&stopped)).expect("a change").uninformed.iter().join(" and ");
     assert_eq!(
         caption(&stopped),
-        format!("The news stops at the partition: it cannot reach {far}.")
+        format!("The update stops at the partition: it cannot reach {far}.")
     );
     let blocked = arrows(&stopped, "blocked");
     assert!(!blocked.is_empty() && blocked.iter().all(|[_, to]| far.contains(to)), "{blocked:?}");

@@ -11,7 +11,7 @@ use crate::state::dialogs::Open;
 use crate::state::store::Dispatch;
 use crate::state::surface::Surface;
 
-const ERASED: &str = "This erases the scores, attempts and finished chapters of everyone who has used this browser, and cannot be undone. Your own documents stay.";
+const ERASED: &str = "This deletes the scores, attempts and finished chapters of everyone who has used this browser, and cannot be undone. Your own documents stay.";
 
 /// The progress is no part of the session, so this event tells of its end.
 const ERASURE: &str = "dynamo:progress-erased";
