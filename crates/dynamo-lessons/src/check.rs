@@ -121,11 +121,8 @@ fn why_unsolved(step: &Step, script: &Script) -> Option<String> {
 fn inlines(block: &Block) -> Vec<&Inline> {
     match block {
         Block::Heading(_, text) | Block::Paragraph(text) => text.iter().collect(),
-        Block::List { items, .. } => {
-            items.iter().flat_map(|(_, blocks)| blocks.iter().flat_map(inlines)).collect()
-        }
-        Block::Quote(blocks) => blocks.iter().flat_map(inlines).collect(),
-        Block::Code(..) => Vec::new(),
+        Block::Table(rows) => rows.iter().flatten().flatten().collect(),
+        _ => block.children().into_iter().flat_map(inlines).collect(),
     }
 }
 
@@ -143,7 +140,7 @@ fn names(step: &Step) -> Vec<String> {
             Inline::Strong(inner) | Inline::Emphasis(inner) | Inline::Link { text: inner, .. } => {
                 inner.iter().for_each(|inline| collect(inline, into));
             }
-            Inline::Text(_) | Inline::Break => {}
+            Inline::Text(_) | Inline::Image { .. } | Inline::Break => {}
         }
     }
     let mut names = Vec::new();

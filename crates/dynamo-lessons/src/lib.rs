@@ -53,7 +53,7 @@ use dynamo_sim::Script;
 pub use check::{MOST_WORDS, obstacles, problems, terms, unsolved};
 pub use event::{Event, Goal, Target};
 pub use live_view::LiveView;
-pub use markdown::{Block, Extension, Inline, plain};
+pub use markdown::{Block, Inline, plain};
 #[doc(hidden)]
 pub use read::warnings;
 pub use syllabus::{Chapter, Entry, Term, glossary, named, read_glossary, source, syllabus, term};

@@ -1,11 +1,8 @@
 //! Markdown as blocks of text. What is no text here, such as raw HTML, stays text: nothing in a lesson
 //! becomes markup of the page.
 
-mod extension;
 mod reader;
 mod urls;
-
-pub use extension::Extension;
 
 /// A piece of a line.
 #[derive(Clone, Debug, PartialEq)]
@@ -25,6 +22,13 @@ pub enum Inline {
         /// Its text.
         text: Vec<Inline>,
     },
+    /// An embedded image.
+    Image {
+        /// Its `data:` URL.
+        url: String,
+        /// What it shows.
+        description: String,
+    },
     /// A new line in the source.
     Break,
 }
@@ -38,8 +42,8 @@ pub enum Block {
     Paragraph(Vec<Inline>),
     /// A list, numbered or not.
     List {
-        /// Whether its items have numbers.
-        is_numbered: bool,
+        /// The number of its first item, if they have numbers.
+        start: Option<u64>,
         /// The items; each may have a box that is ticked or not.
         items: Vec<(Option<bool>, Vec<Block>)>,
     },
@@ -47,6 +51,34 @@ pub enum Block {
     Quote(Vec<Block>),
     /// Code, and the language that is named.
     Code(String, String),
+    /// Text that is hidden until its summary is clicked.
+    Details {
+        /// What is always shown.
+        summary: String,
+        /// What is hidden.
+        body: Vec<Block>,
+    },
+    /// Rows of cells, the header first.
+    Table(Vec<Vec<Vec<Inline>>>),
+}
+
+impl Block {
+    /// The items of a list.
+    pub(crate) fn items(&self) -> Option<Vec<&[Block]>> {
+        let Block::List { items, .. } = self else { return None };
+        Some(items.iter().map(|(_, blocks)| &blocks[..]).collect())
+    }
+
+    /// The blocks directly inside it.
+    pub(crate) fn children(&self) -> Vec<&Block> {
+        match self {
+            Block::List { items, .. } => items.iter().flat_map(|(_, blocks)| blocks).collect(),
+            Block::Quote(body) | Block::Details { body, .. } => body.iter().collect(),
+            Block::Heading(..) | Block::Paragraph(_) | Block::Code(..) | Block::Table(_) => {
+                Vec::new()
+            }
+        }
+    }
 }
 
 /// A block and the line in which it begins.
@@ -72,6 +104,7 @@ pub fn plain(inlines: &[Inline]) -> String {
             Inline::Strong(inner) | Inline::Emphasis(inner) | Inline::Link { text: inner, .. } => {
                 text.push_str(&plain(inner));
             }
+            Inline::Image { description, .. } => text.push_str(description),
             Inline::Break => text.push(' '),
         }
     }
@@ -104,9 +137,7 @@ mod tests {
     #[test]
     fn answers_are_ticked_and_may_have_their_reason() {
         let found = blocks("- [ ] No\n- [x] Yes\n  - Because.\n");
-        let [(1, Block::List { items, is_numbered: false })] = &found[..] else {
-            panic!("{found:?}")
-        };
+        let [(1, Block::List { items, start: None })] = &found[..] else { panic!("{found:?}") };
         assert_eq!(items[0], (Some(false), vec![Block::Paragraph(vec![text("No")])]));
         assert_eq!(items[1].0, Some(true));
         assert!(matches!(&items[1].1[..], [Block::Paragraph(_), Block::List { .. }]));

@@ -9,7 +9,7 @@ use std::str::FromStr;
 use dynamo_sim::Setup;
 
 use crate::check::obstacles;
-use crate::markdown::{Block, Extension, Inline, Placed, blocks, plain};
+use crate::markdown::{Block, Inline, Placed, blocks, plain};
 use crate::requirement::Rules;
 use crate::syntax::{problem, run};
 use crate::{Act, Answer, Lesson, LiveView, MAX_BYTES, MAX_STEPS, Problem, Question, Step};
@@ -150,7 +150,7 @@ impl Reader {
         let action = first.unwrap_or(Ok(Act::Read))?;
         let (mut view_line, mut options_line, mut missing_line) = (None, None, None);
         for (line, block) in blocks {
-            let is_hint = matches!(action, Act::Goal(_)) && block.extension().is_none();
+            let is_hint = matches!(action, Act::Goal(_));
             let text = if step.act == Act::Read { &mut step.text } else { &mut step.after };
             match block {
                 Block::Code(language, code) if language == "dynamo" => {
@@ -257,7 +257,10 @@ fn add_tips(block: &Block, tips: &mut Vec<Vec<Inline>>) {
             tips.extend(text.split(|inline| *inline == Inline::Break).map(<[Inline]>::to_vec));
         }
         Block::Code(_, code) => tips.push(vec![Inline::Code(code.trim().into())]),
-        Block::Quote(_) => block.children().into_iter().for_each(|child| add_tips(child, tips)),
+        Block::Table(rows) => tips.extend(rows.iter().flatten().cloned()),
+        Block::Quote(_) | Block::Details { .. } => {
+            block.children().into_iter().for_each(|child| add_tips(child, tips))
+        }
         Block::List { .. } => {
             for child in block.children() {
                 match child {
@@ -284,7 +287,9 @@ fn answer((ticked, blocks): (Option<bool>, Vec<Block>)) -> Answer {
     };
     // The reason stands in a line below the answer, or in a list of its own.
     let why = blocks.flat_map(|block| match block {
-        Block::List { items, .. } => items.into_iter().flat_map(|(_, blocks)| blocks).collect(),
+        Block::List { start: None | Some(1), items } => {
+            items.into_iter().flat_map(|(_, blocks)| blocks).collect()
+        }
         block => vec![block],
     });
     Answer { text, is_right: ticked == Some(true), why: why.collect() }
@@ -295,7 +300,7 @@ fn answer((ticked, blocks): (Option<bool>, Vec<Block>)) -> Answer {
 fn read_questions(blocks: Vec<Placed>) -> Vec<Question> {
     let (mut questions, mut text) = (Vec::new(), Vec::new());
     for (_, block) in blocks {
-        let items = match (block.extension(), block.items()) {
+        let items = match (&block, block.items()) {
             // Options below a paragraph, instead of nested in a list item.
             _ if options(&block).is_some() => {
                 text.push(block);
@@ -303,7 +308,7 @@ fn read_questions(blocks: Vec<Placed>) -> Vec<Question> {
                 continue;
             }
             (_, Some(items)) => items,
-            (Some(Extension::Details(_, body)), _)
+            (Block::Details { body, .. }, _)
                 if text.is_empty()
                     && let Some(Question { answer, .. }) = questions.last_mut() =>
             {
@@ -318,9 +323,10 @@ fn read_questions(blocks: Vec<Placed>) -> Vec<Question> {
         for item in items {
             let mut answer = Vec::new();
             for block in item {
-                match (block.extension(), block) {
-                    (Some(Extension::Details(_, body)), _) => answer.extend_from_slice(body),
-                    (None, Block::Quote(body)) => answer.extend_from_slice(body),
+                match block {
+                    Block::Details { body, .. } | Block::Quote(body) => {
+                        answer.extend_from_slice(body)
+                    }
                     _ => text.push(block.clone()),
                 }
             }

@@ -2,7 +2,7 @@
 //! press opens it, as on the ring. A press on a term explains it.
 
 use dynamo_core::{ClientId, Key, NodeId, RequestId};
-use dynamo_lessons::{Block, Extension, Inline, LiveView, Step};
+use dynamo_lessons::{Block, Inline, LiveView, Step};
 use dynamo_scene::Pick;
 use dynamo_scene::letters::hue;
 use dynamo_scene::words::Names;
@@ -38,23 +38,6 @@ pub fn Text(props: &TextProps) -> Html {
 fn block(dispatch: &Dispatch, block: &Block) -> Html {
     let inner =
         |blocks: &[Block]| -> Html { blocks.iter().map(|it| self::block(dispatch, it)).collect() };
-    match block.extension() {
-        Some(Extension::Details(summary, body)) => {
-            let summary = if summary.is_empty() { "Answer" } else { summary };
-            return html! { <details><summary>{ summary }</summary>{ inner(body) }</details> };
-        }
-        Some(Extension::Numbered(start, items)) => {
-            let items = items.into_iter().map(|it| html! { <li>{ inner(it) }</li> });
-            return html! { <ol start={start.to_string()}>{ for items }</ol> };
-        }
-        Some(Extension::Table(rows)) => {
-            let rows = rows.into_iter().enumerate().map(|(row, cells)| html! {
-                <tr>{ for cells.chunks(1).map(|it| html! { if row == 0 { <th>{ inner(it) }</th> } else { <td>{ inner(it) }</td> } }) }</tr>
-            });
-            return html! { <table class="table"><tbody>{ for rows }</tbody></table> };
-        }
-        _ => {}
-    }
     match block {
         Block::Heading(_, text) => tag::heading(inlines(dispatch, text)),
         Block::Paragraph(text) => html! { <p>{ inlines(dispatch, text) }</p> },
@@ -64,15 +47,31 @@ fn block(dispatch: &Dispatch, block: &Block) -> Html {
             html! {}
         }
         Block::Code(_, text) => html! { <pre><code>{ text }</code></pre> },
-        Block::List { is_numbered, items } => {
+        Block::List { start, items } => {
             let items = items.iter().map(|(_, blocks)| html! { <li>{ inner(blocks) }</li> });
-            if *is_numbered {
-                html! { <ol>{ for items }</ol> }
-            } else {
-                html! { <ul>{ for items }</ul> }
+            match start {
+                None => html! { <ul>{ for items }</ul> },
+                Some(1) => html! { <ol>{ for items }</ol> },
+                Some(start) => html! { <ol start={start.to_string()}>{ for items }</ol> },
             }
         }
+        Block::Details { summary, body } => {
+            let summary = if summary.is_empty() { "Answer" } else { summary.as_str() };
+            html! { <details><summary>{ summary }</summary>{ inner(body) }</details> }
+        }
+        Block::Table(rows) => table(dispatch, rows),
     }
+}
+
+fn table(dispatch: &Dispatch, rows: &[Vec<Vec<Inline>>]) -> Html {
+    let cell = |row: usize, text: &[Inline]| {
+        let text = html! { <p>{ inlines(dispatch, text) }</p> };
+        html! { if row == 0 { <th>{ text }</th> } else { <td>{ text }</td> } }
+    };
+    let rows = rows.iter().enumerate().map(|(row, cells)| {
+        html! { <tr>{ for cells.iter().map(|text| cell(row, text)) }</tr> }
+    });
+    html! { <table class="table"><tbody>{ for rows }</tbody></table> }
 }
 
 /// A line of text.
@@ -82,7 +81,9 @@ pub fn inlines(dispatch: &Dispatch, text: &[Inline]) -> Html {
 
 fn inline(dispatch: &Dispatch, inline: &Inline) -> Html {
     match inline {
-        _ if let Some((url, alt)) = inline.image() => html! { <img src={url.to_string()} {alt} /> },
+        Inline::Image { url, description } => {
+            html! { <img src={url.clone()} alt={description.clone()} /> }
+        }
         Inline::Text(text) => html! { text },
         Inline::Break => html! { " " },
         Inline::Emphasis(inner) => html! { <em>{ inlines(dispatch, inner) }</em> },

@@ -4,7 +4,7 @@ use std::mem::take;
 
 use pulldown_cmark::{CodeBlockKind, Event, LinkType, OffsetIter, Options, Parser, Tag};
 
-use super::{Block, Inline, Placed, extension, plain, urls};
+use super::{Block, Inline, Placed, plain, urls};
 
 /// A text that is nested deeper than this is shown verbatim.
 const DEEPEST: usize = 30;
@@ -43,7 +43,7 @@ impl Container {
     fn end_paragraph(&mut self) {
         let text = take(&mut self.paragraph);
         if !plain(&text).trim().is_empty()
-            || text.iter().any(|it| matches!(it, Inline::Link { .. }))
+            || text.iter().any(|it| matches!(it, Inline::Link { .. } | Inline::Image { .. }))
         {
             self.blocks.push((self.at, Block::Paragraph(text)));
         }
@@ -69,7 +69,7 @@ impl Container {
             }
             ("</details", Some((start, summary))) => {
                 let body = self.blocks.drain(*start..).map(|(_, block)| block).collect();
-                let details = extension::details(take(summary), body);
+                let details = Block::Details { summary: take(summary), body };
                 self.details.pop();
                 self.push(details);
             }
@@ -171,14 +171,12 @@ impl<'a> Reader<'a> {
             Event::Start(Tag::List(start)) => {
                 let items = self.children(Self::item);
                 let is_quiz = items.iter().any(|(is_ticked, _)| is_ticked.is_some());
-                let list = Block::List { is_numbered: start.is_some(), items };
-                to.push(match start {
-                    Some(start) if start != 1 && !is_quiz => extension::numbered(start, list),
-                    _ => list,
-                });
+                // A list of options never continues an earlier list.
+                let start = if is_quiz { start.and(Some(1)) } else { start };
+                to.push(Block::List { start, items });
             }
             Event::Start(Tag::Table(_)) => {
-                to.push(extension::table(self.children(|row| row.children(Self::inlines))));
+                to.push(Block::Table(self.children(|row| row.children(Self::inlines))));
             }
             Event::TaskListMarker(is_ticked) => to.is_ticked = Some(is_ticked),
             Event::InlineHtml(html) if let Some(tag) = known_tag(&html) => to.tag(tag),

@@ -4,16 +4,6 @@ use super::{Inline, plain};
 
 const EMBEDDED_IMAGE: &str = "data:image/";
 
-impl Inline {
-    /// The `data:` URL and the description, if this is an embedded image.
-    pub fn image(&self) -> Option<(&str, String)> {
-        match self {
-            Inline::Link { to, text } if to.starts_with(EMBEDDED_IMAGE) => Some((to, plain(text))),
-            _ => None,
-        }
-    }
-}
-
 /// A link, or only its text unless the URL is relative, HTTP(S) or an email address.
 pub(super) fn link(to: String, text: Vec<Inline>) -> Inline {
     let scheme = to.split(['/', '?', '#']).next().and_then(|start| start.split_once(':'));
@@ -28,7 +18,7 @@ pub(super) fn link(to: String, text: Vec<Inline>) -> Inline {
 /// An embedded image, or a note in its place that tells the author what to do.
 pub(super) fn image(to: String, text: Vec<Inline>) -> Inline {
     if to.starts_with(EMBEDDED_IMAGE) {
-        return Inline::Link { to, text };
+        return Inline::Image { url: to, description: plain(&text) };
     }
     let note = format!(
         " [Image not shown: a lesson cannot load other files. Replace “{to}” with a data: URL, \

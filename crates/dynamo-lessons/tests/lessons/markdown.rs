@@ -1,6 +1,6 @@
 //! Ordinary Markdown works in a lesson.
 
-use dynamo_lessons::{Block, Extension, Inline, Lesson, Step};
+use dynamo_lessons::{Block, Inline, Lesson, Step};
 
 const START: &str = "```dynamo\ndynamo 1\nsetup nodes=3\n```\n## Step\n";
 
@@ -66,17 +66,14 @@ fn details_work_in_every_layout() {
         "<details><summary>Antwort</summary>\n\nJa\n\n## Next step",
     ] {
         let last = step(text).text.pop().expect(text);
-        assert_eq!(
-            last.extension(),
-            Some(Extension::Details("Antwort", &[paragraph("Ja")])),
-            "{text}"
-        );
+        let expected = Block::Details { summary: "Antwort".into(), body: vec![paragraph("Ja")] };
+        assert_eq!(last, expected, "{text}");
     }
 }
 
 #[test]
 fn a_list_keeps_its_first_number_and_options_may_have_blank_lines() {
-    assert!(matches!(step("3. a").text[0].extension(), Some(Extension::Numbered("3", _))));
+    assert!(matches!(step("3. a").text[0], Block::List { start: Some(3), .. }));
     let options = step("- [ ] a\n\n- [x] b").prediction;
     assert_eq!(options.iter().map(|it| it.is_right).collect::<Vec<_>>(), [false, true]);
 }

@@ -178,8 +178,9 @@ fn paragraphs(blocks: &[Block]) -> String {
                     text += &paragraphs(item);
                 }
             }
-            // A quote may be a folded answer.
-            Block::Quote(_) | Block::Heading(..) | Block::Code(..) => {}
+            // A quote or a folded text may be an answer.
+            Block::Quote(_) | Block::Details { .. } => {}
+            Block::Heading(..) | Block::Code(..) | Block::Table(_) => {}
         }
     }
     text

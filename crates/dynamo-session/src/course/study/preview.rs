@@ -109,7 +109,7 @@ fn unanswered(question: &Question) -> Vec<Block> {
     let options = question.options().into_iter();
     let items: Vec<_> = options.map(|option| (None, vec![Block::Paragraph(option.text)])).collect();
     if !items.is_empty() {
-        blocks.push(Block::List { is_numbered: false, items });
+        blocks.push(Block::List { start: None, items });
     }
     blocks
 }

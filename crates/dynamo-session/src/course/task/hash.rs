@@ -85,7 +85,13 @@ fn words(blocks: &[Block]) -> String {
     for block in blocks {
         match block {
             Block::Heading(_, text) | Block::Paragraph(text) => texts.push(plain(text)),
-            Block::List { items, .. } => texts.extend(items.iter().map(|(_, item)| words(item))),
+            Block::List { start, items } => {
+                // Stored hashes include a first number other than 1.
+                texts.extend(start.filter(|it| *it != 1).map(|it| it.to_string()));
+                texts.extend(items.iter().map(|(_, item)| words(item)));
+            }
+            Block::Details { summary, body } => texts.extend([summary.clone(), words(body)]),
+            Block::Table(rows) => texts.extend(rows.iter().flatten().map(|cell| plain(cell))),
             Block::Quote(inner) => texts.push(words(inner)),
             Block::Code(_, code) => texts.push(code.clone()),
         }
