@@ -66,7 +66,7 @@ pub fn problems(lesson: &Lesson) -> Vec<Problem> {
             tell(text);
         }
     }
-    let is_unanswered = |it: &Question| it.answer.is_empty() && it.options().is_empty();
+    let is_unanswered = |it: &Question| it.answer.is_empty() && it.options.is_empty();
     if lesson.questions.len() < 2 || lesson.questions.iter().any(is_unanswered) {
         let line = lesson.steps.last().map_or(1, |step| step.line);
         let text = "expected at least two questions with answers under `## Questions`".into();

@@ -129,8 +129,10 @@ pub struct Answer {
 /// A question with its answer.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Question {
-    /// The question.
-    pub text: Vec<Block>,
+    /// The question, without its options.
+    pub prompt: Vec<Block>,
+    /// The options, if it is graded. At least one of them is then right.
+    pub options: Vec<Answer>,
     /// The answer.
     pub answer: Vec<Block>,
 }
@@ -143,23 +145,11 @@ impl Question {
     /// Whether it has one right option, and its prompt says so.
     #[doc(hidden)]
     pub fn is_single_choice(&self) -> bool {
-        let says_so = match self.prompt().last() {
+        let says_so = match self.prompt.last() {
             Some(Block::Paragraph(text)) => plain(text).trim_end().ends_with(Question::CHOOSE_ONE),
             _ => false,
         };
-        says_so && self.options().iter().filter(|option| option.is_right).count() == 1
-    }
-
-    /// The options of a graded question: a task list in its text with at least one `[x]`.
-    #[doc(hidden)]
-    pub fn options(&self) -> Vec<Answer> {
-        self.text.iter().find_map(read::options).unwrap_or_default()
-    }
-
-    /// Its text without the options.
-    #[doc(hidden)]
-    pub fn prompt(&self) -> Vec<Block> {
-        self.text.iter().filter(|it| read::options(it).is_none()).cloned().collect()
+        says_so && self.options.iter().filter(|option| option.is_right).count() == 1
     }
 }
 

@@ -273,7 +273,7 @@ fn add_tips(block: &Block, tips: &mut Vec<Vec<Inline>>) {
 }
 
 /// The options of a graded question, if this block is a task list with a right one.
-pub fn options(block: &Block) -> Option<Vec<Answer>> {
+fn options(block: &Block) -> Option<Vec<Answer>> {
     let Block::List { items, .. } = block else { return None };
     let has_right = items.iter().any(|(ticked, _)| *ticked == Some(true));
     has_right.then(|| items.iter().cloned().map(answer).collect())
@@ -295,6 +295,13 @@ fn answer((ticked, blocks): (Option<bool>, Vec<Block>)) -> Answer {
     Answer { text, is_right: ticked == Some(true), why: why.collect() }
 }
 
+/// Separates the options of a question from its prompt. Of several lists, the first counts.
+fn question(mut text: Vec<Block>, answer: Vec<Block>) -> Question {
+    let first_options = text.iter().find_map(options).unwrap_or_default();
+    text.retain(|block| options(block).is_none());
+    Question { prompt: text, options: first_options, answer }
+}
+
 /// Review questions: list items whose answers are in `<details>` or quoted. Other text stays with the
 /// next question, or else with the last.
 fn read_questions(blocks: Vec<Placed>) -> Vec<Question> {
@@ -304,7 +311,7 @@ fn read_questions(blocks: Vec<Placed>) -> Vec<Question> {
             // Options below a paragraph, instead of nested in a list item.
             _ if options(&block).is_some() => {
                 text.push(block);
-                questions.push(Question { text: std::mem::take(&mut text), answer: Vec::new() });
+                questions.push(question(std::mem::take(&mut text), Vec::new()));
                 continue;
             }
             (_, Some(items)) => items,
@@ -330,13 +337,13 @@ fn read_questions(blocks: Vec<Placed>) -> Vec<Question> {
                     _ => text.push(block.clone()),
                 }
             }
-            questions.push(Question { text: std::mem::take(&mut text), answer });
+            questions.push(question(std::mem::take(&mut text), answer));
         }
     }
     match questions.last_mut() {
-        Some(last) => last.text.extend(text),
+        Some(last) => last.prompt.extend(text),
         None if text.is_empty() => {}
-        None => questions.push(Question { text, answer: Vec::new() }),
+        None => questions.push(question(text, Vec::new())),
     }
     questions
 }

@@ -51,7 +51,7 @@ pub fn ending(
     let is_embed = Surface::of(&dispatch.session()).is_embed;
     let keeping = score::keeping_sentence(dispatch.workspace().homework.keeping(), is_embed);
     let question = |(index, question): (usize, &Question)| {
-        let (task, options) = (Task::of_question(index), question.options());
+        let (task, options) = (Task::of_question(index), question.options.clone());
         let submitted = results.responses.get(&task).map(|it| selected(it, options.len()));
         let dispatch = dispatch.clone();
         let on_submit = move |chosen: Vec<usize>| {
@@ -64,7 +64,7 @@ pub fn ending(
         let is_ungraded = has_points && options.is_empty();
         html! {
             <li key={format!("{generation} {} {index}", study.id)} data-say-id={index.to_string()}>
-                <div id={prompt.clone()}><Text blocks={question.prompt()} /></div>
+                <div id={prompt.clone()}><Text blocks={question.prompt.clone()} /></div>
                 if !options.is_empty() { <Options prompt={prompt.clone()} {task} {options} {submitted} is_judged=true is_graded=true is_single_choice={question.is_single_choice()} {has_points} {on_submit} /> }
                 if !question.answer.is_empty() && !is_open {
                     <details data-say="text" open={is_only_reason}><summary data-say="off" aria-describedby={prompt}>{ "Answer" }{ is_ungraded.then_some(" (not graded)") }</summary><Text blocks={question.answer.clone()} /></details>

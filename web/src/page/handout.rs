@@ -76,8 +76,8 @@ pub fn Handout(HandoutProps { study, is_open }: &HandoutProps) -> Html {
     };
     let questions = |is_solution: bool| {
         let question = |it: &Question| {
-            let blocks = if is_solution { it.answer.clone() } else { it.prompt() };
-            html! { <li><Text {blocks} />{ choices(&dispatch, &it.options(), is_solution) }</li> }
+            let blocks = if is_solution { it.answer.clone() } else { it.prompt.clone() };
+            html! { <li><Text {blocks} />{ choices(&dispatch, &it.options, is_solution) }</li> }
         };
         html! { <ol>{ for lesson.questions.iter().map(question) }</ol> }
     };

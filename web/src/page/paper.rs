@@ -124,7 +124,7 @@ fn taught(dispatch: &Dispatch, entry: Entry) -> Html {
     let Some(Ok(Lesson { questions, .. })) = named(&name) else { return html! {} };
     let package = Package::Scorm.download(&title, source(&name).unwrap_or_default(), dispatch);
     let question = |it: &Question| {
-        html! { <li><Text blocks={it.prompt()} />{ choices(dispatch, &it.options(), true) }<Text blocks={it.answer.clone()} /></li> }
+        html! { <li><Text blocks={it.prompt.clone()} />{ choices(dispatch, &it.options, true) }<Text blocks={it.answer.clone()} /></li> }
     };
     html! {
         <section key={name.clone()}>

@@ -64,7 +64,7 @@ fn every_lesson_grades_an_exercise_and_a_question_that_no_fixed_guess_solves() {
     let mut patterns = BTreeMap::<Vec<bool>, usize>::new();
     for (name, lesson) in crate::all_lessons() {
         assert!(lesson.steps.iter().any(|it| matches!(it.act, Act::Goal(_))), "{name}");
-        let options = lesson.questions[0].options();
+        let options = &lesson.questions[0].options;
         assert_eq!(options.len(), 4, "{name}");
         assert!(options.iter().all(|it| !it.why.is_empty()), "{name}: explain each option");
         *patterns.entry(options.iter().map(|it| it.is_right).collect()).or_default() += 1;
@@ -107,7 +107,7 @@ fn texts(options: &[Answer]) -> Options {
 
 fn review_questions() -> Vec<Options> {
     let questions = crate::all_lessons().flat_map(|(_, lesson)| lesson.questions);
-    questions.map(|it| texts(&it.options())).filter(|it| !it.is_empty()).collect()
+    questions.map(|it| texts(&it.options)).filter(|it| !it.is_empty()).collect()
 }
 
 /// The share of right options among those that a cue selects, and how many it selects.
@@ -183,9 +183,9 @@ fn the_options_of_a_question_may_be_nested_or_follow_a_paragraph() {
         let lesson: Lesson = text.parse().expect("a lesson");
         let [question] = &lesson.questions[..] else { panic!("{:?}", lesson.questions) };
         assert_eq!(
-            question.options().iter().map(|it| it.is_right).collect::<Vec<_>>(),
+            question.options.iter().map(|it| it.is_right).collect::<Vec<_>>(),
             [true, false, true]
         );
-        assert_eq!(question.prompt().len(), 1);
+        assert_eq!(question.prompt.len(), 1);
     }
 }

@@ -82,7 +82,7 @@ fn lesson_files_keep_their_view_options_and_questions() {
         let lesson: Lesson = sample(&format!("c7d3a3f/lessons/{name}.md")).parse();
         let mut options = (0..lesson.steps.len()).flat_map(|step| lesson.view_options_at(step));
         assert!(options.any(|it| it.0 == option && it.1 == value), "{name}: {option} {value}");
-        assert!(lesson.questions[0].options().iter().any(|it| it.is_right), "{name}");
+        assert!(lesson.questions[0].options.iter().any(|it| it.is_right), "{name}");
     }
 }
 

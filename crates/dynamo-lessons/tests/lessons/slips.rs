@@ -43,7 +43,7 @@ fn other_slips_are_reported_and_renumber_nothing() {
     assert_warns(&slip("two-question-sections"), 16, "Move them");
     assert_eq!(opened(&slip("two-predictions")).steps.len(), 1);
     let questions = opened(&slip("two-question-sections")).questions;
-    assert_eq!(plain(&questions[0].options()[0].text), "right TWO");
+    assert_eq!(plain(&questions[0].options[0].text), "right TWO");
 }
 
 #[test]
@@ -108,11 +108,11 @@ fn effect(lesson: &Lesson) -> Effect {
     for question in &lesson.questions {
         text += &format!(
             "{}{:?}{}",
-            prose(&question.prompt()),
-            question.options(),
+            prose(&question.prompt),
+            question.options,
             prose(&question.answer)
         );
-        options += question.options().len();
+        options += question.options.len();
     }
     Effect { text, counts: [options, views, actions, requirements] }
 }

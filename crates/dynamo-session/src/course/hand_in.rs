@@ -196,11 +196,11 @@ fn prompt(question: &Question) -> String {
         Block::Paragraph(text) => Some(plain(text)),
         _ => None,
     };
-    question.prompt().iter().filter_map(paragraph).join(" ")
+    question.prompt.iter().filter_map(paragraph).join(" ")
 }
 
 fn chosen_options(question: &Question, response: &str) -> Vec<String> {
-    let options = question.options();
+    let options = &question.options;
     let line = |index| format!("Answer: ({}) {}", letters(&[index]), plain(&options[index].text));
     selected(response, options.len()).into_iter().map(line).collect()
 }

@@ -78,12 +78,12 @@ impl Slide {
     /// A review question.
     pub fn of_question(study: &Study, index: usize, is_answered: bool) -> Slide {
         let question = &study.lesson.questions[index];
-        let (label, text) = (format!("Review question {}", index + 1), question.prompt());
+        let (label, text) = (format!("Review question {}", index + 1), question.prompt.clone());
         let (label, heading, text) = match &text[..] {
             [Block::Paragraph(only)] => (label, only.clone(), Vec::new()),
             _ => (String::new(), vec![Inline::Text(label)], text),
         };
-        let (options, after) = (question.options(), question.answer.clone());
+        let (options, after) = (question.options.clone(), question.answer.clone());
         Slide { label, heading, text, options, after, ..Slide::default() }.answered(is_answered)
     }
 

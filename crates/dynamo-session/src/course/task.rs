@@ -73,7 +73,7 @@ impl Task {
             id: format!("question-{}", index + 1),
             title: format!("Question {}", index + 1),
             kind: TaskKind::Question,
-            solution: letters(&right_options(&question.options())),
+            solution: letters(&right_options(&question.options)),
         });
         let graded_questions = questions.filter(|it| !it.solution.is_empty());
         let mut tasks: Vec<Task> = exercises.chain(graded_questions).collect();

@@ -51,7 +51,7 @@ fn they_earn_points_and_reopen_as_steps() {
     assert_eq!(dynamo_lessons::warnings(&text), []);
     let lesson: Lesson = text.parse().unwrap();
     assert_eq!(lesson.script.closing, [""; 0], "Script would show students the answers");
-    assert_eq!(plain(&lesson.questions[0].options()[1].text), "- [x] 2.");
+    assert_eq!(plain(&lesson.questions[0].options[1].text), "- [x] 2.");
     // The third has one right option too, but does not say so.
     let kinds: Vec<bool> = lesson.questions.iter().map(|it| it.is_single_choice()).collect();
     assert_eq!(kinds, [true, false, false]);

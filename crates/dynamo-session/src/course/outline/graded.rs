@@ -12,7 +12,7 @@
 
 use std::fmt::Write;
 
-use dynamo_lessons::{Block, Question, plain};
+use dynamo_lessons::{Answer, Block, Question, plain};
 use dynamo_sim::Script;
 
 use super::text::{escaped, first_paragraph};
@@ -88,9 +88,10 @@ impl GradedQuestion {
     /// A question of a lesson file, as far as the form can show it. Nothing is lost, because
     /// `Outline::script_of` refuses a file that it cannot generate again.
     pub(super) fn from_lesson(question: &Question) -> Self {
-        // `Question::options` has none until one is right, but an unfinished question reopens too.
-        let mut options = Vec::new();
-        for block in &question.text {
+        let choice = |option: &Answer| Choice::new(option.is_right, plain(&option.text));
+        let mut options: Vec<Choice> = question.options.iter().map(choice).collect();
+        // Until one is right, the options are a list in the prompt. Such a question reopens too.
+        for block in &question.prompt {
             let Block::List { items, .. } = block else { continue };
             options.extend(
                 items
@@ -98,7 +99,7 @@ impl GradedQuestion {
                     .map(|(tick, text)| Choice::new(*tick == Some(true), first_paragraph(text))),
             );
         }
-        let text = match question.text.first() {
+        let text = match question.prompt.first() {
             Some(Block::Paragraph(text)) => plain(text),
             _ => String::new(),
         };

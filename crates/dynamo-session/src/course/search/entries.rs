@@ -143,8 +143,7 @@ fn steps(listed: &dynamo_lessons::Entry, number: usize, lesson: &Lesson) -> Vec<
     let mut questions = String::new();
     let mut answers = String::new();
     for question in &lesson.questions {
-        // Whatever follows its first paragraph lists the options.
-        questions += &paragraphs(question.text.get(..1).unwrap_or_default());
+        questions += &paragraphs(question.prompt.get(..1).unwrap_or_default());
         answers += &paragraphs(&question.answer);
     }
     entries.push(entry(lesson.steps.len(), &questions, &answers));
@@ -200,7 +199,7 @@ mod tests {
         }
         for question in &lesson.questions {
             text += &paragraphs(&question.answer);
-            text.extend(question.options().iter().map(|option| paragraphs(&option.why)));
+            text.extend(question.options.iter().map(|option| paragraphs(&option.why)));
         }
         text
     }

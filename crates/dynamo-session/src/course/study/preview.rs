@@ -105,9 +105,10 @@ fn reason(kind: TaskKind) -> Block {
 
 /// A question with its options as a plain list.
 fn unanswered(question: &Question) -> Vec<Block> {
-    let mut blocks = question.prompt();
-    let options = question.options().into_iter();
-    let items: Vec<_> = options.map(|option| (None, vec![Block::Paragraph(option.text)])).collect();
+    let mut blocks = question.prompt.clone();
+    let options = question.options.iter();
+    let items: Vec<_> =
+        options.map(|option| (None, vec![Block::Paragraph(option.text.clone())])).collect();
     if !items.is_empty() {
         blocks.push(Block::List { start: None, items });
     }

@@ -30,8 +30,8 @@ pub fn of_exercise(lesson: &Lesson, index: usize, goal: &Goal) -> u32 {
 
 /// The hash of a review question. A response names options by letter, so their order counts.
 pub fn of_question(question: &Question) -> u32 {
-    let mut parts = vec![words(&question.prompt())];
-    for option in question.options() {
+    let mut parts = vec![words(&question.prompt)];
+    for option in &question.options {
         parts.push(format!("{} {}", option.is_right, single_spaced(&plain(&option.text))));
     }
     digest(&parts)
