@@ -10,7 +10,7 @@ use crate::markdown::blocks;
 use crate::request::Request;
 use crate::requirement::{Condition, Requirement, Rules, contains};
 use crate::results::{Found, Span};
-use crate::syntax::{GOAL, node_named};
+use crate::syntax::node_named;
 use crate::{Act, Block, Event, Goal, Step, Target};
 
 /// A script without `until` also ends this long after its last command.
@@ -62,7 +62,7 @@ impl Step {
             attempts(goal, &rules, &results, run, until).last()?.unmet(&rules, &results, |_| true)
         });
         let awaited = now.unmet(&rules, &results, |it| {
-            goal.target == Target::RESULT && matches!(it.condition, Condition::Result(_))
+            goal.target == Target::Result && matches!(it.condition, Condition::Result(_))
         });
         let text = match (unmet, rules.missing, awaited) {
             (Some(requirement), ..) | (_, None, Some(requirement)) => {
@@ -111,13 +111,7 @@ impl Step {
     fn exercise(&self, run: &Run) -> Option<(&Goal, Rules<'_>)> {
         let Act::Goal(goal) = &self.act else { return None };
         let mut rules = Rules::default();
-        for block in self.text.iter().chain(&self.after) {
-            if let Block::Code(language, code) = block
-                && language == Self::REQUIREMENTS
-            {
-                rules.read(0, code, &run.script().setup).ok()?;
-            }
-        }
+        rules.read(0, &goal.requirements, &run.script().setup).ok()?;
         Some((goal, rules))
     }
 }
@@ -128,13 +122,13 @@ fn missing(target: &Target) -> String {
         Target::Check(check, status) => {
             return format!("At the end of the run, the {check} check must report “{status}”.");
         }
+        Target::Result => {
+            return "The goal needs a line such as `result stale-read` in a `dynamo-require` block.".into();
+        }
         Target::Event(Event::Fact(pattern)) => pattern.fact.as_str(),
         Target::Event(Event::Other(condition)) => condition.name,
     };
     match name {
-        GOAL => "The goal needs a line such as `result stale-read` in a \
-                          `dynamo-require` block."
-            .into(),
         "ended" => "No request has finished.".into(),
         "ended-ok" => "No request has succeeded.".into(),
         _ => format!("The required “{name}” event has not occurred."),
@@ -178,7 +172,7 @@ fn attempts<'a>(
     let mut last = None;
     let events = std::iter::from_fn(move || {
         let next = targets().filter_map(|target| match target {
-            _ if *target == Target::RESULT => {
+            Target::Result => {
                 let wanted = rules.requirements.iter().zip(results).filter(|it| !it.0.is_negated);
                 wanted
                     .filter_map(|(_, found)| {
@@ -196,7 +190,7 @@ fn attempts<'a>(
     });
     let check = targets()
         .filter(|target| matches!(target, Target::Check(..)))
-        .find_map(|it| Goal { target: it.clone(), from, solution: Vec::new() }.reached(run, until));
+        .find_map(|it| Goal::new(it.clone(), from).reached(run, until));
     events.chain(check.map(|at| Attempt { run, from, at, event: None }))
 }
 

@@ -4,7 +4,7 @@ use dynamo_core::{ClientId, NodeId};
 use dynamo_sim::{Moment, Run, Script, Time};
 
 use crate::markdown::{Block, Inline, plain};
-use crate::{Act, Lesson, Problem, Question, Step};
+use crate::{Act, End, Lesson, Problem, Question, Step};
 
 /// A step has at most so many words.
 pub const MOST_WORDS: usize = 60;
@@ -32,7 +32,7 @@ pub fn obstacles(lesson: &Lesson) -> Vec<Problem> {
             (count, last) = (run.trace().count_until(stop), stop);
             continue;
         }
-        let Act::Until(event) = &step.act else { continue };
+        let Act::Until(End::Event(event)) = &step.act else { continue };
         match event.first(run.trace(), count) {
             Some(id) => count = id.0 as usize + 1,
             None if event.first(run.trace(), 0).is_some() => {

@@ -9,9 +9,6 @@ use dynamo_sim::{Command, EventId, Moment, Record, Run, Script, Setup, Trace};
 
 use crate::syntax::{GOAL, node_named};
 
-/// What a step with `until TIME` waits for. No record matches it: `Event` has no variant for a time.
-pub(crate) const TIME: Event = Event::Other(Condition { name: "time", node: None });
-
 /// An event of a run, by its name and some of its fields.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Event {
@@ -93,6 +90,10 @@ pub struct Goal {
     pub from: Moment,
     /// Acts that reach it.
     pub solution: Vec<Line>,
+    /// Where later steps continue from the solution, if they do.
+    pub until: Option<Moment>,
+    /// The lines of the step's `dynamo-require` blocks.
+    pub requirements: String,
 }
 
 /// When a goal is reached.
@@ -102,13 +103,11 @@ pub enum Target {
     Event(Event),
     /// A check finds this at the end: `durability=violated`.
     Check(String, String),
+    /// The `result` lines among the requirements hold.
+    Result,
 }
 
 impl Target {
-    /// `goal result`. No record has this name: the step's `result` lines find its events.
-    pub(crate) const RESULT: Target =
-        Target::Event(Event::Other(Condition { name: GOAL, node: None }));
-
     /// Reads an event, or a check and what it finds.
     pub fn parse(text: &str) -> Result<Target, String> {
         Target::parse_in(text, &Setup::default())
@@ -119,7 +118,7 @@ impl Target {
             Some((check, status)) if dynamo_check::NAMES.contains(&check) => {
                 Ok(Target::Check(check.to_string(), status.trim().to_string()))
             }
-            _ if text.trim() == GOAL => Ok(Target::RESULT),
+            _ if text.trim() == GOAL => Ok(Target::Result),
             _ if text.split_whitespace().next() == Some(GOAL) => {
                 Err(format!("expected `goal result`, with `{text}` in a `dynamo-require` block"))
             }
@@ -129,6 +128,11 @@ impl Target {
 }
 
 impl Goal {
+    /// A goal without a solution or requirements.
+    pub(crate) fn new(target: Target, from: Moment) -> Goal {
+        Goal { target, from, solution: Vec::new(), until: None, requirements: String::new() }
+    }
+
     /// When the run reaches the target, up to `until`: at the event, or for a check at the end of
     /// the run. [`Step::goal_reached`](crate::Step::goal_reached) also applies the requirements,
     /// and it alone judges `goal result`.
@@ -150,6 +154,7 @@ impl Goal {
                 let is_so = found.iter().any(|it| it.check == check && it.status.name() == *status);
                 is_so.then_some(end)
             }
+            Target::Result => None,
         }
     }
 

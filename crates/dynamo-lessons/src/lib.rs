@@ -48,7 +48,7 @@ pub mod trials;
 #[doc(hidden)]
 pub mod typed_clock;
 
-use dynamo_sim::Script;
+use dynamo_sim::{Moment, Script};
 
 pub use check::{MOST_WORDS, obstacles, problems, terms, unsolved};
 pub use event::{Event, Goal, Target};
@@ -109,10 +109,19 @@ pub struct Step {
 pub enum Act {
     /// Nothing: the next step.
     Read,
-    /// The run goes on to an event.
-    Until(Event),
+    /// The run goes on to an event or a time.
+    Until(End),
     /// The reader acts until the engine says that the goal is reached.
     Goal(Goal),
+}
+
+/// Where a step that is watched ends.
+#[derive(Clone, Debug, PartialEq)]
+pub enum End {
+    /// At the next such event.
+    Event(Event),
+    /// At a time.
+    Time(Moment),
 }
 
 /// A possible answer of a prediction.

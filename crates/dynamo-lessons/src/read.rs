@@ -153,7 +153,7 @@ impl Reader {
             let is_hint = matches!(action, Act::Goal(_));
             let text = if step.act == Act::Read { &mut step.text } else { &mut step.after };
             match block {
-                Block::Code(language, code) if language == "dynamo" => {
+                Block::Code(language, _) if language == "dynamo" => {
                     if step.act != Act::Read {
                         return Err(problem(
                             line,
@@ -161,8 +161,6 @@ impl Reader {
                         ));
                     }
                     step.act = action.clone();
-                    let time = code.lines().find_map(action::end_time);
-                    step.after.extend(time.map(|it| Block::Code(Step::STOP.into(), it.into())));
                 }
                 Block::Code(language, code) if language == LiveView::BLOCK => {
                     LiveView::read(&code).map_err(|(index, why)| problem(line + 1 + index, why))?;
@@ -171,12 +169,10 @@ impl Reader {
                     text.push(Block::Code(language, code));
                 }
                 Block::Code(language, code) if language == Step::REQUIREMENTS => {
-                    if !matches!(step.act, Act::Goal(_)) {
-                        return Err(problem(line, NO_GOAL));
-                    }
+                    let Act::Goal(goal) = &mut step.act else { return Err(problem(line, NO_GOAL)) };
                     Rules::default().read(line, &code, setup)?;
                     self.warnings.check_repeated(&mut missing_line, line, &code, "missing");
-                    text.push(Block::Code(language, code));
+                    goal.requirements.extend(code.lines().flat_map(|line| [line, "\n"]));
                 }
                 Block::List { items, .. } if items.iter().any(|(ticked, _)| ticked.is_some()) => {
                     self.warnings.replace(&mut options_line, line, unused::PREDICTION);
@@ -204,6 +200,7 @@ impl Reader {
         {
             (action, self.has_late_goal) = (goal, true);
         }
+        action::end_at_first_time(&mut action, code);
         self.warnings.check_action(fence, code, &action);
         Ok(action)
     }

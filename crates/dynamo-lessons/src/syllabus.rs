@@ -6,7 +6,7 @@ use dynamo_sim::Script;
 
 use crate::event::Event;
 use crate::markdown::{Block, Inline, blocks, plain};
-use crate::{Act, Lesson, Problem, Step, read, syntax};
+use crate::{Act, End, Lesson, Problem, Step, read, syntax};
 
 static LESSONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/lessons");
 
@@ -99,7 +99,7 @@ impl Term {
             title: self.name.clone(),
             text: self.text.clone(),
             prediction: Vec::new(),
-            act: Act::Until(self.event.clone()),
+            act: Act::Until(End::Event(self.event.clone())),
             hints: Vec::new(),
             after: Vec::new(),
         };
@@ -154,7 +154,7 @@ pub fn read_glossary(text: &str) -> Result<Vec<Term>, Problem> {
                     script = Some(syntax::run(line, &code)?)
                 }
                 Block::Code(_, code) => match read::act(line, &code, &Default::default())? {
-                    Act::Until(until) => event = Some(until),
+                    Act::Until(End::Event(until)) => event = Some(until),
                     _ => return Err(syntax::problem(line, "expected `until EVENT`")),
                 },
                 block => text.push(block),

@@ -4,27 +4,23 @@
 use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::{Moment, Script};
 
-use crate::syntax::moment;
-use crate::{Act, Block, Goal, Lesson, Step};
+use crate::{Act, End, Goal, Lesson, Step};
 
 impl Step {
-    /// The language of the block in which the parser keeps the time.
-    #[doc(hidden)]
-    pub const STOP: &str = "dynamo-until";
-
     /// The time of its `until` line.
     #[doc(hidden)]
     pub fn stop(&self) -> Option<Moment> {
-        self.after.iter().find_map(|block| match block {
-            Block::Code(language, time) if language == Self::STOP => moment(0, time.trim()).ok(),
-            _ => None,
-        })
+        match &self.act {
+            Act::Until(End::Time(time)) => Some(*time),
+            Act::Goal(goal) => goal.until,
+            Act::Until(End::Event(_)) | Act::Read => None,
+        }
     }
 
     /// Its goal, if later steps continue from the solution.
     pub(crate) fn continued_goal(&self) -> Option<&Goal> {
         let Act::Goal(goal) = &self.act else { return None };
-        self.stop().map(|_| goal)
+        goal.until.map(|_| goal)
     }
 }
 

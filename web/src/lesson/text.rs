@@ -42,8 +42,10 @@ fn block(dispatch: &Dispatch, block: &Block) -> Html {
         Block::Heading(_, text) => tag::heading(inlines(dispatch, text)),
         Block::Paragraph(text) => html! { <p>{ inlines(dispatch, text) }</p> },
         Block::Quote(blocks) => html! { <blockquote>{ inner(blocks) }</blockquote> },
-        Block::Code(language, _) if language == LiveView::BLOCK => html! {},
-        Block::Code(language, _) if language == Step::REQUIREMENTS || language == Step::STOP => {
+        // A misplaced block, such as one inside a list, is still not meant for students.
+        Block::Code(language, _)
+            if language == LiveView::BLOCK || language == Step::REQUIREMENTS =>
+        {
             html! {}
         }
         Block::Code(_, text) => html! { <pre><code>{ text }</code></pre> },

@@ -3,13 +3,18 @@
 use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::{Moment, Setup};
 
-use crate::event::{Event, Goal, TIME, Target};
+use crate::event::{Event, Goal, Target};
 use crate::syntax::{moment, problem, solution};
-use crate::{Act, Problem};
+use crate::{Act, End, Problem};
 
-/// The time of an `until TIME` line.
-pub fn end_time(line: &str) -> Option<&str> {
-    time_of(line.trim().strip_prefix("until ")?)
+/// Ends an action at the first `until TIME` of its block, which counts even below `until EVENT`.
+pub fn end_at_first_time(action: &mut Act, code: &str) {
+    let first = code.lines().find_map(|line| time_of(line.trim().strip_prefix("until ")?));
+    let Some(Ok(time)) = first.map(|text| moment(0, text)) else { return };
+    match action {
+        Act::Goal(goal) => goal.until = Some(time),
+        _ => *action = Act::Until(End::Time(time)),
+    }
 }
 
 /// The exercise of a block that begins with `until TIME`, if the rest of it is one.
@@ -35,7 +40,7 @@ pub fn act(first: usize, code: &str, setup: &Setup) -> Result<Act, Problem> {
             ("", _) => {}
             (_, Some(_)) if word.starts_with('#') => comments.push(text.trim().into()),
             ("until", None) if time_of(rest).is_some() => {
-                return moment(line, rest).map(|_| Act::Until(TIME));
+                return moment(line, rest).map(|time| Act::Until(End::Time(time)));
             }
             ("until", Some(goal)) if time_of(rest).is_some() => {
                 let end = moment(line, rest)?;
@@ -46,12 +51,12 @@ pub fn act(first: usize, code: &str, setup: &Setup) -> Result<Act, Problem> {
             }
             ("until", None) => {
                 return Event::parse_in(rest, setup)
-                    .map(Act::Until)
+                    .map(|event| Act::Until(End::Event(event)))
                     .map_err(|why| problem(line, why));
             }
             ("goal", None) => {
                 let target = Target::parse_in(rest, setup).map_err(|why| problem(line, why))?;
-                goal = Some(Goal { target, from: Moment::default(), solution: Vec::new() });
+                goal = Some(Goal::new(target, Moment::default()));
             }
             ("from", Some(goal)) => goal.from = moment(line, rest)?,
             ("solution", Some(goal)) => {

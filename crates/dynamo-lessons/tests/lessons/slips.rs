@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use dynamo_lessons::{Act, Block, Lesson, LiveView, Step, obstacles, plain, warnings};
+use dynamo_lessons::{Act, Block, Lesson, LiveView, obstacles, plain, warnings};
 
 use super::{all_lessons, folder, source};
 
@@ -103,7 +103,9 @@ fn effect(lesson: &Lesson) -> Effect {
         options += step.prediction.len();
         views += count(LiveView::BLOCK).min(1);
         actions += usize::from(step.act != Act::Read);
-        requirements += count(Step::REQUIREMENTS);
+        if let Act::Goal(goal) = &step.act {
+            requirements += goal.requirements.lines().count();
+        }
     }
     for question in &lesson.questions {
         text += &format!(

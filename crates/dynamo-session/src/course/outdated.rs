@@ -1,7 +1,7 @@
 //! Lessons that were written for the earlier forwarding rule. Students can still take them, and
 //! their authors are told what to revise.
 
-use dynamo_lessons::{Act, Lesson, Problem, Step};
+use dynamo_lessons::{Act, End, Lesson, Problem, Step};
 use dynamo_sim::{Moment, Run, Time, english};
 
 use crate::trace::shared::SharedRun;
@@ -19,7 +19,7 @@ pub fn obstacle(lesson: &Lesson) -> Option<Problem> {
 }
 
 fn awaits_event(step: &Step) -> bool {
-    matches!(step.act, Act::Until(_)) && step.stop().is_none()
+    matches!(step.act, Act::Until(End::Event(_)))
 }
 
 /// The moment from which a run differs.

@@ -8,7 +8,7 @@ pub mod lazy;
 mod messages;
 mod requests;
 
-use dynamo_lessons::{Act, Block, Lesson, Step};
+use dynamo_lessons::{Act, Lesson, Step};
 use dynamo_sim::script::{Line, OperationCommand};
 use dynamo_sim::{Command, Script, View};
 
@@ -57,10 +57,8 @@ pub fn controls(
             command => row.cluster(command),
         }
     }
-    let asks_for_merge = step.after.iter().any(|block| {
-        matches!(block, Block::Code(language, code)
-            if language == Step::REQUIREMENTS && ["result merge", "result complete-merge"].iter().any(|it| code.contains(it)))
-    });
+    let asks_for_merge =
+        ["result merge", "result complete-merge"].iter().any(|it| goal.requirements.contains(it));
     row.requests(requests, asks_for_merge);
     for line in solution {
         if let Command::Message(message, fault) = line.command {

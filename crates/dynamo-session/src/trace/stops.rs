@@ -6,7 +6,7 @@ mod effects;
 pub mod script;
 
 use dynamo_core::{ClientId, Duration};
-use dynamo_lessons::{Act, Event, Lesson};
+use dynamo_lessons::{Act, End, Event, Lesson};
 use dynamo_scene::steps::{Step, explanation};
 use dynamo_sim::explain::Question;
 use dynamo_sim::trace::Access;
@@ -185,11 +185,11 @@ pub fn lesson(lesson: &Lesson) -> Vec<(Moment, Option<EventId>)> {
     let (mut count, mut last, mut event) = (0, shared.start(), None);
     let run = shared.get();
     let places = lesson.steps.iter().enumerate().map(|(index, step)| match &step.act {
-        Act::Until(_) if let Some(stop) = step.stop() => {
+        &Act::Until(End::Time(stop)) => {
             (count, last, event) = (run.trace().count_until(stop), stop.max(last), None);
             (last, None)
         }
-        Act::Until(awaited) => {
+        Act::Until(End::Event(awaited)) => {
             let mut id = awaited.first(run.trace(), count);
             // All keys shows what a change has moved, which is complete only later.
             let is_change = matches!(awaited, Event::Fact(it) if it.fact == "change-in-effect");
@@ -208,7 +208,7 @@ pub fn lesson(lesson: &Lesson) -> Vec<(Moment, Option<EventId>)> {
         }
         Act::Goal(goal) => {
             let start = goal.from.max(last);
-            if let Some(stop) = step.stop() {
+            if let Some(stop) = goal.until {
                 (count, last, event) = (run.trace().count_until(stop), stop.max(last), None);
             }
             (start, None)

@@ -4,10 +4,10 @@ use std::fmt::Write;
 
 use dynamo_core::Duration;
 use dynamo_lessons::results::describe;
-use dynamo_lessons::{Act, Block, Lesson, Step, plain};
+use dynamo_lessons::{Act, Lesson, Step, plain};
 use dynamo_scene::steps::notes::Note;
-use dynamo_sim::Script;
 use dynamo_sim::script::{Line, Trigger};
+use dynamo_sim::{Script, Setup};
 
 use super::graded::{self, GradedQuestion};
 use super::text::{escaped, first_paragraph};
@@ -127,15 +127,10 @@ impl Outline {
                 _ if step.prediction.is_empty() => Role::Watch,
                 _ => Role::Predict,
             };
-            let goal = step.after.iter().find_map(|block| match block {
-                Block::Code(language, code) if language == Step::REQUIREMENTS => {
-                    // The checklist has no place for feedback or other requirements beside results.
-                    let is_result = |it: &&str| describe(it, &lesson.script.setup).is_some();
-                    let lines = code.lines().filter(|it| is_result(it) || it.trim() == code.trim());
-                    Some(lines.map(one_line).collect::<Vec<_>>().join("\n"))
-                }
-                _ => None,
-            });
+            let goal = match &step.act {
+                Act::Goal(goal) => checklist_lines(&goal.requirements, &lesson.script.setup),
+                _ => String::new(),
+            };
             let (item, view) = (&mut new.items[last], StepView::of(&lesson, index));
             item.caption =
                 first_paragraph(if role == Role::Watch { &step.text } else { &step.after });
@@ -152,7 +147,7 @@ impl Outline {
                     .iter()
                     .map(|it| Choice::new(it.is_right, plain(&it.text)))
                     .collect(),
-                goal: goal.unwrap_or_default(),
+                goal,
                 hint: step.hints.first().map(|it| plain(it)).unwrap_or_default(),
                 begins: false,
             };
@@ -168,6 +163,12 @@ impl Outline {
         let again = Outline::of(&run, Look::default()).markdown(&run);
         letters(&again).eq(letters(text)).then_some(script)
     }
+}
+
+/// The checklist has no place for feedback or other requirements beside results.
+fn checklist_lines(requirements: &str, setup: &Setup) -> String {
+    let fits = |line: &&str| describe(line, setup).is_some() || line.trim() == requirements.trim();
+    requirements.lines().filter(fits).map(one_line).collect::<Vec<_>>().join("\n")
 }
 
 /// The characters of a file that matter: not layout, escapes or the style of quotation marks.

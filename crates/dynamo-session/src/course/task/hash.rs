@@ -5,7 +5,7 @@
 
 use dynamo_core::wire;
 use dynamo_lessons::practice::Kind;
-use dynamo_lessons::{Block, Event, Goal, Lesson, Question, Step, Target, plain};
+use dynamo_lessons::{Block, Event, Goal, Lesson, Question, Target, plain};
 
 use super::Task;
 use crate::course::prose::prose;
@@ -19,7 +19,7 @@ fn digest(parts: &[String]) -> u32 {
 pub fn of_exercise(lesson: &Lesson, index: usize, goal: &Goal) -> u32 {
     let step = &lesson.steps[index];
     let mut parts = vec![words(&prose(&step.text)), target(goal), goal.from.to_string()];
-    parts.extend(requirements(step));
+    parts.extend(requirements(goal));
 
     // Comments are captions, and the script's end moves with every later step.
     let script = lesson.script_at(index);
@@ -58,20 +58,14 @@ fn target(goal: &Goal) -> String {
             Some(node) => format!("{} node={node}", condition.name),
             None => condition.name.into(),
         },
+        Target::Result => "result".into(),
         Target::Check(check, status) => format!("{check}={status}"),
     }
 }
 
-/// The lines of a step's `dynamo-require` blocks, without those that only give feedback.
-fn requirements(step: &Step) -> Vec<String> {
-    let mut lines = Vec::new();
-    for block in &step.after {
-        if let Block::Code(language, code) = block
-            && language == Step::REQUIREMENTS
-        {
-            lines.extend(code.lines().map(single_spaced));
-        }
-    }
+/// The requirements of a goal, without the lines that only give feedback.
+fn requirements(goal: &Goal) -> Vec<String> {
+    let mut lines: Vec<String> = goal.requirements.lines().map(single_spaced).collect();
     lines.retain(|line| {
         let keyword = line.split(' ').next().unwrap_or_default().to_ascii_lowercase();
         !["", "else", "missing"].contains(&keyword.as_str())
