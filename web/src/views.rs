@@ -18,9 +18,9 @@ mod traffic;
 pub(crate) mod versions;
 mod walk;
 
+use dynamo_lessons::Tab;
 use dynamo_scene::Pick;
 use dynamo_scene::svg::Picture;
-use dynamo_session::selection::tab::Tab;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Select;
 use dynamo_session::shown::Shown;

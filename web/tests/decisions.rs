@@ -1,10 +1,10 @@
 //! What the central components decide before they draw.
 
 use dynamo_core::{ClientId, NodeId};
+use dynamo_lessons::Tab;
 use dynamo_scene::{Pick, Touch};
 use dynamo_session::commands::forms::{OperationForm, Verb};
 use dynamo_session::selection::panel::Panel;
-use dynamo_session::selection::tab::Tab;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Select, Session};

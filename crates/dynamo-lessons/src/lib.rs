@@ -20,6 +20,7 @@
 //! | judging an attempt at a goal | `attempt.rs` |
 //! | whether an attempt has spoiled the solution | `dead_end.rs` |
 //! | trial attempts, which show what a goal accepts | `trials.rs` |
+//! | the views beside the stage | `tab.rs` |
 //! | the view that a step selects | `live_view.rs` |
 //! | validating a lesson against its run | `check.rs` |
 //! | generated practice problems | `practice.rs` |
@@ -42,6 +43,7 @@ mod requirement;
 pub mod results;
 mod syllabus;
 mod syntax;
+mod tab;
 mod timed;
 #[doc(hidden)]
 pub mod trials;
@@ -52,11 +54,12 @@ use dynamo_sim::{Moment, Script};
 
 pub use check::{MOST_WORDS, obstacles, problems, terms, unsolved};
 pub use event::{Event, Goal, Target};
-pub use live_view::LiveView;
+pub use live_view::{ViewBlock, ViewOption};
 pub use markdown::{Block, Inline, plain};
 #[doc(hidden)]
 pub use read::warnings;
 pub use syllabus::{Chapter, Entry, Term, glossary, named, read_glossary, source, syllabus, term};
+pub use tab::Tab;
 
 /// Whether a text is meant as a lesson and not as a run: only a lesson has blocks of code.
 pub fn is_lesson(text: &str) -> bool {
@@ -102,6 +105,8 @@ pub struct Step {
     pub hints: Vec<Vec<Inline>>,
     /// What appears once the act is over.
     pub after: Vec<Block>,
+    /// The view that it selects, for itself and the steps after it.
+    pub view: Option<ViewBlock>,
 }
 
 /// What follows the text of a step.

@@ -1,9 +1,11 @@
 //! The live view that a step shows beside the ring. The first line of its block names the view, and
 //! each further line is an option. A block that only sets the mode of the stage needs no view.
 
-use dynamo_sim::Script;
+use dynamo_core::Versioning;
+use dynamo_scene::overview::Mode;
+use dynamo_sim::{Command, Script};
 
-use crate::{Block, Lesson};
+use crate::{Lesson, Tab};
 
 const OPTIONS: &str = "expected a view option: mode key, mode keys, mode merkle, mode gossip, chart hashing, chart latency, clocks A vs B, \
     compare SETTING=VALUE, trees before-repair, traffic FIELD=VALUE ..., health off, \
@@ -11,59 +13,79 @@ const OPTIONS: &str = "expected a view option: mode key, mode keys, mode merkle,
 const SETTINGS: &str = "expected a setting to compare with: versions=dotted, versions=clocks, \
     versions=lww, clock-pairs=NUMBER, mode=sloppy, mode=strict";
 
-/// A view beside the ring.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum LiveView {
-    /// What each replica stores.
-    #[default]
-    Replicas,
-    /// The causal graph of a key's versions.
-    Versions,
-    /// The Merkle trees of two replicas.
-    Merkle,
-    /// Membership gossip and failure detection.
-    Gossip,
+/// The views that the first line of a block can name. `messages` is an option, because it may
+/// stand on any line.
+const NAMED_VIEWS: [Tab; 4] = [Tab::Replicas, Tab::Versions, Tab::Merkle, Tab::Gossip];
+
+/// A `dynamo-view` block.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ViewBlock {
+    /// The view that its first line names.
+    pub tab: Option<Tab>,
+    /// Its other lines, in order.
+    pub options: Vec<ViewOption>,
 }
 
-impl LiveView {
-    /// All views, in the order of their tabs.
-    pub const ALL: [LiveView; 4] = [Self::Replicas, Self::Versions, Self::Merkle, Self::Gossip];
+/// A line of a `dynamo-view` block.
+#[derive(Clone, Debug, PartialEq)]
+pub enum ViewOption {
+    /// `messages`, `mode merkle` or a `chart`, which replace the named view.
+    Tab(Tab),
+    /// The mode of the stage.
+    Mode(Mode),
+    /// Two clocks to compare, as written.
+    Clocks([String; 2]),
+    /// A second run with a sloppy or a strict quorum.
+    CompareQuorum {
+        /// Which of the two.
+        is_sloppy: bool,
+    },
+    /// A second way to version the key.
+    CompareVersions {
+        /// Dots, plain clocks or timestamps.
+        versions: Versioning,
+        /// The most entries of a plain clock.
+        entries: u16,
+    },
+    /// The workload of the health chart's run.
+    Traffic(Vec<Command>),
+    /// The solved run of the exercise with this step number, from 1.
+    Solution(usize),
+    /// `layout stage` or `layout side`.
+    Layout {
+        /// Whether the view takes the stage.
+        takes_stage: bool,
+    },
+    /// Contexts in place of clocks.
+    Contexts,
+    /// The quorums of the last put and the get after it.
+    Quorums,
+    /// The Merkle trees of the last repair.
+    TreesBeforeRepair,
+    /// No health chart.
+    HealthOff,
+}
 
-    /// The language of the code block with which a step selects a view.
-    pub const BLOCK: &str = "dynamo-view";
-
-    /// Its name in lessons and URLs.
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::Replicas => "replicas",
-            Self::Versions => "versions",
-            Self::Merkle => "merkle",
-            Self::Gossip => "gossip",
-        }
-    }
-
-    /// The view with this name, in any case. Valid options may follow on further lines.
-    pub fn named(name: &str) -> Option<Self> {
-        Self::read(name).ok()?
-    }
+impl ViewBlock {
+    /// The language of the code block.
+    pub const LANGUAGE: &str = "dynamo-view";
 
     /// Reads a block. An error has the index of its line.
-    pub(crate) fn read(block: &str) -> Result<Option<Self>, (usize, String)> {
-        let (index, name) = lines(block).next().unwrap_or_default();
-        let view = Self::ALL.into_iter().find(|view| view.name().eq_ignore_ascii_case(name));
-        // `LiveView` is exhaustive, so the message diagram is read as an option.
-        if view.is_none() && !matches!(option(name).0.as_str(), "mode" | "messages") {
-            let names = Self::ALL.map(Self::name).join(", ");
+    pub(crate) fn read(block: &str) -> Result<Self, (usize, String)> {
+        let (index, first) = lines(block).next().unwrap_or_default();
+        let tab = Tab::named(first).filter(|tab| NAMED_VIEWS.contains(tab));
+        if tab.is_none() && !matches!(name_and_value(first).0.as_str(), "mode" | "messages") {
+            let names = NAMED_VIEWS.map(Tab::name).join(", ");
             return Err((
                 index,
                 format!("expected a view: {names}, messages; or a mode, such as mode keys"),
             ));
         }
-        for (index, line) in lines(block).skip(usize::from(view.is_some())) {
-            let (name, value) = option(line);
-            check(&name, &value).map_err(|expected| (index, expected))?;
+        let mut options = Vec::new();
+        for (index, line) in lines(block).skip(usize::from(tab.is_some())) {
+            options.push(option(line).map_err(|expected| (index, expected))?);
         }
-        Ok(view)
+        Ok(ViewBlock { tab, options })
     }
 }
 
@@ -72,7 +94,7 @@ fn lines(block: &str) -> impl Iterator<Item = (usize, &str)> {
 }
 
 /// The name and the value of an option. Only the node names in clocks keep their case.
-fn option(line: &str) -> (String, String) {
+fn name_and_value(line: &str) -> (String, String) {
     let (name, value) = line.split_once(char::is_whitespace).unwrap_or((line, ""));
     let name = name.to_lowercase();
     let value = match name.as_str() {
@@ -83,51 +105,58 @@ fn option(line: &str) -> (String, String) {
     (name, value)
 }
 
-fn check(name: &str, value: &str) -> Result<(), String> {
-    let parse = |line: String| match format!("dynamo 1\n{line}\n").parse::<Script>() {
-        Ok(_) => Ok(()),
-        Err(wrong) => Err(format!("expected {}", wrong.expectation())),
+fn option(line: &str) -> Result<ViewOption, String> {
+    let (name, value) = name_and_value(line);
+    Ok(match (name.as_str(), value.as_str()) {
+        ("messages", "") => ViewOption::Tab(Tab::Messages),
+        ("chart", "hashing") => ViewOption::Tab(Tab::Load),
+        ("chart", "latency") => ViewOption::Tab(Tab::Traffic),
+        ("mode", "merkle") => ViewOption::Tab(Tab::Merkle),
+        ("mode", _) if let Some(mode) = Mode::named(&value) => ViewOption::Mode(mode),
+        ("clocks", _) if let Some((left, right)) = value.split_once(" vs ") => {
+            ViewOption::Clocks([left.into(), right.into()])
+        }
+        ("compare", setting) => comparison(setting)?,
+        ("traffic", fields) => {
+            let lines = script(&format!("at 0s workload {fields}"))?.lines;
+            ViewOption::Traffic(lines.into_iter().map(|line| line.command).collect())
+        }
+        ("solution", _) if let Ok(number @ 1..) = value.parse::<usize>() => {
+            ViewOption::Solution(number)
+        }
+        ("layout", "stage") => ViewOption::Layout { takes_stage: true },
+        ("layout", "side") => ViewOption::Layout { takes_stage: false },
+        ("contexts", "") => ViewOption::Contexts,
+        ("quorums", "") => ViewOption::Quorums,
+        ("trees", "before-repair") => ViewOption::TreesBeforeRepair,
+        ("health", "off") => ViewOption::HealthOff,
+        _ => return Err(OPTIONS.into()),
+    })
+}
+
+fn comparison(setting: &str) -> Result<ViewOption, String> {
+    let setup = match setting.split_once('=') {
+        Some(("mode", "sloppy")) => return Ok(ViewOption::CompareQuorum { is_sloppy: true }),
+        Some(("mode", "strict")) => return Ok(ViewOption::CompareQuorum { is_sloppy: false }),
+        Some(("versions", _)) => format!("setup {setting}"),
+        // Only plain clocks are truncated.
+        Some(("clock-pairs", _)) => format!("setup versions=clocks {setting}"),
+        _ => return Err(SETTINGS.into()),
     };
-    match (name, value) {
-        ("chart", "hashing" | "latency") | ("trees", "before-repair") | ("health", "off") => Ok(()),
-        ("layout", "stage" | "side") | ("mode", "key" | "keys" | "merkle" | "gossip") => Ok(()),
-        ("solution", _) if value.parse::<usize>().is_ok_and(|it| it > 0) => Ok(()),
-        ("messages" | "contexts" | "quorums", "") => Ok(()),
-        ("clocks", _) if value.contains(" vs ") => Ok(()),
-        ("traffic", _) => parse(format!("at 0s workload {value}")),
-        ("compare", _) => match value.split_once('=') {
-            Some(("versions" | "clock-pairs", _) | ("mode", "sloppy" | "strict")) => {
-                parse(format!("setup {value}"))
-            }
-            _ => Err(SETTINGS.into()),
-        },
-        _ => Err(OPTIONS.into()),
-    }
+    let config = script(&setup)?.setup.config;
+    Ok(ViewOption::CompareVersions { versions: config.versions, entries: config.clock_pairs })
+}
+
+/// A script of one line.
+fn script(line: &str) -> Result<Script, String> {
+    let parsed = format!("dynamo 1\n{line}\n").parse::<Script>();
+    parsed.map_err(|wrong| format!("expected {}", wrong.expectation()))
 }
 
 impl Lesson {
-    /// The view that this step selects, or else the last step before it that selects one.
-    pub fn view_at(&self, step: usize) -> Option<LiveView> {
-        LiveView::named(self.view_block(step)?)
-    }
-
-    /// The names and values of the options of that view.
-    #[doc(hidden)]
-    pub fn view_options_at(&self, step: usize) -> Vec<(String, String)> {
-        let block = self.view_block(step).unwrap_or_default();
-        lines(block)
-            .skip(usize::from(LiveView::named(block).is_some()))
-            .map(|(_, line)| option(line))
-            .collect()
-    }
-
-    fn view_block(&self, step: usize) -> Option<&str> {
-        let steps = self.steps.iter().take(step.saturating_add(1));
-        let blocks = steps.flat_map(|step| step.text.iter().chain(&step.after));
-        blocks.rev().find_map(|block| match block {
-            Block::Code(language, code) if language == LiveView::BLOCK => Some(code.as_str()),
-            _ => None,
-        })
+    /// The block of this step, or else of the last step before it that has one.
+    pub fn view_at(&self, step: usize) -> Option<&ViewBlock> {
+        self.steps.iter().take(step.saturating_add(1)).rev().find_map(|step| step.view.as_ref())
     }
 }
 
@@ -145,8 +174,11 @@ mod tests {
     #[test]
     fn a_view_applies_from_its_step_on() {
         let lesson: Lesson = lesson("Merkle ").replace('\n', "\r\n").parse().expect("a lesson");
-        let merkle = Some(LiveView::Merkle);
-        assert_eq!([0, 1, 2, 3].map(|step| lesson.view_at(step)), [None, merkle, merkle, merkle]);
+        let merkle = Some(Tab::Merkle);
+        assert_eq!(
+            [0, 1, 2, 3].map(|step| lesson.view_at(step)?.tab),
+            [None, merkle, merkle, merkle]
+        );
     }
 
     #[test]
@@ -162,18 +194,18 @@ mod tests {
     fn options_apply_with_their_view() {
         let text = lesson("versions\n\nCompare Versions = LWW\nclocks  [Sx:1] vs []");
         let lesson: Lesson = text.parse().expect("a lesson");
-        assert_eq!(lesson.view_options_at(0), []);
-        assert_eq!(lesson.view_at(2), Some(LiveView::Versions));
-        let expected = [("compare", "versions=lww"), ("clocks", "[Sx:1] vs []")];
-        assert_eq!(lesson.view_options_at(2), expected.map(|(a, b)| (a.into(), b.into())));
+        assert_eq!(lesson.view_at(0), None);
+        let view = lesson.view_at(2).expect("a block");
+        assert_eq!(view.tab, Some(Tab::Versions));
+        let clocks = ViewOption::Clocks(["[Sx:1]".into(), "[]".into()]);
+        assert_eq!(view.options, [comparison("versions=lww").expect("a setting"), clocks]);
     }
 
     #[test]
     fn a_block_can_set_only_the_mode() {
         let lesson: Lesson = lesson("Mode Keys\nhealth off").parse().expect("a lesson");
-        assert_eq!(lesson.view_at(1), None);
-        let expected = [("mode", "keys"), ("health", "off")];
-        assert_eq!(lesson.view_options_at(1), expected.map(|(a, b)| (a.into(), b.into())));
+        let options = vec![ViewOption::Mode(Mode::Keys), ViewOption::HealthOff];
+        assert_eq!(lesson.view_at(1), Some(&ViewBlock { tab: None, options }));
     }
 
     #[test]

@@ -12,7 +12,7 @@ use crate::check::obstacles;
 use crate::markdown::{Block, Inline, Placed, blocks, plain};
 use crate::requirement::Rules;
 use crate::syntax::{problem, run};
-use crate::{Act, Answer, Lesson, LiveView, MAX_BYTES, MAX_STEPS, Problem, Question, Step};
+use crate::{Act, Answer, Lesson, MAX_BYTES, MAX_STEPS, Problem, Question, Step, ViewBlock};
 pub use action::act;
 use unused::Warnings;
 
@@ -79,7 +79,7 @@ impl Reader {
                 Block::Code(language, code) if language == "dynamo" && script.is_none() => {
                     script = Some(run(line, &code)?);
                 }
-                Block::Code(language, _) if language == LiveView::BLOCK => {
+                Block::Code(language, _) if language == ViewBlock::LANGUAGE => {
                     return Err(problem(
                         line,
                         "a view belongs to a step: move it below a `##` heading",
@@ -139,6 +139,7 @@ impl Reader {
             act: Act::Read,
             hints: Vec::new(),
             after: Vec::new(),
+            view: None,
         };
         // Tips can precede the goal, so the action is read first.
         let first = blocks.iter().find_map(|(line, block)| match block {
@@ -162,11 +163,12 @@ impl Reader {
                     }
                     step.act = action.clone();
                 }
-                Block::Code(language, code) if language == LiveView::BLOCK => {
-                    LiveView::read(&code).map_err(|(index, why)| problem(line + 1 + index, why))?;
+                Block::Code(language, code) if language == ViewBlock::LANGUAGE => {
+                    let view = ViewBlock::read(&code)
+                        .map_err(|(index, why)| problem(line + 1 + index, why))?;
                     self.warnings.replace(&mut view_line, line, unused::VIEW);
                     self.warnings.check_view(line, &code, earlier);
-                    text.push(Block::Code(language, code));
+                    step.view = Some(view);
                 }
                 Block::Code(language, code) if language == Step::REQUIREMENTS => {
                     let Act::Goal(goal) = &mut step.act else { return Err(problem(line, NO_GOAL)) };

@@ -102,6 +102,7 @@ impl Term {
             act: Act::Until(End::Event(self.event.clone())),
             hints: Vec::new(),
             after: Vec::new(),
+            view: None,
         };
         Lesson {
             title: self.name.clone(),

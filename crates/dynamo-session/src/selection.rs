@@ -4,7 +4,6 @@ pub mod look;
 pub mod opening;
 pub mod panel;
 pub mod step_view;
-pub mod tab;
 pub mod tool;
 pub mod topic;
 pub mod why;
@@ -12,6 +11,7 @@ pub mod why;
 use std::rc::Rc;
 
 use dynamo_core::{Key, NodeId};
+use dynamo_lessons::Tab;
 use dynamo_scene::Pick;
 pub use dynamo_scene::overview::Mode;
 use dynamo_scene::steps::Step;
@@ -20,7 +20,6 @@ use dynamo_sim::Moment;
 use crate::merge::{Draft, Merging};
 use crate::selection::look::Look;
 use crate::selection::panel::{Inspection, Panel};
-use crate::selection::tab::Tab;
 use crate::selection::tool::Tool;
 use crate::trace::shared::Viewer;
 

@@ -19,6 +19,7 @@ pub mod watch;
 use std::rc::Rc;
 
 use dynamo_core::{Key, NodeId, RequestId, Zone};
+use dynamo_lessons::Tab;
 use dynamo_scene::Pick;
 use dynamo_scene::replicas::latest_request;
 use dynamo_scene::stage::{Counted, Quorums};
@@ -30,7 +31,6 @@ use dynamo_sim::{Command, EventId, Moment, Place, TraceEvent, Tree, View};
 use crate::merge::Merging;
 use crate::selection::Mode;
 use crate::selection::step_view::StepView;
-use crate::selection::tab::Tab;
 use crate::selection::why::Why;
 use crate::session::Rest;
 use crate::shown::health::Report;

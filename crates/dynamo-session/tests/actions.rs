@@ -4,9 +4,9 @@
 use std::rc::Rc;
 
 use dynamo_core::{Key, NodeId};
+use dynamo_lessons::Tab;
 use dynamo_scene::replicas::{Status, latest_request, rows};
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::selection::tab::Tab;
 use dynamo_session::session::{Action, Clock, Playback, Select, Session};
 use dynamo_session::trace::cluster;
 use dynamo_sim::trace::Ended;

@@ -1,9 +1,9 @@
 //! One panel is visible, and closing it returns to what it covered.
 
 use dynamo_core::NodeId;
+use dynamo_lessons::Tab;
 use dynamo_scene::Pick;
 use dynamo_session::selection::panel::Panel;
-use dynamo_session::selection::tab::Tab;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Explain, Playback, Select, Session};
 use dynamo_sim::EventId;

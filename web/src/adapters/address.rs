@@ -1,11 +1,11 @@
 //! The address of the page: which run or lesson it opens, and in which form.
 
+use dynamo_lessons::Tab;
 use dynamo_session::address::options::{with_options, with_options_and_layers};
 use dynamo_session::address::{self, fragment, lesson};
 use dynamo_session::course::progress::Next;
 use dynamo_session::document::route::{Route, part};
 use dynamo_session::host::figure;
-use dynamo_session::selection::tab::Tab;
 use dynamo_session::session::{Action, Clock, Select, Session, Touring};
 use dynamo_session::storage::workspace::Workspace;
 use dynamo_session::tour::chapter::{free_play, tour_cluster};

@@ -3,10 +3,10 @@
 
 use std::rc::Rc;
 
+use dynamo_lessons::Tab;
 use dynamo_scene::layout::WIDTH;
 use dynamo_scene::svg::Picture;
 use dynamo_scene::{Pick, svg};
-use dynamo_session::selection::tab::Tab;
 use dynamo_session::session::{Action, Session};
 use dynamo_session::shown::health::counts;
 use dynamo_session::shown::sight::{Magnifier, Sight};

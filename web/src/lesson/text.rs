@@ -2,7 +2,7 @@
 //! press opens it, as on the ring. A press on a term explains it.
 
 use dynamo_core::{ClientId, Key, NodeId, RequestId};
-use dynamo_lessons::{Block, Inline, LiveView, Step};
+use dynamo_lessons::{Block, Inline, Step, ViewBlock};
 use dynamo_scene::Pick;
 use dynamo_scene::letters::hue;
 use dynamo_scene::words::Names;
@@ -44,7 +44,7 @@ fn block(dispatch: &Dispatch, block: &Block) -> Html {
         Block::Quote(blocks) => html! { <blockquote>{ inner(blocks) }</blockquote> },
         // A misplaced block, such as one inside a list, is still not meant for students.
         Block::Code(language, _)
-            if language == LiveView::BLOCK || language == Step::REQUIREMENTS =>
+            if language == ViewBlock::LANGUAGE || language == Step::REQUIREMENTS =>
         {
             html! {}
         }

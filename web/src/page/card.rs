@@ -1,9 +1,9 @@
 //! The card with the selection or an explanation.
 
 use dynamo_core::NodeId;
+use dynamo_lessons::Tab;
 use dynamo_scene::Pick;
 use dynamo_session::selection::panel::Panel;
-use dynamo_session::selection::tab::Tab;
 use dynamo_session::selection::why::Subject;
 use dynamo_session::session::{Action, Select, Session};
 use dynamo_session::shown::Shown;

@@ -1,7 +1,7 @@
 //! The list of tools. It repeats nothing that the header shows.
 
+use dynamo_lessons::Tab;
 use dynamo_session::selection::Mode;
-use dynamo_session::selection::tab::Tab;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::{Select, Touring};
 

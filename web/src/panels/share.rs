@@ -14,9 +14,9 @@ mod teaching;
 
 use std::rc::Rc;
 
+use dynamo_lessons::Tab;
 use dynamo_session::course::hand_in;
 use dynamo_session::course::predicted::Predicted;
-use dynamo_session::selection::tab::Tab;
 use dynamo_session::selection::tool::Tool;
 use dynamo_session::session::Session;
 

@@ -7,7 +7,7 @@ use dynamo_core::{Mark, NodeId, VectorClock};
 use super::answer::{Input, Part};
 use super::draw::Draw;
 use super::problem::{Problem, key, last_read, list, millis, nodes, run, strings, table, view_at};
-use crate::LiveView;
+use crate::Tab;
 
 const RELATIONS: [&str; 3] = ["X descends from Y", "Y descends from X", "they are concurrent"];
 /// The time between two requests, in milliseconds.
@@ -108,6 +108,6 @@ pub(super) fn problem(draw: &mut Draw) -> Problem {
         script: run.script().clone(),
         start: millis(common * GAP - 1),
         key: cart,
-        view: LiveView::Versions,
+        view: Tab::Versions,
     }
 }

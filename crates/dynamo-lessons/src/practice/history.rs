@@ -3,7 +3,7 @@
 use super::answer::{Input, Part};
 use super::draw::Draw;
 use super::problem::{Problem, key, last_read, list, millis, run, strings, table, view_at};
-use crate::LiveView;
+use crate::Tab;
 
 const VALUES: [&str; 5] = ["bread", "eggs", "jam", "milk", "tea"];
 const PUTS: usize = VALUES.len();
@@ -86,6 +86,6 @@ pub(super) fn problem(draw: &mut Draw) -> Problem {
         script: run.script().clone(),
         start: millis(0),
         key: cart,
-        view: LiveView::Versions,
+        view: Tab::Versions,
     }
 }

@@ -7,7 +7,7 @@ use dynamo_sim::{Record, Script, TraceEvent, View};
 use super::answer::{Input, Part};
 use super::draw::Draw;
 use super::problem::{Figure, Problem, key, list, millis, nodes, run, strings, table, view_at};
-use crate::LiveView;
+use crate::Tab;
 
 const RULE: &str = "The ring has the positions 0 to 99, clockwise, and each node has two tokens.";
 
@@ -128,7 +128,7 @@ pub(super) fn preference_list(draw: &mut Draw) -> Problem {
         figure: Some(figure),
         script: run.script().clone(),
         start: millis(0),
-        view: LiveView::Replicas,
+        view: Tab::Replicas,
     }
 }
 
@@ -196,6 +196,6 @@ pub(super) fn membership(draw: &mut Draw) -> Problem {
         figure: Some(figure),
         script: Script { until: Some(end), ..run.script().clone() },
         start: millis(390),
-        view: LiveView::Replicas,
+        view: Tab::Replicas,
     }
 }

@@ -8,7 +8,7 @@ use dynamo_sim::{Moment, Run, Script, Time, TraceEvent, View};
 
 use super::answer::Part;
 use crate::markdown::blocks;
-use crate::{Block, LiveView};
+use crate::{Block, Tab};
 
 /// A generated problem.
 #[derive(Clone, Debug, PartialEq)]
@@ -29,7 +29,7 @@ pub struct Problem {
     /// The key to follow in the run.
     pub key: Key,
     /// The view that shows the answer.
-    pub view: LiveView,
+    pub view: Tab,
 }
 
 /// Tokens and keys on a ring of 100 positions.

@@ -7,7 +7,7 @@ use dynamo_sim::trace::Ended;
 use super::answer::{Input, Part};
 use super::draw::Draw;
 use super::problem::{Problem, key, list, millis, nodes, results, run, strings, table, view_at};
-use crate::LiveView;
+use crate::Tab;
 
 const OUTCOMES: [&str; 2] = ["succeeds", "fails"];
 /// The time for one request, in milliseconds. A coordinator may have to try every node.
@@ -111,6 +111,6 @@ fn with_outcomes(draw: &mut Draw, outcomes: [bool; 4]) -> Option<Problem> {
         script: run.script().clone(),
         start: millis(0),
         key: cart,
-        view: LiveView::Replicas,
+        view: Tab::Replicas,
     })
 }

@@ -4,7 +4,7 @@ use dynamo_sim::script::nearest;
 
 use crate::markdown::{Block, plain};
 use crate::syntax::problem;
-use crate::{Act, LiveView, Problem, Step};
+use crate::{Act, Problem, Step, ViewBlock};
 
 pub const SECTION: &str = "these questions are ignored, because another `## Questions` follows. \
     Move them to the end of that section";
@@ -23,7 +23,7 @@ const AFTER_UNTIL: &str = "a step ends at one `until`, so the rest of this block
     written. Move it to a step of its own, or begin an exercise with its `goal` line";
 
 /// The languages of the blocks that the engine reads.
-const LANGUAGES: [&str; 3] = ["dynamo", LiveView::BLOCK, Step::REQUIREMENTS];
+const LANGUAGES: [&str; 3] = ["dynamo", ViewBlock::LANGUAGE, Step::REQUIREMENTS];
 
 type Items = [(Option<bool>, Vec<Block>)];
 
@@ -194,7 +194,7 @@ fn remedy(language: &str, code: &str) -> Option<String> {
     let keyword = code.split_whitespace().next().unwrap_or_default();
     let is_unmarked = language.is_empty()
         && (["goal", "until", "result", "request", "action", "missing", "mode"].contains(&keyword)
-            || LiveView::named(code).is_some());
+            || ViewBlock::read(code).is_ok_and(|view| view.tab.is_some()));
     let is_meant =
         is_unmarked || language.contains("dynamo") || ["require", "view"].contains(&language);
     let any = || is_meant.then(|| "`dynamo`, `dynamo-view` or `dynamo-require`".into());

@@ -1,10 +1,10 @@
 //! Practice sets and lesson files of earlier commits. Gradebooks and printed keys refer to them.
 
-use dynamo_core::wire;
+use dynamo_core::{Versioning, wire};
 use dynamo_lessons::practice::{Problem, Set};
-use dynamo_lessons::{Act, Lesson, LiveView, Step};
+use dynamo_lessons::{Act, Lesson, Step, Tab, ViewOption};
 use dynamo_samples::{sample, samples};
-use dynamo_sim::{Moment, Run, Script};
+use dynamo_sim::{Moment, Run, Script, Setup};
 
 fn key(problem: &Problem) -> String {
     let parts = problem.parts.iter();
@@ -64,24 +64,25 @@ fn two_hundred_seeds_keep_their_problems_and_answers() {
 
 #[test]
 fn lesson_files_keep_their_view_options_and_questions() {
-    for (name, option, value) in [
-        ("one-coordinator-two-clients", "compare", "versions=dotted"),
-        ("one-difference-among-many-keys", "health", "off"),
-        ("one-difference-among-many-keys", "trees", "before-repair"),
-        ("one-request-in-a-thousand", "chart", "latency"),
-        ("r-plus-w-and-still-stale", "compare", "mode=strict"),
-        (
-            "r-plus-w-and-still-stale",
-            "traffic",
-            "clients=2 rate=60 reads=0.5 keys=10 skew=0 length=12s",
-        ),
-        ("the-ring-and-its-walk", "chart", "hashing"),
-        ("what-a-vector-clock-knows", "clocks", "[Sx:2, Sy:1] vs [Sx:2, Sz:1]"),
-        ("what-a-vector-clock-knows", "compare", "clock-pairs=1"),
+    let compared = |versions, entries| ViewOption::CompareVersions { versions, entries };
+    let usual_entries = Setup::default().config.clock_pairs;
+    let workload = "workload clients=2 rate=60 reads=0.5 keys=10 skew=0 length=12s";
+    let traffic = ViewOption::Traffic(vec![workload.parse().expect("a command")]);
+    let clocks = ViewOption::Clocks(["[Sx:2, Sy:1]".into(), "[Sx:2, Sz:1]".into()]);
+    for (name, option) in [
+        ("one-coordinator-two-clients", compared(Versioning::Dotted, usual_entries)),
+        ("one-difference-among-many-keys", ViewOption::HealthOff),
+        ("one-difference-among-many-keys", ViewOption::TreesBeforeRepair),
+        ("one-request-in-a-thousand", ViewOption::Tab(Tab::Traffic)),
+        ("r-plus-w-and-still-stale", ViewOption::CompareQuorum { is_sloppy: false }),
+        ("r-plus-w-and-still-stale", traffic),
+        ("the-ring-and-its-walk", ViewOption::Tab(Tab::Load)),
+        ("what-a-vector-clock-knows", clocks),
+        ("what-a-vector-clock-knows", compared(Versioning::Clocks, 1)),
     ] {
         let lesson: Lesson = sample(&format!("c7d3a3f/lessons/{name}.md")).parse();
-        let mut options = (0..lesson.steps.len()).flat_map(|step| lesson.view_options_at(step));
-        assert!(options.any(|it| it.0 == option && it.1 == value), "{name}: {option} {value}");
+        let mut views = lesson.steps.iter().flat_map(|step| &step.view);
+        assert!(views.any(|view| view.options.contains(&option)), "{name}: {option:?}");
         assert!(lesson.questions[0].options.iter().any(|it| it.is_right), "{name}");
     }
 }
@@ -99,17 +100,15 @@ fn lesson_files_keep_their_views_and_solutions_and_play_to_their_end() {
             let is_unsolvable = text.contains("```dynamo-require\n\n```");
             assert_eq!(dynamo_lessons::unsolved(text).filter(|_| !is_unsolvable), None);
         }
-        let view = |step| {
-            let options = lesson.view_options_at(step).into_iter();
-            let options: String =
-                options.map(|it| format!("{} {}", it.0, it.1).trim().to_owned() + "\n").collect();
-            // A block may have only options, such as `mode keys`.
-            lesson.view_at(step).map(|it| format!("{}\n", it.name())).unwrap_or_default() + &options
-        };
-        let views: Vec<_> = (0..lesson.steps.len()).map(view).collect();
-        for rest in text.split("```dynamo-view\n").skip(1) {
+        let views: Vec<_> = lesson.steps.iter().flat_map(|step| &step.view).collect();
+        let blocks: Vec<_> = text.split("```dynamo-view\n").skip(1).collect();
+        assert_eq!(views.len(), blocks.len(), "{}", sample.path);
+        for (view, rest) in views.into_iter().zip(blocks) {
             let (block, _) = rest.split_once("```").expect("a block");
-            assert!(views.iter().any(|it| it == block), "{block}");
+            // A block may have only options, such as `mode keys`.
+            assert!(view.tab.is_none_or(|tab| block.starts_with(&tab.name())), "{block}");
+            let lines = usize::from(view.tab.is_some()) + view.options.len();
+            assert_eq!(lines, block.lines().count(), "{block}");
         }
     }
 }
@@ -119,7 +118,9 @@ fn lesson_files_keep_their_title_and_the_view_of_each_step() {
     let lesson = |name| sample(&format!("678c2f7/lessons/{name}.md")).parse::<Lesson>();
     assert_eq!(lesson("markdown").title, "Übung 3: Quoren");
     let friday = lesson("a-busy-friday");
-    let views = [2, 3, 4, 5, 6, 7].map(|step| friday.view_at(step).map_or("", LiveView::name));
+    let views = [2, 3, 4, 5, 6, 7].map(|step| {
+        friday.view_at(step).and_then(|view| view.tab).map(Tab::name).unwrap_or_default()
+    });
     assert_eq!(views, ["", "versions", "merkle", "gossip", "replicas", "replicas"]);
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use dynamo_lessons::{Act, Block, Lesson, LiveView, obstacles, plain, warnings};
+use dynamo_lessons::{Act, Block, Lesson, obstacles, plain, warnings};
 
 use super::{all_lessons, folder, source};
 
@@ -94,14 +94,8 @@ fn effect(lesson: &Lesson) -> Effect {
         text += &format!(" {} {:?} {:?}", step.title, step.prediction, step.hints);
         let blocks = [&step.text[..], &step.after].concat();
         text += &prose(&blocks);
-        let count = |name: &str| {
-            blocks
-                .iter()
-                .filter(|block| matches!(block, Block::Code(language, _) if language == name))
-                .count()
-        };
         options += step.prediction.len();
-        views += count(LiveView::BLOCK).min(1);
+        views += usize::from(step.view.is_some());
         actions += usize::from(step.act != Act::Read);
         if let Act::Goal(goal) = &step.act {
             requirements += goal.requirements.lines().count();

@@ -7,10 +7,10 @@ use std::fmt::{self, Display};
 use std::rc::Rc;
 
 use dynamo_lab::health::variant::Variant;
+use dynamo_lessons::Tab;
 
 use crate::document::route::{Route, part, unknown, variant_name};
 use crate::selection::Mode;
-use crate::selection::tab::Tab;
 use crate::selection::topic::Topic;
 use crate::selection::why::Side;
 use crate::session::{Action, Branching, Layer, Layers, Playback, Select, Session, Touring};

@@ -168,6 +168,7 @@ impl Study {
             act: Act::Read,
             hints: Vec::new(),
             after: Vec::new(),
+            view: None,
         };
         let script = Script::new(Setup::default().evenly_spaced());
         let lesson = Lesson {

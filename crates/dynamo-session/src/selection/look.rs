@@ -1,10 +1,10 @@
 //! How a run is shown. Examples, lessons, steps and the tour all ask for one of these.
 
+use dynamo_lessons::Tab;
 use dynamo_scene::overview::Mode;
 use dynamo_scene::steps::notes::Note;
 use dynamo_scene::steps::{Kind, Step};
 
-use crate::selection::tab::Tab;
 use crate::trace::shared::SharedRun;
 
 /// The mode of the stage and the view beside it.

@@ -1,9 +1,9 @@
 //! Which panel is visible. An explanation covers an inspector, which covers a tool, which covers
 //! the view. What is covered stays as it was.
 
+use dynamo_lessons::Tab;
 use dynamo_scene::Pick;
 
-use super::tab::Tab;
 use super::tool::Tool;
 use super::{Mode, Selection};
 

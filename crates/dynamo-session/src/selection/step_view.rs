@@ -2,12 +2,11 @@
 
 use dynamo_core::Versioning;
 use dynamo_lab::health::variant::Variant;
-use dynamo_lessons::{Act, Lesson};
+use dynamo_lessons::{Act, Lesson, Tab, ViewOption};
 use dynamo_sim::{Command, Script, Setup};
 
 use crate::selection::Mode;
 use crate::selection::look::Look;
-use crate::selection::tab::Tab;
 
 /// A way to version a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -80,46 +79,36 @@ impl StepView {
         self.tab.filter(|it| self.takes_stage || *it != Tab::Replicas)
     }
 
-    /// The options at a step of a lesson, whose parser has checked them.
+    /// The options at a step of a lesson.
     pub fn of(lesson: &Lesson, step: usize) -> Self {
-        let script = |line: String| format!("dynamo 1\n{line}\n").parse::<Script>().ok();
-        let (mut it, mut is_large) = (StepView::default(), None);
-        let (view, options, mut mode) = (lesson.view_at(step), lesson.view_options_at(step), None);
-        let last = lesson.steps.len();
-        it.has_block = lesson.view_at(last).is_some() || !lesson.view_options_at(last).is_empty();
-        it.tab = view.map(Tab::from);
-        for (name, value) in options {
+        let mut it = StepView::default();
+        let mut is_large = None;
+        let mut mode = None;
+        let block = lesson.view_at(step);
+        it.has_block = lesson.steps.iter().any(|step| step.view.is_some());
+        it.tab = block.and_then(|block| block.tab);
+        for option in block.iter().flat_map(|block| &block.options) {
             it.step = Some(step);
-            match (name.as_str(), value.as_str()) {
-                ("mode", "merkle") => it.tab = Some(Tab::Merkle),
-                ("mode", _) => mode = Mode::named(&value),
-                ("messages", _) => it.tab = Some(Tab::Messages),
-                ("chart", "latency") => it.tab = Some(Tab::Traffic),
-                ("chart", _) => it.tab = Some(Tab::Load),
-                ("clocks", _) => {
-                    it.clocks = value.split_once(" vs ").map(|(a, b)| [a.into(), b.into()]);
+            match *option {
+                ViewOption::Tab(tab) => it.tab = Some(tab),
+                ViewOption::Mode(named) => mode = Some(named),
+                ViewOption::Clocks(ref clocks) => it.clocks = Some(clocks.clone()),
+                ViewOption::CompareQuorum { is_sloppy } => {
+                    it.variant = Some(Variant::Sloppy(is_sloppy))
                 }
-                ("compare", "mode=sloppy") => it.variant = Some(Variant::Sloppy(true)),
-                ("compare", "mode=strict") => it.variant = Some(Variant::Sloppy(false)),
-                ("compare", _) => {
-                    let implied = if value.starts_with("clock") { "versions=clocks" } else { "" };
-                    let other = script(format!("setup {implied} {value}"));
-                    it.scheme = other.map(|other| Scheme::of(&other.setup));
+                ViewOption::CompareVersions { versions, entries } => {
+                    it.scheme = Some(Scheme { versions, entries })
                 }
-                ("solution", _) if lesson.steps.get(step).is_some_and(|it| it.act == Act::Read) => {
-                    it.solution =
-                        value.parse().ok().filter(|it| (1..=step).contains(it)).map(|it| it - 1);
+                ViewOption::Traffic(ref workload) => it.traffic.extend_from_slice(workload),
+                ViewOption::Solution(number) => {
+                    let is_read = lesson.steps.get(step).is_some_and(|it| it.act == Act::Read);
+                    it.solution = (is_read && number <= step).then(|| number - 1);
                 }
-                ("contexts", _) => it.shows_contexts = true,
-                ("quorums", _) => it.shows_quorums = true,
-                ("trees", _) => it.before_repair = true,
-                ("layout", _) => is_large = Some(value == "stage"),
-                ("health", _) => it.hides_health = true,
-                ("traffic", _) => {
-                    let lines = script(format!("at 0s workload {value}")).map(|it| it.lines);
-                    it.traffic.extend(lines.into_iter().flatten().map(|line| line.command));
-                }
-                _ => {}
+                ViewOption::Layout { takes_stage } => is_large = Some(takes_stage),
+                ViewOption::Contexts => it.shows_contexts = true,
+                ViewOption::Quorums => it.shows_quorums = true,
+                ViewOption::TreesBeforeRepair => it.before_repair = true,
+                ViewOption::HealthOff => it.hides_health = true,
             }
         }
         it.mode = mode.or(it.tab.map(|tab| tab.mode(Mode::Key))).unwrap_or_default();

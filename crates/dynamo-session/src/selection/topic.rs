@@ -1,10 +1,10 @@
 //! The four modes of free play. Links and scripts store Merkle as a view, so it is no [`Mode`].
 
 use dynamo_core::Key;
+use dynamo_lessons::Tab;
 use dynamo_sim::Moment;
 
 use super::look::Look;
-use super::tab::Tab;
 use super::{Mode, Selection};
 
 /// What free play is about. The page calls it a mode.

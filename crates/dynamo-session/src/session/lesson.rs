@@ -304,8 +304,7 @@ impl Session {
         self.without_undo(|session| session.open(Saved::from(script), activity));
         self.notice = None;
         let selection = self.selection_mut();
-        (selection.focus, selection.view) =
-            problem.map(|it| (it.key.clone(), it.view.into())).unzip();
+        (selection.focus, selection.view) = problem.map(|it| (it.key.clone(), it.view)).unzip();
         self.pause_at(end);
     }
 }

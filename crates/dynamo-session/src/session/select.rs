@@ -1,11 +1,11 @@
 //! Changes what the user looks at.
 
 use dynamo_core::{ClientId, Key, NodeId};
+use dynamo_lessons::Tab;
 use dynamo_scene::Pick;
 
 use super::Session;
 use crate::selection::Mode;
-use crate::selection::tab::Tab;
 use crate::selection::tool::Tool;
 use crate::selection::topic::Topic;
 

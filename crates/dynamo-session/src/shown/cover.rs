@@ -2,7 +2,7 @@
 
 use dynamo_core::Key;
 use dynamo_core::collections::Set;
-use dynamo_lessons::{Act, Lesson};
+use dynamo_lessons::{Act, Lesson, Tab};
 use dynamo_scene::steps::Subject;
 use dynamo_sim::script::Trigger;
 use dynamo_sim::{Moment, Run, Script, Time, View};
@@ -11,7 +11,6 @@ use crate::course::study::{Reader, Study};
 use crate::document::file::default_mode;
 use crate::selection::opening::first_key;
 use crate::selection::step_view::StepView;
-use crate::selection::tab::Tab;
 use crate::selection::{Mode, Selection};
 use crate::session::{Action, Playback, Session};
 use crate::shown::sight::Sight;

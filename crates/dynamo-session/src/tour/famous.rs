@@ -3,11 +3,11 @@
 
 use dynamo_core::wire;
 use dynamo_lab::health::variant::Variant;
+use dynamo_lessons::Tab;
 use dynamo_sim::{Script, Time};
 
 use crate::selection::Mode;
 use crate::selection::look::Look;
-use crate::selection::tab::Tab;
 
 const REPLAY_ORIGINAL: &str = "Replay the original";
 

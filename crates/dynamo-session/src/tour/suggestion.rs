@@ -18,6 +18,7 @@ mod facts;
 mod quorums;
 
 use dynamo_core::{ClientId, Key, Knob, NodeId, RequestId, Strictness, Value};
+use dynamo_lessons::Tab;
 use dynamo_scene::steps::versions;
 use dynamo_sim::machine::MachineFault;
 use dynamo_sim::script::{ContextChoice, OperationCommand, OperationKind, Setting};
@@ -29,7 +30,6 @@ use crate::commands::proposal;
 use crate::merge::unmerged;
 use crate::selection::Mode;
 use crate::selection::look::Look;
-use crate::selection::tab::Tab;
 use crate::tour::chapter::Chapter;
 use crate::tour::famous::{Famous, MERKLE_REPAIR};
 use crate::tour::prediction::Prediction;

@@ -6,7 +6,8 @@ mod effects;
 pub mod script;
 
 use dynamo_core::{ClientId, Duration};
-use dynamo_lessons::{Act, End, Event, Lesson};
+use dynamo_lessons::{Act, End, Event, Lesson, ViewOption};
+use dynamo_scene::overview::Mode;
 use dynamo_scene::steps::{Step, explanation};
 use dynamo_sim::explain::Question;
 use dynamo_sim::trace::Access;
@@ -193,7 +194,8 @@ pub fn lesson(lesson: &Lesson) -> Vec<(Moment, Option<EventId>)> {
             let mut id = awaited.first(run.trace(), count);
             // All keys shows what a change has moved, which is complete only later.
             let is_change = matches!(awaited, Event::Fact(it) if it.fact == "change-in-effect");
-            if is_change && lesson.view_options_at(index).iter().any(|it| it.1 == "keys") {
+            let all_keys = ViewOption::Mode(Mode::Keys);
+            if is_change && lesson.view_at(index).is_some_and(|it| it.options.contains(&all_keys)) {
                 id = id.and_then(|it| shared.index().chronicle.end_of_change(it)).or(id);
             }
             let visible = |id| Some((id, shared.index().steps.visible(run.trace(), id)?));

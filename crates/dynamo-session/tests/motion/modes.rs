@@ -1,12 +1,12 @@
 //! All keys, Gossip and the Merkle view have the times of One key, for what they draw.
 
 use dynamo_core::{Message, NodeId};
+use dynamo_lessons::Tab;
 use dynamo_scene::Layer;
 use dynamo_scene::stage::Trail;
 use dynamo_session::commands::merkle::MerkleStep;
 use dynamo_session::commands::presets::Preset;
 use dynamo_session::selection::Mode;
-use dynamo_session::selection::tab::Tab;
 use dynamo_session::session::{Action, Input, Select, Session};
 use dynamo_session::shown::sight::{Frame, Sight};
 use dynamo_sim::TraceEvent;

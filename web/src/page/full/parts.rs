@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use dynamo_lessons::Tab;
 use dynamo_session::selection::panel::Panel;
-use dynamo_session::selection::tab::Tab;
 use dynamo_session::session::Session;
 use dynamo_session::shown::Shown;
 

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use dynamo_core::Key;
+use dynamo_lessons::Tab;
 use dynamo_session::commands::offers;
 use dynamo_session::commands::presets::Preset;
-use dynamo_session::selection::tab::Tab;
 use dynamo_session::selection::topic::Topic;
 use dynamo_session::session::{Action, Select};
 use dynamo_session::shown::Shown;

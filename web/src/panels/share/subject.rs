@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use dynamo_lessons::Tab;
 use dynamo_session::address;
 use dynamo_session::course::study::{Reader, Study};
 use dynamo_session::document::activity::Activity;
-use dynamo_session::selection::tab::Tab;
 use dynamo_session::session::{Action, Session};
 
 use crate::adapters::embed_code::Embedding;

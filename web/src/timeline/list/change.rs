@@ -1,9 +1,9 @@
 //! The part of the open step that changes what happens in it, and how it is shown.
 
+use dynamo_lessons::Tab;
 use dynamo_session::document::Handle;
 use dynamo_session::document::step_ids::StepId;
 use dynamo_session::selection::look::Look;
-use dynamo_session::selection::tab::Tab;
 use dynamo_session::selection::topic::Topic;
 use dynamo_sim::Command;
 use yew::prelude::*;

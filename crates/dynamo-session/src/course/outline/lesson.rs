@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use dynamo_core::Duration;
 use dynamo_lessons::results::describe;
-use dynamo_lessons::{Act, Lesson, Step, plain};
+use dynamo_lessons::{Act, Lesson, Step, Tab, plain};
 use dynamo_scene::steps::notes::Note;
 use dynamo_sim::script::{Line, Trigger};
 use dynamo_sim::{Script, Setup};
@@ -14,7 +14,6 @@ use super::text::{escaped, first_paragraph};
 use super::{Choice, Outline, Question, Role, about, description, one_line};
 use crate::selection::look::Look;
 use crate::selection::step_view::StepView;
-use crate::selection::tab::Tab;
 use crate::trace::shared::SharedRun;
 
 const UNTITLED: &str = "Untitled lesson";

@@ -82,6 +82,7 @@ impl Study {
             act: Act::Read,
             hints: Vec::new(),
             after: Vec::new(),
+            view: step.and_then(|step| step.view.clone()),
         }
     }
 }

@@ -1,12 +1,12 @@
 //! What the viewer is looking at. Only what is drawn there takes time.
 
 use dynamo_core::{ClientId, Duration, Key};
+use dynamo_lessons::Tab;
 use dynamo_scene::Pick;
 use dynamo_sim::Moment;
 use dynamo_sim::rate::Rate;
 use dynamo_sim::script::Workload;
 
-use crate::selection::tab::Tab;
 use crate::selection::why::Side;
 use crate::selection::{Mode, Selection};
 use crate::trace::shared::Viewer;

@@ -1,6 +1,5 @@
 //! The views beside the stage. Each mode of the stage has its own.
 
-use dynamo_lessons::LiveView;
 use dynamo_scene::overview::Mode;
 
 /// A view beside the stage.
@@ -73,16 +72,5 @@ impl Tab {
     pub fn mode(self, current: Mode) -> Mode {
         let has_it = |mode: &Mode| self == Tab::Traffic || Tab::of(*mode).contains(&self);
         [current].into_iter().chain(Mode::ALL).find(has_it).unwrap_or(current)
-    }
-}
-
-impl From<LiveView> for Tab {
-    fn from(view: LiveView) -> Self {
-        match view {
-            LiveView::Replicas => Tab::Replicas,
-            LiveView::Versions => Tab::Versions,
-            LiveView::Merkle => Tab::Merkle,
-            LiveView::Gossip => Tab::Gossip,
-        }
     }
 }
