@@ -15,6 +15,7 @@
 
 mod build;
 mod copy;
+mod encoded_layout;
 mod layout;
 mod position;
 mod preference;
@@ -30,8 +31,8 @@ mod walk;
 use alloc::vec::Vec;
 
 pub use copy::RingCopy;
-pub use layout::Layout;
 use layout::Pinned;
+pub use layout::{Layout, ScaleSetting};
 pub use position::{Partition, Position, Range};
 pub use preference::{PreferenceList, Replica, Role};
 #[doc(hidden)]

@@ -4,7 +4,7 @@ use alloc::vec::Vec;
 
 use serde::{Deserialize, Serialize};
 
-use super::layout::Wide;
+use super::encoded_layout::{EncodedLayout, Wide};
 use super::{BadRing, Layout, Member, Ring, Strategy};
 use crate::shared::Shared;
 use crate::wire;
@@ -46,11 +46,12 @@ impl Ring {
         if *self.layout == Layout::default() && self.swaps.is_empty() {
             return Vec::new();
         }
-        let Layout { even, scale, tokens, keys, names, wide } = &*self.layout;
+        let EncodedLayout { even, scale, tokens, keys, names, wide } =
+            Layout::clone(&self.layout).into();
         let mut bytes = wire::bytes(&(even, scale, tokens, keys, names, &self.pinned, &self.swaps));
         // Left out if possible, so that released scripts keep their traces.
-        if *wide != Wide::default() {
-            bytes.extend(wire::bytes(wide));
+        if wide != Wide::default() {
+            bytes.extend(wire::bytes(&wide));
         }
         bytes.into_iter().map(u16::from).collect()
     }
@@ -85,7 +86,7 @@ impl Ring {
             bytes.extend(wire::bytes(&Wide::default()));
             let (even, scale, tokens, keys, names, pinned, swaps, wide) =
                 wire::read(&bytes).ok_or(BadRing::Nobody)?;
-            let layout = Layout { even, scale, tokens, keys, names, wide };
+            let layout = Layout::from(EncodedLayout { even, scale, tokens, keys, names, wide });
             (ring.layout, ring.pinned, ring.swaps) = (Shared::new(layout), pinned, swaps);
         }
         ring.set_tokens(owners, similar);

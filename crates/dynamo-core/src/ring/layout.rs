@@ -5,6 +5,7 @@ use alloc::vec::Vec;
 
 use serde::{Deserialize, Serialize};
 
+use super::encoded_layout::EncodedLayout;
 use super::{Member, Position, Range, Scale};
 use crate::collections::Set;
 use crate::id::{Key, NodeId};
@@ -16,45 +17,33 @@ const ROUNDING: u128 = 1 << 70;
 ///
 /// Chosen token positions replace a node's first hashed tokens in strategies 1 and 2. If any are
 /// chosen, a member without one splits the largest range.
-///
-/// # Positions that do not fit a `u32`
-///
-/// [`tokens`](Self::tokens) and [`keys`](Self::keys) normally hold the positions as they were
-/// written. If a script gives any position that is negative or above [`u32::MAX`], every number in
-/// both fields is instead an index into a private list, and must not be edited.
-/// [`Layout::position`] and [`Ring::marks_of`](super::Ring::marks_of) return the positions of keys
-/// and tokens on the ring in either case.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
+#[serde(from = "EncodedLayout", into = "EncodedLayout")]
 pub struct Layout {
     /// Whether the S initial members are evenly spaced: member i, counted from 1, is at i/S of the
     /// ring, so the last one is at 0. A member that is listed in `tokens` uses those instead.
     pub even: bool,
-    /// The number of positions on the ring: `Some(360)` means 0 to 359, clockwise from the top.
-    ///
-    /// With `None`, the scale is the range that a script gave, such as `-8..7`, which is stored
-    /// privately. Otherwise it is 0 to 99, or a range that contains all chosen positions.
-    pub scale: Option<u32>,
+    /// The numbers in which positions are written.
+    pub scale: ScaleSetting,
     /// One (node, position on the scale) pair per chosen token, including those of nodes that join
-    /// later. The pairs of one node are adjacent. The numbers may be indices; see [`Layout`].
-    pub tokens: Vec<(NodeId, u32)>,
-    /// One (key, position on the scale) pair per chosen key. Other keys are hashed. The numbers may
-    /// be indices; see [`Layout`].
-    pub keys: Vec<(Key, u32)>,
+    /// later. The pairs of one node are adjacent.
+    pub tokens: Vec<(NodeId, i64)>,
+    /// One (key, position on the scale) pair per chosen key. Other keys are hashed.
+    pub keys: Vec<(Key, i64)>,
     /// The display names of n1, n2 and so on, in that order. Further nodes are shown by their IDs.
     pub names: Vec<String>,
-    #[serde(default)]
-    pub(super) wide: Wide,
 }
 
-/// What the public fields of a [`Layout`] cannot hold: negative and 64-bit numbers.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Wide {
-    /// The lowest and the highest position, if both are given.
-    range: Option<(i64, i64)>,
-    /// All chosen positions, if one of them is no `u32`. `tokens` and `keys` then hold indices into
-    /// this list.
-    numbers: Vec<i64>,
+/// How a script gives the scale of a ring.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum ScaleSetting {
+    /// 0 to 99, or a range that contains all chosen positions.
+    #[default]
+    Auto,
+    /// The number of positions: 360 means 0 to 359, clockwise from the top.
+    Size(u32),
+    /// The lowest and the highest position, as in `-8..7`.
+    Range(i64, i64),
 }
 
 /// The tokens of a ring's members that are not hashed.
@@ -75,51 +64,18 @@ impl Layout {
     /// The scale, unless it follows from the positions.
     #[doc(hidden)]
     pub fn given_bounds(&self) -> Option<Scale> {
-        let from_zero = self.scale.map(|size| (0, i64::from(size.max(1)) - 1));
-        from_zero.or(self.wide.range).map(|(first, last)| Scale { first, last })
+        match self.scale {
+            ScaleSetting::Auto => None,
+            ScaleSetting::Size(size) => Some(Scale { first: 0, last: i64::from(size.max(1)) - 1 }),
+            ScaleSetting::Range(first, last) => Some(Scale { first, last }),
+        }
     }
 
-    /// Sets the scale by its size, by its lowest and highest position, or by neither.
-    #[doc(hidden)]
-    pub fn set_scale(&mut self, size: Option<u32>, range: Option<(i64, i64)>) {
-        (self.scale, self.wide.range) = (size, range);
-    }
-
-    /// All chosen positions as they were written.
+    /// All chosen positions as they were written: those of tokens, then those of keys.
     #[doc(hidden)]
     pub fn numbers(&self) -> impl Iterator<Item = i64> {
         let tokens = self.tokens.iter().map(|(_, at)| *at);
-        tokens.chain(self.keys.iter().map(|(_, at)| *at)).map(|at| self.number(at))
-    }
-
-    /// The token positions as they were written.
-    #[doc(hidden)]
-    pub fn token_numbers(&self) -> Vec<(NodeId, i64)> {
-        self.tokens.iter().map(|(node, at)| (*node, self.number(*at))).collect()
-    }
-
-    /// The key positions as they were written.
-    #[doc(hidden)]
-    pub fn key_numbers(&self) -> Vec<(Key, i64)> {
-        self.keys.iter().map(|(key, at)| (key.clone(), self.number(*at))).collect()
-    }
-
-    /// Replaces all chosen positions.
-    #[doc(hidden)]
-    pub fn place(&mut self, tokens: Vec<(NodeId, i64)>, keys: Vec<(Key, i64)>) {
-        let mut all = tokens.iter().map(|(_, at)| at).chain(keys.iter().map(|(_, at)| at));
-        let is_wide = all.any(|at| u32::try_from(*at).is_err());
-        let numbers = &mut self.wide.numbers;
-        numbers.clear();
-        let mut store = |at: i64| {
-            if !is_wide {
-                return at as u32;
-            }
-            numbers.push(at);
-            numbers.len() as u32 - 1
-        };
-        self.tokens = tokens.into_iter().map(|(node, at)| (node, store(at))).collect();
-        self.keys = keys.into_iter().map(|(key, at)| (key, store(at))).collect();
+        tokens.chain(self.keys.iter().map(|(_, at)| *at))
     }
 
     /// The length of the longest list of token positions; at least 1.
@@ -160,12 +116,8 @@ impl Layout {
         self.given_bounds().is_some() || !self.tokens.is_empty() || !self.keys.is_empty()
     }
 
-    fn number(&self, at: u32) -> i64 {
-        self.wide.numbers.get(at as usize).copied().unwrap_or(at.into())
-    }
-
-    fn at(&self, at: u32) -> Position {
-        self.bounds().position(self.number(at))
+    fn at(&self, number: i64) -> Position {
+        self.bounds().position(number)
     }
 
     /// The pinned tokens of these members. Members of the previous ring keep theirs.

@@ -1,5 +1,6 @@
 //! What tokens and weights do to the nodes' shares of the ring (4.2).
 
+use dynamo_core::ring::ScaleSetting;
 use dynamo_core::{Change, Member, Ring, Strategy};
 use dynamo_sim::{Setup, View, english};
 
@@ -64,7 +65,7 @@ pub fn automatic_scale(setup: &Setup) -> Option<String> {
         return Some(text);
     }
     let mut signed = setup.clone();
-    signed.layout.set_scale(None, Some((i64::MIN, i64::MAX)));
+    signed.layout.scale = ScaleSetting::Range(i64::MIN, i64::MAX);
     let ring = signed.ring();
     let largest =
         ring.members().iter().map(|member| member.node).max_by_key(|it| ring.share(*it))?;

@@ -2,7 +2,7 @@
 
 use std::fmt::Display;
 
-use dynamo_core::ring::Layout;
+use dynamo_core::ring::{Layout, ScaleSetting};
 use dynamo_core::{Key, NodeId};
 
 use super::limits::MAX_NODES;
@@ -58,18 +58,22 @@ pub(super) fn read_scale(setup: &mut Setup, text: &str) -> Result<(), String> {
     let size = count(text).filter(|size| (2..=MAX_SIZE).contains(size));
     let range = text.split_once("..").and_then(|(first, last)| signed(first).zip(signed(last)));
     let range = range.filter(|(first, last)| first < last);
-    if size.is_none() && range.is_none() && text != "auto" {
-        return Err(format!("auto, a number from 2 to {MAX_SIZE}, or a range such as -8..7"));
-    }
-    setup.layout.set_scale(size, range);
+    setup.layout.scale = match (size, range) {
+        (Some(size), _) => ScaleSetting::Size(size),
+        (None, Some((first, last))) => ScaleSetting::Range(first, last),
+        (None, None) if text == "auto" => ScaleSetting::Auto,
+        (None, None) => {
+            return Err(format!("auto, a number from 2 to {MAX_SIZE}, or a range such as -8..7"));
+        }
+    };
     Ok(())
 }
 
-pub(super) fn show_scale(Setup { layout, .. }: &Setup) -> String {
-    match (layout.scale, layout.given_bounds()) {
-        (Some(size), _) => size.to_string(),
-        (None, Some(scale)) => format!("{}..{}", scale.first, scale.last),
-        (None, None) => "auto".to_string(),
+pub(super) fn show_scale(setup: &Setup) -> String {
+    match setup.layout.scale {
+        ScaleSetting::Auto => "auto".to_string(),
+        ScaleSetting::Size(size) => size.to_string(),
+        ScaleSetting::Range(first, last) => format!("{first}..{last}"),
     }
 }
 
@@ -106,7 +110,7 @@ pub(super) fn read_positions(setup: &mut Setup, text: &str) -> Result<(), String
         }
     }
     layout.even = is("even");
-    layout.place(tokens, layout.key_numbers());
+    layout.tokens = tokens;
     if layout.places_tokens() {
         (setup.strategy, setup.tokens) = (1, layout.most_tokens());
     }
@@ -118,7 +122,7 @@ pub(super) fn show_positions(setup: &Setup) -> String {
         return if setup.layout.even { "even" } else { "hashed" }.to_string();
     }
     let (mut shown, mut last) = (String::new(), None);
-    for (node, at) in setup.layout.token_numbers() {
+    for &(node, at) in &setup.layout.tokens {
         if last.replace(node) != Some(node) {
             shown += if shown.is_empty() { "" } else { ", " };
             shown += &(setup.name(node) + ":");
@@ -140,12 +144,12 @@ pub(super) fn read_keys(setup: &mut Setup, text: &str) -> Result<(), String> {
         }
         keys.push((key, position(at, &setup.layout)?));
     }
-    setup.layout.place(setup.layout.token_numbers(), keys);
+    setup.layout.keys = keys;
     Ok(())
 }
 
 pub(super) fn show_keys(setup: &Setup) -> String {
-    let keys = setup.layout.key_numbers().into_iter().map(|(key, at)| format!("{key}: {at}"));
+    let keys = setup.layout.keys.iter().map(|(key, at)| format!("{key}: {at}"));
     keys.collect::<Vec<_>>().join(", ")
 }
 

@@ -185,7 +185,7 @@ impl Quorums {
 /// that may join later, and leaves a member without its position.
 fn label_read_as_id(script: &Script) -> Option<NodeId> {
     let setup = &script.setup;
-    let tokens = setup.layout.token_numbers();
+    let tokens = &setup.layout.tokens;
     let is_listed = |id: u16| tokens.iter().any(|(node, _)| node.0 == id);
     if (1..=setup.nodes).all(is_listed) {
         return None;

@@ -156,7 +156,7 @@ impl Setup {
     /// The same setup with one token per node, node i of S at i/S of the ring: `positions=even`.
     pub fn evenly_spaced(mut self) -> Setup {
         self.layout.even = true;
-        self.layout.place(Vec::new(), self.layout.key_numbers());
+        self.layout.tokens.clear();
         Setup { strategy: 1, tokens: 1, ..self }
     }
 

@@ -1,5 +1,6 @@
 //! Draws the setup of a random run.
 
+use dynamo_core::ring::ScaleSetting;
 use dynamo_core::{
     ClientId, CoordinatorChoice, Detector, Duration, EngineKind, Key, MessageKind, NodeId,
     NotFound, Quorum, Strictness, Versioning, Zone,
@@ -75,9 +76,8 @@ pub(super) fn choose_layout(draw: &mut Draw, setup: &mut Setup, keys: &[Key]) {
     }
     *setup = setup.clone().evenly_spaced();
     if draw.percent(50) {
-        let scale = draw.pick(&[None, Some(360)]);
-        setup.layout.scale = scale;
-        setup.layout.keys = keys.iter().map(|key| (key.clone(), draw.below(100) as u32)).collect();
+        setup.layout.scale = draw.pick(&[ScaleSetting::Auto, ScaleSetting::Size(360)]);
+        setup.layout.keys = keys.iter().map(|key| (key.clone(), draw.below(100) as i64)).collect();
         setup.layout.names = (1..=setup.nodes).map(|number| format!("host{number}")).collect();
     }
 }
