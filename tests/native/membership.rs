@@ -337,5 +337,5 @@ fn a_named_peer_is_met_in_the_next_round_and_in_no_other() {
     assert!(by_chance.len() > 1);
     let wrong = "dynamo 1\nsetup nodes=5 n=3 r=2 w=2 seed=7\nat 1s gossip n1 with n1\n";
     let error = wrong.parse::<Script>().unwrap_err();
-    assert_eq!(error.expectation(), "another node, such as n3");
+    assert_eq!(error.expected, "another node, such as n3");
 }

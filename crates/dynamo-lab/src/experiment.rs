@@ -299,7 +299,9 @@ fn check_levels(script: &Script, values: &[(String, String)]) -> Result<(), Stri
 }
 
 fn read(command: &str) -> Result<Command, String> {
-    command.parse::<Command>().map_err(|error| format!("{command}: expected {}", error.expected))
+    command
+        .parse::<Command>()
+        .map_err(|error| format!("{command}: expected {}", error.expected_with_example()))
 }
 
 fn at_start(command: Command) -> Line {

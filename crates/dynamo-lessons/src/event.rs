@@ -67,7 +67,7 @@ fn fact(text: &str, setup: &Setup) -> Result<Event, String> {
     let script = format!("dynamo 1\nsetup {setup}\nwhen {text} heal\n");
     let script: Script = script
         .parse()
-        .map_err(|wrong: dynamo_sim::ParseError| format!("expected {}", wrong.expectation()))?;
+        .map_err(|wrong: dynamo_sim::ParseError| format!("expected {}", wrong.expected))?;
     let line = script.lines.into_iter().next();
     let Some(Line { trigger: Trigger::When(pattern), .. }) = line else {
         return Err("expected an event with its fields".into());

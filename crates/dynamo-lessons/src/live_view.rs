@@ -150,7 +150,7 @@ fn comparison(setting: &str) -> Result<ViewOption, String> {
 /// A script of one line.
 fn script(line: &str) -> Result<Script, String> {
     let parsed = format!("dynamo 1\n{line}\n").parse::<Script>();
-    parsed.map_err(|wrong| format!("expected {}", wrong.expectation()))
+    parsed.map_err(|wrong| format!("expected {}", wrong.expected))
 }
 
 impl Lesson {

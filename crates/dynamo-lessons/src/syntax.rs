@@ -16,10 +16,11 @@ pub fn problem(line: usize, text: impl Into<String>) -> Problem {
 /// The run of a lesson; the fence stands a line above its text.
 pub fn run(line: usize, code: &str) -> Result<Script, Problem> {
     code.parse().map_err(|wrong: ParseError| {
-        let example = wrong.example().map(|line| format!(" Example: `{line}`")).unwrap_or_default();
+        let example =
+            wrong.example.as_ref().map(|line| format!(" Example: `{line}`")).unwrap_or_default();
         let said = match wrong.suggestion() {
             Some(suggestion) => suggestion + &example,
-            None => format!("expected {}", wrong.expected),
+            None => format!("expected {}", wrong.expected_with_example()),
         };
         problem(line + wrong.line, said)
     })

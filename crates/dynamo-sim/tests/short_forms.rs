@@ -87,7 +87,7 @@ fn other_texts_are_not_scripts() {
 /// The example in the error of a text. It is a valid line, and the error is no list of names.
 fn example(text: &str) -> String {
     let error = parse(text).expect_err(text);
-    let example = error.example().expect(text);
+    let example = error.example.as_deref().expect(text);
     assert!(parse(example).or_else(|_| parse(&format!("heal / {example}"))).is_ok(), "{error}");
     let message = error.to_string();
     assert!(message.contains(example) && message.matches(", ").count() < 14, "{message}");

@@ -8,7 +8,7 @@ const CLEAN: &str = "dynamo 1\n# Käse\nsetup nodes=5 n=3 r=2 w=2 seed=7\nat 1s 
 
 /// `short_forms.rs` tests the examples.
 fn without_example(error: ParseError) -> String {
-    ParseError { expected: error.expectation().into(), ..error }.to_string()
+    ParseError { example: None, ..error }.to_string()
 }
 
 /// The line as it is printed, or what is said of it.

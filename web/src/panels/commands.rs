@@ -33,7 +33,9 @@ pub fn AnyCommand() -> Html {
             Err(wrong) => {
                 let found =
                     if wrong.found.is_empty() { "the end of the input" } else { &wrong.found };
-                let expected = || format!("Expected {}, found {}.", wrong.expected, text(found));
+                let expected = || {
+                    format!("Expected {}, found {}.", wrong.expected_with_example(), text(found))
+                };
                 error.set(Some(wrong.suggestion().unwrap_or_else(expected)));
             }
         }

@@ -188,7 +188,7 @@ fn told(wrong: &Unreadable) -> Html {
         <>
             <b>{ format!("Line {}, column {}: ", wrong.line, wrong.column) }</b>
             { mistake(wrong) }
-            if let Some(example) = wrong.example() { { " Example: " }<code>{ example }</code> }
+            if let Some(example) = wrong.example.as_deref() { { " Example: " }<code>{ example }</code> }
         </>
     }
 }
@@ -196,7 +196,7 @@ fn told(wrong: &Unreadable) -> Html {
 /// What is wrong in a script, with its parts in backquotes as code.
 fn mistake(wrong: &ParseError) -> Html {
     let found = if wrong.found.is_empty() { END_OF_LINE } else { &wrong.found };
-    let expected = || format!("expected {}, found {found}.", wrong.expectation());
+    let expected = || format!("expected {}, found {found}.", wrong.expected);
     let message = wrong.suggestion().unwrap_or_else(expected);
     // The parser may put the whole word in backquotes. Any other backquote was typed, and stays.
     let word = found.strip_prefix('`').and_then(|rest| rest.strip_suffix('`')).unwrap_or(found);

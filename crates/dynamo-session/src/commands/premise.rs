@@ -142,7 +142,7 @@ impl Premise {
             Ok(_) => Ok(script),
             Err(wrong) => Err(format!(
                 "A step of this run does not fit these settings: expected {}.",
-                wrong.expectation()
+                wrong.expected
             )),
         }
     }

@@ -126,11 +126,7 @@ impl Document {
                 let text = variant.apply(&self.tree.script(self.place)).to_string();
                 let checked = text.parse::<Script>();
                 checked.map_err(|wrong| {
-                    format!(
-                        "This run is not possible with {}: {}",
-                        variant.name(),
-                        wrong.expectation()
-                    )
+                    format!("This run is not possible with {}: {}", variant.name(), wrong.expected)
                 })?;
                 next.0.comparison =
                     Some(Comparison::of(&self.tree, self.place, false, Some(variant)));

@@ -175,7 +175,7 @@ fn example(line: &str) -> &'static str {
 
 fn error(line: usize, found: &str, expected: &str) -> ParseError {
     let (found, expected) = (found.to_string(), expected.to_string());
-    ParseError { line, column: 1, found, expected, meant: None }
+    ParseError { line, column: 1, found, expected, meant: None, example: None }
 }
 
 fn first_word(line: &str) -> String {

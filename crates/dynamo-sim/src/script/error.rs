@@ -15,14 +15,13 @@ pub struct ParseError {
     pub column: usize,
     /// What stands there; empty at the end of a line.
     pub found: String,
-    /// What was expected. For a line of a script, it ends with an example of a valid line.
+    /// What was expected.
     pub expected: String,
     /// The nearest right word in backquotes, if one is near: `crash`.
     pub meant: Option<String>,
+    /// A valid line of the kind that was meant.
+    pub example: Option<String>,
 }
-
-/// Introduces the example in [`ParseError::expected`]. A field of its own would be a breaking change.
-const EXAMPLE: &str = ". Example: `";
 
 impl ParseError {
     /// “Did you mean ...?”, if a right word is near.
@@ -30,40 +29,31 @@ impl ParseError {
         self.meant.as_ref().map(|meant| did_you_mean(&self.found, meant))
     }
 
-    /// What was expected, without the example.
-    #[doc(hidden)]
-    pub fn expectation(&self) -> &str {
-        self.expected.rsplit_once(EXAMPLE).map_or(&self.expected, |(expectation, _)| expectation)
-    }
-
-    /// A valid line of the kind that was meant.
-    #[doc(hidden)]
-    pub fn example(&self) -> Option<&str> {
-        self.expected.rsplit_once(EXAMPLE).and_then(|(_, example)| example.strip_suffix('`'))
+    /// What was expected, followed by the example, for a message that ends with them.
+    pub fn expected_with_example(&self) -> String {
+        match &self.example {
+            Some(example) => format!("{}. Example: `{example}`", self.expected),
+            None => self.expected.clone(),
+        }
     }
 
     /// Adds an example, unless it has one.
     pub(crate) fn with_example(mut self, line: &str) -> Self {
-        if self.example().is_none() {
-            self.expected += &format!("{EXAMPLE}{line}`");
-        }
+        self.example.get_or_insert_with(|| line.to_string());
         self
     }
 }
 
 impl fmt::Display for ParseError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let ParseError { line, column, found, meant, .. } = self;
+        let ParseError { line, column, found, expected, meant, example } = self;
         let found = if found.is_empty() { END_OF_LINE } else { found };
         f.write_str(&match self.suggestion() {
             Some(suggestion) => format!("line {line}, column {column}: {suggestion}"),
-            None => format!(
-                "line {line}, column {column}: expected {}, found {found}",
-                self.expectation()
-            ),
+            None => format!("line {line}, column {column}: expected {expected}, found {found}"),
         })?;
         let stop = if meant.is_some() { "" } else { "." };
-        self.example().map_or(Ok(()), |example| write!(f, "{stop} Example: `{example}`"))
+        example.as_ref().map_or(Ok(()), |example| write!(f, "{stop} Example: `{example}`"))
     }
 }
 

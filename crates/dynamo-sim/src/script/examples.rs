@@ -27,14 +27,15 @@ pub(super) fn add(error: ParseError, source: &str) -> ParseError {
     if let Some(marker) = list_marker(source) {
         let column = source.chars().take_while(|letter| letter.is_whitespace()).count() + 1;
         let expected = "a command (remove the list’s number or bullet)".into();
-        let error =
-            ParseError { column, found: format!("`{marker}`"), expected, meant: None, ..error };
-        return error.with_example(ANY);
+        let found = format!("`{marker}`");
+        let example = Some(ANY.into());
+        return ParseError { column, found, expected, meant: None, example, ..error };
     }
     let attempt = Attempt::new(&error, source);
     if attempt.word(usize::from(attempt.word(0) == "set")) == TEXTBOOK {
         let expected = "a `setup` line above all commands".into();
-        return ParseError { expected, meant: None, ..error }.with_example(TEXTBOOK_SETUP);
+        let example = Some(TEXTBOOK_SETUP.into());
+        return ParseError { expected, meant: None, example, ..error };
     }
     error.with_example(&attempt.line())
 }

@@ -74,7 +74,14 @@ fn read(text: &str) -> Result<Reading<'_>, ParseError> {
                 reader.doubt.take().or_else(|| assignment::doubt(command, source))
             {
                 let found = source.trim().into();
-                return Err(ParseError { line: number, column: 1, found, expected, meant: None });
+                return Err(ParseError {
+                    line: number,
+                    column: 1,
+                    found,
+                    expected,
+                    meant: None,
+                    example: None,
+                });
             }
             if let Trigger::At(at) = trigger {
                 moment = *at;
@@ -176,7 +183,8 @@ impl Quorums {
                  becomes a number once, and does not follow a later change)"
             );
             let found = source.split('#').next().unwrap_or_default().trim().to_string();
-            self.error = Some(ParseError { line, column: 1, found, expected, meant: None });
+            self.error =
+                Some(ParseError { line, column: 1, found, expected, meant: None, example: None });
         }
     }
 }
@@ -218,5 +226,5 @@ fn label_error(node: NodeId, (line, source): (usize, &str)) -> ParseError {
          so no member gets its position)",
         node.0
     );
-    ParseError { line, column, found, expected, meant: None }
+    ParseError { line, column, found, expected, meant: None, example: None }
 }

@@ -87,7 +87,7 @@ pub(crate) fn lines(text: &str) -> Result<Vec<&str>, ParseError> {
     if text.len() > MAX_TEXT_BYTES {
         let expected = format!("a script of at most {MAX_TEXT_BYTES} bytes");
         let found = format!("{} bytes", text.len());
-        return Err(ParseError { line: 1, column: 1, found, expected, meant: None });
+        return Err(ParseError { line: 1, column: 1, found, expected, meant: None, example: None });
     }
     Ok(source::lines(text))
 }
@@ -119,7 +119,7 @@ pub(crate) fn read_script(lines: &[&str], varied: &Varied) -> Result<Script, Par
         let is_empty = lines.iter().all(|line| line.chars().all(is_space));
         let found = if is_empty { "empty input" } else { "none" }.to_string();
         let (line, expected) = (lines.len() + 1, "a command".to_string());
-        let error = ParseError { line, column: 1, found, expected, meant: None };
+        let error = ParseError { line, column: 1, found, expected, meant: None, example: None };
         return Err(error.with_example(examples::ANY));
     }
     Ok(reader.finish())

@@ -40,6 +40,7 @@ fn undecodable(read: &str, found: String) -> ParseError {
         found,
         expected: "UTF-8 text (save the file with this encoding)".to_string(),
         meant: None,
+        example: None,
     }
 }
 

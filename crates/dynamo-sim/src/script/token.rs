@@ -159,6 +159,7 @@ pub(super) fn read_token(
         found: characters.get(at).map(|c| shown(*c)).unwrap_or_default(),
         expected: expected.to_string(),
         meant: None,
+        example: None,
     };
     if characters[start] == '|' {
         return Ok((Token::verbatim("|".into(), start), start + 1));

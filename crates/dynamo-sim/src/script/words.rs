@@ -56,7 +56,14 @@ impl Words {
             if tokens.len() == MAX_WORDS {
                 let (column, found) = (token.column, token.written.chars().take(40).collect());
                 let expected = format!("a line of at most {MAX_WORDS} words");
-                return Err(ParseError { line, column, found, expected, meant: None });
+                return Err(ParseError {
+                    line,
+                    column,
+                    found,
+                    expected,
+                    meant: None,
+                    example: None,
+                });
             }
             if let Some(last) = tokens.last_mut() {
                 last.is_before_sign = token.text.starts_with('=') && token.quoted_from != Some(0);
@@ -189,7 +196,7 @@ impl Words {
             shown.push_str("...");
         }
         let expected = expected.into();
-        ParseError { line: self.line, column, found: shown, expected, meant: None }
+        ParseError { line: self.line, column, found: shown, expected, meant: None, example: None }
     }
 
     /// An error about a word.

@@ -44,7 +44,10 @@ fn read_line(line: &str, setup: &Setup) -> Result<Vec<Command>, String> {
     match format!("dynamo 1\nsetup {setup}\nat 0s {line}\n").parse::<Script>() {
         Ok(script) => Ok(script.lines.into_iter().map(|line| line.command).collect()),
         // The error of a field is plain text.
-        Err(wrong) => Err(format!("In “{line}”, expected {}.", wrong.expected.replace('`', ""))),
+        Err(wrong) => Err(format!(
+            "In “{line}”, expected {}.",
+            wrong.expected_with_example().replace('`', "")
+        )),
     }
 }
 
