@@ -62,7 +62,7 @@ fn no_check_is_broken_in_random_worlds() {
                     if config.versions != Versioning::Dotted || lies => {}
                 ("durability", Status::Counted(_)) if config.engine == EngineKind::Buffered => {}
                 // A put that was coordinated twice.
-                ("concurrency", Status::Counted(_)) if finding.detail.is_some() => {}
+                ("concurrency", Status::Counted(_)) if finding.statement.is_some() => {}
                 ("convergence", Status::Holds) => converged += 1,
                 // Where nodes compare trees (4.7), nobody is left behind.
                 ("convergence", Status::Counted(_)) if config.exchange_every.is_none() => {
@@ -74,7 +74,7 @@ fn no_check_is_broken_in_random_worlds() {
                 // A disk fault can take a handed-off write while its acknowledgement is in flight.
                 ("hints", Status::Excused) if cites_disk_fault(&finding) => {}
                 ("membership", Status::Counted(_)) if changes => {}
-                ("resurrection", Status::Counted(_)) if finding.detail.is_some() => {}
+                ("resurrection", Status::Counted(_)) if finding.statement.is_some() => {}
                 ("convergence" | "hints", Status::NotYetDue(_)) => {}
                 (_, Status::Holds)
                 | (

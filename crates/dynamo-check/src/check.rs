@@ -4,25 +4,16 @@ mod breaches;
 pub(crate) mod names;
 pub(crate) mod property;
 
-use dynamo_core::Key;
 use dynamo_sim::{EventId, Finding, Record, Status, Time};
 
-use crate::causes::Evidence;
-use crate::clients::ClientHistory;
 use crate::known::Known;
-use crate::severity::{Exception, Fault, Severity};
-pub(crate) use breaches::{Breach, Breaches, Grounds, Named};
+pub(crate) use breaches::{Breach, Breaches, Named};
+use property::{Property, Verdict};
 
-/// A check of one property. The built-in checks declare no exceptions: each of their exemptions
-/// needs evidence from the run.
+/// A custom check of one property. Every breach that it reports is a violation.
 pub trait Check: CloneCheck {
     /// Its name in run texts and links.
     fn name(&self) -> &'static str;
-
-    /// The cases in which a breach is no violation. The first that applies decides.
-    fn exceptions(&self) -> &'static [Exception] {
-        &[]
-    }
 
     /// Takes the next event and reports every breach in it.
     fn see(&mut self, step: &mut Step);
@@ -31,12 +22,6 @@ pub trait Check: CloneCheck {
     /// if nothing is missing. Not asked once an event has violated the property.
     fn eventually(&self, _now: Time, _known: &Known) -> Option<Finding> {
         None
-    }
-
-    /// The same before its cause is put into words.
-    #[doc(hidden)]
-    fn verdict(&self, now: Time, known: &Known) -> Option<Breach> {
-        self.eventually(now, known).map(|found| Breach::new(found, Named::Unknown))
     }
 }
 
@@ -66,8 +51,7 @@ pub struct Step<'a> {
     pub record: &'a Record,
     /// What is known of the run, this event included.
     pub known: &'a Known,
-    pub(crate) clients: &'a ClientHistory,
-    pub(crate) breaches: &'a mut Breaches,
+    breaches: &'a mut Breaches,
 }
 
 impl Step<'_> {
@@ -77,37 +61,28 @@ impl Step<'_> {
         Finding { guilty, ..Finding::plain(self.breaches.check, Status::Violated) }
     }
 
-    /// Reports a breach. The check's exceptions decide how severe it is; `fault` is what happened
-    /// to the put before.
-    pub fn report(&mut self, fault: Option<Fault>, breach: Finding) {
-        let (record, known, puts) = (self.record, self.known, &self.known.oracle.puts);
-        let put = breach.request.filter(|it| puts.key_of(*it).is_some());
-        let breach = Breach::new(breach, Named::Unknown);
-        let evidence = match known.conditions.exception(self.breaches.exceptions, fault) {
-            Some(exception) if !exception.needs_model => {
-                let grounds = fault.map_or(Grounds::None, Grounds::Exception);
-                return self.breaches.add(exception.severity, breach, grounds, record, known);
-            }
-            Some(_) => match (put, &breach.found.key) {
-                (Some(put), _) => Evidence::model_loss(put, known),
-                (_, Some(key)) => puts.of_key(key).find_map(|it| Evidence::model_loss(it, known)),
-                _ => None,
-            },
-            None => None,
-        };
-        let allows_forgery = self.severity(None, Some(Fault::ForgedContext)) != Severity::Violated;
-        let forgery = || Evidence::forgery(put.filter(|_| allows_forgery)?, known);
-        self.breaches.report(evidence.or_else(forgery), breach, record, known);
+    /// Reports a violation. The `remedy` says what prevents it, and ends the finding's sentence.
+    pub fn report(&mut self, remedy: Option<&str>, mut breach: Finding) {
+        if let Some(remedy) = remedy {
+            breach.remedy = Some(remedy.to_string());
+        }
+        self.breaches.report(None, Breach::new(breach, Named::Unknown), self.record, self.known);
+    }
+}
+
+/// A custom check runs like a built-in one that never has evidence.
+impl Property for Box<dyn Check> {
+    fn name(&self) -> &'static str {
+        Check::name(&**self)
     }
 
-    /// Reports something that is never more than counted.
-    pub fn count(&mut self, breach: Finding) {
-        let breach = Breach::new(breach, Named::Unknown);
-        self.breaches.add(Severity::Counted, breach, Grounds::None, self.record, self.known);
+    fn see(&mut self, step: &mut property::Step) {
+        let property::Step { id, record, known, .. } = *step;
+        Check::see(&mut **self, &mut Step { id, record, known, breaches: step.breaches });
     }
 
-    /// How severe a breach for this key would be.
-    pub fn severity(&self, key: Option<&Key>, fault: Option<Fault>) -> Severity {
-        self.known.conditions.severity(self.breaches.exceptions, key, fault)
+    fn eventually(&self, now: Time, known: &Known) -> Option<Verdict> {
+        let finding = Check::eventually(&**self, now, known)?;
+        Some(Verdict::from(finding).naming(Named::Unknown))
     }
 }

@@ -26,12 +26,13 @@ use dynamo_core::Node;
 use dynamo_sim::{Actor, EventId, Finding, Record, Script, Setup, Time};
 
 use crate::check::Check;
+use crate::check::property::Property;
 use crate::clients::ClientHistory;
 use crate::known::Known;
 use crate::running::Running;
 
 /// Makes a check for runs of a script.
-type Make = fn(&Script) -> Box<dyn Check>;
+type Make = fn(&Script) -> Box<dyn Property>;
 
 /// All checks, in the order in which they are shown.
 const fn all<A: Actor + Clone + 'static>() -> [(&'static str, Make); 21] {
@@ -84,18 +85,23 @@ impl Checks {
     /// All checks, for runs of this script with `A` as its nodes.
     pub fn all<A: Actor + Clone + 'static>(script: &Script) -> Self {
         let checks = all::<A>().iter().map(|(_, make)| make(script)).collect();
-        Checks::of(&script.setup, checks)
+        Checks::of_properties(&script.setup, checks)
     }
 
     /// Only the check of this name. `None` if there is no such check.
     pub fn one<A: Actor + Clone + 'static>(script: &Script, name: &str) -> Option<Self> {
         let all = all::<A>();
         let (_, make) = all.iter().find(|(known, _)| *known == name)?;
-        Some(Checks::of(&script.setup, vec![make(script)]))
+        Some(Checks::of_properties(&script.setup, vec![make(script)]))
     }
 
     /// These checks, for runs with this setup.
     pub fn of(setup: &Setup, checks: Vec<Box<dyn Check>>) -> Self {
+        let properties = checks.into_iter().map(|check| Box::new(check) as Box<dyn Property>);
+        Checks::of_properties(setup, properties.collect())
+    }
+
+    fn of_properties(setup: &Setup, checks: Vec<Box<dyn Property>>) -> Self {
         let checks = checks.into_iter().map(Running::new).collect();
         Checks { known: Known::new(setup), clients: ClientHistory::new(setup), checks }
     }

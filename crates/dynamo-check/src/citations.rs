@@ -42,7 +42,7 @@ impl Citations {
         let known = &checks.known;
         let (breach, proposed) = checks.checks.iter().find_map(|check| {
             let breach = check.breach(now, known)?;
-            let evidence = breach.evidence().filter(|evidence| {
+            let evidence = breach.evidence.filter(|evidence| {
                 evidence.source != Source::Named
                     || Candidates::of(*evidence, &breach.found, known).is_some()
             })?;
@@ -132,7 +132,7 @@ impl Observer for Recurrence<'_> {
         let Checks { checks, clients, .. } = self.checks.as_mut()?;
         checks[0].see(id, record, known, clients);
         if let Some(again) = checks[0].breaches.first() {
-            let evidence = again.evidence();
+            let evidence = again.evidence;
             let is_same = evidence.zip(self.original).is_none_or(|(it, run)| it.is_true_of(run));
             if is_same {
                 self.evidence = evidence;
@@ -148,6 +148,6 @@ impl Observer for Recurrence<'_> {
         let again = checks.and_then(|it| it.checks[0].verdict(self.now, known));
         let again =
             again.filter(|it| it.found.status != Status::Holds && self.breach.concerns(&it.found));
-        again.inspect(|it| self.evidence = it.evidence()).is_some()
+        again.inspect(|it| self.evidence = it.evidence).is_some()
     }
 }

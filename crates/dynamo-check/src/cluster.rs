@@ -9,6 +9,7 @@ use dynamo_sim::script::OperationKind;
 use dynamo_sim::view::Settings;
 use dynamo_sim::{Command, EventId, Record, Setup, Status, Time, TraceEvent, Wait};
 
+use crate::detail::Detail;
 use crate::memberships::Memberships;
 use crate::oracle::{Cause, Change};
 use crate::quiescence::{exchange_bound, handoff_bound, membership_bound};
@@ -142,37 +143,43 @@ impl Cluster {
     }
 
     /// What keeps the cluster from settling, in words.
-    pub(crate) fn obstacle(&self, name: &mut dyn FnMut(NodeId) -> String) -> Option<String> {
+    pub(crate) fn obstacle(&self, name: &mut dyn FnMut(NodeId) -> String) -> Option<Detail> {
         let is_fetching = |node: &NodeId| self.memberships.has_lost_ring(*node);
         Some(match self.impaired() {
-            Some(node) if self.is_down(node) => {
-                format!("the check waits because {} is down; restart or remove it", name(node))
-            }
-            Some(node) => format!(
-                "the check waits because {} is paused, slow or full; end that \
-                fault",
-                name(node)
+            Some(node) if self.is_down(node) => Detail::new(
+                format!("the check waits because {} is down", name(node)),
+                "restart or remove it",
+            ),
+            Some(node) => Detail::new(
+                format!("the check waits because {} is paused, slow or full", name(node)),
+                "end that fault",
             ),
             None if !self.links.are_well() => {
-                "the check waits until all links are healed; add `heal`".into()
+                Detail::new("the check waits until all links are healed", "add `heal`")
             }
-            None if !self.settings.loses_nothing() => "the check waits while messages are lost or \
-                corrupted at random; switch off loss, corruption and capacity limits"
-                .into(),
-            None if self.suspects_everybody() => "the check cannot complete with \
-                detector=contrary, which suspects every healthy node, so that no hint is handed \
-                off; add `set detector=timeouts`"
-                .into(),
+            None if !self.settings.loses_nothing() => Detail::new(
+                "the check waits while messages are lost or corrupted at random",
+                "switch off loss, corruption and capacity limits",
+            ),
+            None if self.suspects_everybody() => Detail::new(
+                "the check cannot complete with detector=contrary, which suspects every healthy \
+                 node, so that no hint is handed off",
+                "add `set detector=timeouts`",
+            ),
             None if let Some(node) = self.unsettled() => match is_fetching(&node) {
-                true => format!(
-                    "{} lost its disk and waits for the ring from the other members; \
-                    keep them up and run longer",
-                    name(node)
+                true => Detail::new(
+                    format!(
+                        "{} lost its disk and waits for the ring from the other members",
+                        name(node)
+                    ),
+                    "keep them up and run longer",
                 ),
-                false => "the check waits for a membership change to complete; run longer".into(),
+                false => {
+                    Detail::new("the check waits for a membership change to complete", "run longer")
+                }
             },
             None if !self.writes.is_empty() => {
-                "the check waits for writes in flight; run longer".into()
+                Detail::new("the check waits for writes in flight", "run longer")
             }
             None => return None,
         })

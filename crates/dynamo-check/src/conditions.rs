@@ -1,28 +1,8 @@
-//! The settings and faults under which a breach is judged.
+//! The settings under which a breach is judged.
 
-use dynamo_core::{Detector, Duration, Interval, Knob, NodeId};
-use dynamo_sim::disk::DiskFault;
+use dynamo_core::{Detector, Duration, Interval, Knob};
 use dynamo_sim::script::Setting;
 use dynamo_sim::{Command, Record, Setup, Time, TraceEvent};
-
-/// What happened to a put that may explain a breach.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fault {
-    /// A disk lost something of the key, or went back to an older state of it.
-    Disk(DiskFault),
-    /// A write of the key was on its way for longer than tombstones live.
-    OldWrite,
-    /// A disk accepted a forged context that claims the put.
-    ForgedContext,
-    /// A process that started after a write was refused took a late copy of it for new.
-    ForgottenRefusal,
-    /// Its tombstone was collected while `tombstone-life` was shorter than messages travel.
-    ShortTombstoneLife,
-    /// A former member still had it when its tombstone was collected.
-    FormerMember,
-    /// Its tombstone was collected after `gc-grace` while this node still had it, or after a fault.
-    GraceExpired(Option<NodeId>),
-}
 
 /// The conditions under which breaches are judged, as far as a run has shown them.
 #[derive(Clone, Debug)]

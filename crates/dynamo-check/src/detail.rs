@@ -1,7 +1,8 @@
-//! The detail of a check's result, before it is printed.
+//! The words of a check's result.
 
 use std::borrow::Cow;
-use std::fmt;
+
+use dynamo_sim::Finding;
 
 /// A statement and its remedy. They stay apart, because replays add to one and replace the other.
 #[derive(Clone, Debug)]
@@ -23,17 +24,16 @@ impl Detail {
     pub(crate) const fn fixed(statement: &'static str, remedy: &'static str) -> Self {
         Detail { statement: Cow::Borrowed(statement), remedy: Some(Cow::Borrowed(remedy)) }
     }
+
+    /// The finding with this statement and remedy in place of its own.
+    pub(crate) fn describe(self, finding: Finding) -> Finding {
+        let statement = Some(self.statement.into());
+        Finding { statement, remedy: self.remedy.map(String::from), ..finding }
+    }
 }
 
 impl From<String> for Detail {
     fn from(statement: String) -> Self {
         Detail { statement: statement.into(), remedy: None }
-    }
-}
-
-impl fmt::Display for Detail {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.statement)?;
-        self.remedy.as_ref().map_or(Ok(()), |remedy| write!(f, "; {remedy}"))
     }
 }

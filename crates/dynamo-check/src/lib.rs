@@ -5,9 +5,9 @@
 //!
 //! | Layer | Contents | Files |
 //! |---|---|---|
-//! | Model | What was written, read, sent and stored, and who was a member | `oracle`, `model`, `cluster`, `memberships`, `activity`, `conditions`, `quiescence`, `by_request` |
-//! | Causes | From a result back to its command or setting, and the replays that confirm it. [`Known`] holds this and the model. | `causes`, `known`, `detail` |
-//! | Checks | The [`Check`] trait, one property per file, and rules for client histories. A built-in check needs a cause to count or excuse a breach. | `check`, `checks/`, `clients`, `severity` |
+//! | Model | What was written, read, sent and stored, and who was a member | `oracle`, `model`, `cluster`, `memberships`, `activity`, `conditions`, `quiescence`, `by_request`, `detail` |
+//! | Causes | From a result back to its command or setting, and the replays that confirm it. [`Known`] holds this and the model. | `causes`, `known` |
+//! | Checks | The [`Check`] trait, one property per file, and rules for client histories. A built-in check needs a cause to count or excuse a breach. | `check`, `checks/`, `clients` |
 //! | Report | Runs the checks and words their results; flags wrong responses; answers "Why?" | `checks.rs`, `running`, `citations`, `cursor`, `reasons`, `summary`, `hint_window`, `audit`, `diagnosis`, `lib` |
 //!
 //! Run all checks:
@@ -89,7 +89,6 @@ pub mod oracle;
 pub mod quiescence;
 mod reasons;
 mod running;
-pub mod severity;
 mod summary;
 
 use std::fmt::Write;
@@ -235,12 +234,11 @@ pub fn write_report(
 
 /// An expectation of a script that was not met.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[allow(clippy::large_enum_variant, reason = "boxing would change a released type")]
 pub enum Unmet {
     /// There is no check of this name.
     NoSuchCheck(String),
     /// The check found something else.
-    Found(Expectation, Finding),
+    Found(Expectation, Box<Finding>),
 }
 
 impl std::fmt::Display for Unmet {
@@ -267,7 +265,7 @@ pub fn unmet(script: &Script, found: &[Finding]) -> Vec<Unmet> {
         match found.iter().find(|finding| finding.check == expectation.check) {
             None => unmet.push(Unmet::NoSuchCheck(expectation.check.clone())),
             Some(finding) if finding.status.name() != expectation.status => {
-                unmet.push(Unmet::Found(expectation.clone(), finding.clone()));
+                unmet.push(Unmet::Found(expectation.clone(), Box::new(finding.clone())));
             }
             Some(_) => {}
         }

@@ -5,22 +5,15 @@ mod exempt;
 mod holds;
 mod remedies;
 
-use std::fmt::Display;
-
 use dynamo_core::{Duration, NodeId};
 use dynamo_sim::script::MAX_TIME;
 use dynamo_sim::trace::DiskFault;
 use dynamo_sim::{Finding, Status, Wait};
 
 use crate::check::names::{name, subject};
-use crate::check::{Breach, Grounds, Named};
+use crate::check::{Breach, Named};
 use crate::detail::Detail;
 use crate::known::Known;
-use crate::reasons::exempt::{
-    BACKUP, FORGED, FORMER_MEMBER, GRACE_AFTER_FAULT, MEMBER_FORGOTTEN, OLD_WRITE, RESTARTED,
-    SHORT_LIFE, grace_expired,
-};
-use crate::severity::Fault;
 pub(crate) use exempt::cite;
 pub(crate) use remedies::{Candidates, Remedy, longer_timeouts, with_settings};
 
@@ -29,13 +22,14 @@ const SAME_ID: &str = "got a version ID that was used before";
 
 /// The result of a check with this detail.
 pub(crate) fn finding(Breach { found, at, .. }: Breach, detail: Option<Detail>) -> Finding {
-    let detail = detail.map(|detail| detail.to_string());
-    match (found.status, at) {
+    let found = match (found.status, at) {
         // The note of an `ok` blames no event.
-        (Status::Holds, Some(_)) => {
-            Finding { detail, ..Finding::plain(found.check, Status::Holds) }
-        }
-        _ => Finding { detail, ..found },
+        (Status::Holds, Some(_)) => Finding::plain(found.check, Status::Holds),
+        _ => found,
+    };
+    match detail {
+        Some(detail) => detail.describe(found),
+        None => found,
     }
 }
 
@@ -62,47 +56,33 @@ impl<'a> Wording<'a> {
             };
             return Some(Detail { remedy: detail.and_then(|note| note.remedy), ..text.into() });
         }
-        // A custom check need not have a text.
-        let Detail { statement, remedy } = detail.unwrap_or_else(|| {
-            self.status().unwrap_or_else(|| "the property does not hold".into()).into()
+        let Detail { statement, remedy } = detail.or_else(|| self.status()).unwrap_or_else(|| {
+            // A custom check need not have a text.
+            let remedy = found.remedy.clone().map(Into::into);
+            Detail { statement: "the property does not hold".into(), remedy }
         });
-        let needs_remedy = found.status == Status::Violated && remedy.is_none();
         let clause = self.with_names(statement.into());
-        let text = match &known.activity {
-            _ if !needs_remedy || texts(found.check).is_none() => clause,
-            it if it.has_corruption => verdict_after(
-                clause,
-                Detail::new("a corrupted message was accepted", "set checksums=on"),
-            ),
-            it if it.has_clone => verdict_after(
-                clause,
-                Detail::new(
-                    "`reuse` gave two processes one identity",
-                    "start every process with a new identity",
-                ),
-            ),
-            _ => format!(
-                "{clause}; this is a bug, so minimize the script with `dynamo shrink` and report it"
-            ),
-        };
-        Some(Detail { remedy, ..text.into() })
+        let is_built_in = texts(found.check).is_some();
+        if found.status == Status::Violated && remedy.is_none() && is_built_in {
+            return Some(unexplained_violation(clause, known));
+        }
+        Some(Detail { statement: clause.into(), remedy })
     }
 
     /// What happened, with its cause and remedy.
-    pub(crate) fn explained(&mut self) -> Option<Detail> {
-        match self.breach.grounds {
-            Grounds::Evidence(evidence) => Some(self.exempt(evidence)),
-            Grounds::Exception(fault) if self.breach.found.detail.is_none() => {
-                let cause = self.fault(fault);
-                Some(self.because(cause))
+    fn explained(&mut self) -> Option<Detail> {
+        match self.breach.evidence {
+            Some(evidence) => Some(self.exempt(evidence)),
+            None => {
+                let statement = self.reported()?.into();
+                Some(Detail { statement, remedy: self.breach.found.remedy.clone().map(Into::into) })
             }
-            _ => self.reported().map(Detail::from),
         }
     }
 
     /// What the check itself says.
     fn reported(&mut self) -> Option<String> {
-        let (text, unnamed) = (self.breach.found.detail.clone()?, &mut self.unnamed);
+        let (text, unnamed) = (self.breach.found.statement.clone()?, &mut self.unnamed);
         match self.breach.named {
             Named::Nothing => {}
             Named::Node => unnamed.node = None,
@@ -120,28 +100,24 @@ impl<'a> Wording<'a> {
     }
 
     /// What the status means, for a check that says nothing.
-    fn status(&mut self) -> Option<String> {
+    fn status(&mut self) -> Option<Detail> {
         let (found, known) = (&self.breach.found, self.known);
         match found.status {
             Status::NotYetDue(Wait::Mending) => known.cluster.obstacle(&mut |node| self.node(node)),
             Status::NotYetDue(Wait::Quiet(more)) if more.as_micros() > MAX_TIME.as_micros() => {
-                Some(
-                    "repair is still in progress and may take longer than a run can last; use \
-                      fewer keys or shorter intervals"
-                        .into(),
-                )
+                Some(Detail::new(
+                    "repair is still in progress and may take longer than a run can last",
+                    "use fewer keys or shorter intervals",
+                ))
             }
-            Status::NotYetDue(Wait::Quiet(more)) => Some(format!(
-                "the check is due after {} more without writes or faults; run longer",
-                Duration::micros(more.as_micros().next_multiple_of(100_000))
-            )),
-            Status::Violated => texts_of(found, known).map(|(violation, _)| violation.into()),
-            _ => texts_of(found, known).map(|(violation, _)| {
+            Status::NotYetDue(Wait::Quiet(more)) => Some(Detail::new(
                 format!(
-                    "{violation}, which these \
-                settings allow; see the register result for the cause and remedy"
-                )
-            }),
+                    "the check is due after {} more without writes or faults",
+                    Duration::micros(more.as_micros().next_multiple_of(100_000))
+                ),
+                "run longer",
+            )),
+            _ => texts_of(found, known).map(|(violation, _)| violation.to_string().into()),
         }
     }
 
@@ -194,23 +170,6 @@ impl<'a> Wording<'a> {
             }
         };
         Detail { remedy, ..text.into() }
-    }
-
-    /// A fault as the cause of a breach of this check.
-    fn fault(&mut self, fault: Fault) -> Detail {
-        let check = self.breach.found.check;
-        match fault {
-            Fault::Disk(DiskFault::Wiped) if check == "resurrection" => MEMBER_FORGOTTEN,
-            Fault::Disk(_) if check == "resurrection" => BACKUP,
-            Fault::Disk(fault) => disk_fault(fault, "a replica"),
-            Fault::OldWrite => OLD_WRITE,
-            Fault::ForgedContext => FORGED,
-            Fault::ForgottenRefusal => RESTARTED,
-            Fault::ShortTombstoneLife => SHORT_LIFE,
-            Fault::FormerMember => FORMER_MEMBER,
-            Fault::GraceExpired(Some(node)) => grace_expired(self.node(node)),
-            Fault::GraceExpired(None) => GRACE_AFTER_FAULT,
-        }
     }
 }
 
@@ -309,8 +268,21 @@ fn texts(check: &str) -> Option<(&'static str, Option<&'static str>)> {
     })
 }
 
-fn verdict_after(clause: impl Display, fault: impl Display) -> String {
-    format!("{clause}, after {fault}")
+/// A violation of a built-in check is a bug, unless the run broke an assumption of the protocol.
+fn unexplained_violation(clause: String, known: &Known) -> Detail {
+    if known.activity.has_corruption {
+        Detail::new(format!("{clause}, after a corrupted message was accepted"), "set checksums=on")
+    } else if known.activity.has_clone {
+        Detail::new(
+            format!("{clause}, after `reuse` gave two processes one identity"),
+            "start every process with a new identity",
+        )
+    } else {
+        Detail::new(
+            clause,
+            "this is a bug, so minimize the script with `dynamo shrink` and report it",
+        )
+    }
 }
 
 #[cfg(test)]

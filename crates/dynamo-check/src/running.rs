@@ -3,41 +3,21 @@
 use dynamo_sim::{EventId, Finding, Record, Status, Time};
 
 use crate::causes::{Causes, Evidence};
-use crate::check::property::{self, Property, Verdict};
-use crate::check::{Breach, Breaches, Check, Grounds, Named, Step};
+use crate::check::property::{Property, Step, Verdict};
+use crate::check::{Breach, Breaches, Named};
 use crate::clients::ClientHistory;
 use crate::known::Known;
 use crate::reasons::{self, Candidates, Remedy, Wording};
 
-impl<P: Property + Clone + 'static> Check for P {
-    fn name(&self) -> &'static str {
-        Property::name(self)
-    }
-
-    fn see(&mut self, step: &mut Step) {
-        Property::see(self, &mut property::Step::of(step));
-    }
-
-    fn eventually(&self, now: Time, known: &Known) -> Option<Finding> {
-        let breach = self.verdict(now, known)?;
-        let detail = Wording::new(&breach, known).explained();
-        Some(reasons::finding(breach, detail))
-    }
-
-    fn verdict(&self, now: Time, known: &Known) -> Option<Breach> {
-        Property::eventually(self, now, known).map(Verdict::into_breach)
-    }
-}
-
 #[derive(Clone)]
 pub(crate) struct Running {
-    check: Box<dyn Check>,
+    check: Box<dyn Property>,
     pub(crate) breaches: Breaches,
 }
 
 impl Running {
-    pub(crate) fn new(check: Box<dyn Check>) -> Self {
-        Running { breaches: Breaches::of(&*check), check }
+    pub(crate) fn new(check: Box<dyn Property>) -> Self {
+        Running { breaches: Breaches::new(check.name()), check }
     }
 
     pub(crate) fn see(
@@ -47,12 +27,15 @@ impl Running {
         known: &Known,
         clients: &ClientHistory,
     ) {
-        self.check.see(&mut Step { id, record, known, clients, breaches: &mut self.breaches });
+        self.check.see(&mut Step::new(id, record, known, clients, &mut self.breaches));
     }
 
     /// What must hold eventually, unless an event has violated the property.
     pub(crate) fn verdict(&self, now: Time, known: &Known) -> Option<Breach> {
-        if self.breaches.is_violated() { None } else { self.check.verdict(now, known) }
+        if self.breaches.is_violated() {
+            return None;
+        }
+        self.check.eventually(now, known).map(Verdict::into_breach)
     }
 
     /// The breach that its result names, if any.
@@ -66,9 +49,9 @@ impl Running {
         let mut breach = self.breach(now, known).unwrap_or_else(holds);
         let citation = tested.iter().find(|it| it.is_for(&breach, known));
         if let Some(citation) = citation {
-            breach.grounds = Grounds::Evidence(citation.evidence);
+            breach.evidence = Some(citation.evidence);
         }
-        let evidence = breach.evidence();
+        let evidence = breach.evidence;
         let candidates = evidence.and_then(|it| Candidates::of(it, &breach.found, known));
         let mut detail = Wording::new(&breach, known).sentence(self.breaches.skipped);
         if let (Some(detail), Some(Evidence { source, .. })) = (&mut detail, evidence) {

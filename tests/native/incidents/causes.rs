@@ -84,7 +84,7 @@ const IRRELEVANT: [&str; 8] = [
 ];
 
 pub fn citation(found: &Finding) -> Option<String> {
-    Some(found.detail.as_ref()?.split_once("(see ")?.1.split_once(')')?.0.into())
+    Some(found.statement.as_ref()?.split_once("(see ")?.1.split_once(')')?.0.into())
 }
 
 /// One case also needs an earlier crash, which puts a hint on n4.

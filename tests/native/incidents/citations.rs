@@ -106,8 +106,10 @@ pub fn assert_cause_is_in_script(found: &Finding, run: &Run) {
     if !matches!(found.status, Status::Counted(_) | Status::Excused) {
         return;
     }
-    let (sentence, script) = (found.to_string(), run.script().to_string());
-    let (cause, _remedy) = sentence.rsplit_once("; ").expect("a remedy");
+    let sentence = found.to_string();
+    let script = run.script().to_string();
+    let cause = found.statement.as_deref().expect("a statement");
+    assert!(found.remedy.is_some(), "{sentence}");
     let citation = between(cause, "(possible cause: `", ")");
     let command = citation.and_then(|it| it.split_once("` at "));
     let delay = between(cause, "(after a delay of ", ")");

@@ -36,9 +36,9 @@ fn warnings(run: &Run) -> Vec<String> {
 }
 
 fn assert_says(found: &Finding, status: &str, parts: &[&str]) {
-    let detail = found.detail.as_deref().unwrap_or_default();
+    let sentence = found.sentence().unwrap_or_default();
     assert_eq!(found.status.name(), status, "{found}");
-    assert!(parts.iter().all(|part| detail.contains(part)), "{found}");
+    assert!(parts.iter().all(|part| sentence.contains(part)), "{found}");
 }
 
 #[test]

@@ -2,14 +2,14 @@
 
 use std::mem::take;
 
-use dynamo_core::{Change as MembershipChange, Key, Membership, NodeId};
+use dynamo_core::{Change as MembershipChange, Membership, NodeId};
 use dynamo_sim::disk::DiskFault;
 use dynamo_sim::{Command, EventId, Record, Setup, TraceEvent};
 
-use super::{Faults, NOW, Revivals, Trails};
+use super::{Faults, Revivals, Trails};
 use crate::activity::Activity;
 use crate::cluster::Cluster;
-use crate::conditions::{Conditions, Fault};
+use crate::conditions::Conditions;
 use crate::model::{Io, Losses, Requests, Schemes, State, Transitions};
 use crate::oracle::{Cause, Change, Oracle};
 
@@ -108,12 +108,5 @@ impl Known {
     /// The membership that a node uses, unless it is just switching to another.
     pub(crate) fn ring_in_use(&self, node: NodeId) -> Option<&Membership> {
         (!self.io.is_switching(node)).then(|| self.cluster.memberships.of(node))
-    }
-
-    /// A disk fault from which some put of this key has not recovered.
-    pub fn disk_fault(&self, key: &Key) -> Option<Fault> {
-        let mut puts = self.oracle.puts.of_key(key);
-        let loss = puts.find_map(|put| self.losses.disk_fault(put, NOW))?;
-        Some(Fault::Disk(loss.fault))
     }
 }

@@ -4,24 +4,13 @@ use dynamo_core::RequestId;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{EventId, Finding, Moment, Record, Status, TraceEvent};
 
-use super::Check;
 use crate::causes::Evidence;
 use crate::known::Known;
-use crate::severity::{Exception, Fault, Severity};
 
 /// How many events a finding names at most.
 const MOST_GUILTY: usize = 16;
 
-/// Why a breach is no violation.
-#[derive(Clone, Copy, Debug)]
-pub(crate) enum Grounds {
-    None,
-    /// An exception of a custom check allows this fault.
-    Exception(Fault),
-    Evidence(Evidence),
-}
-
-/// What the detail of a finding names. Its result puts the rest in front.
+/// What the statement of a finding names. Its result puts the rest in front.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Named {
     Nothing,
@@ -33,10 +22,11 @@ pub(crate) enum Named {
 
 /// A finding before its cause is put into words.
 #[derive(Clone, Debug)]
-pub struct Breach {
+pub(crate) struct Breach {
     pub(crate) found: Finding,
     pub(crate) named: Named,
-    pub(crate) grounds: Grounds,
+    /// Why it is no violation.
+    pub(crate) evidence: Option<Evidence>,
     /// When it happened. None for a property that must hold eventually.
     pub(crate) at: Option<Moment>,
     /// The read or failed request whose response it is.
@@ -45,7 +35,7 @@ pub struct Breach {
 
 impl Breach {
     pub(crate) fn new(found: Finding, named: Named) -> Self {
-        Breach { found, named, grounds: Grounds::None, at: None, response: None }
+        Breach { found, named, evidence: None, at: None, response: None }
     }
 
     /// Whether a finding of the same check is about the same request, key or change.
@@ -55,17 +45,12 @@ impl Breach {
             && self.found.key == other.key
             && self.found.change == other.change
     }
-
-    pub(crate) fn evidence(&self) -> Option<Evidence> {
-        if let Grounds::Evidence(it) = self.grounds { Some(it) } else { None }
-    }
 }
 
 /// The first breach of each severity.
 #[derive(Clone)]
 pub(crate) struct Breaches {
     pub(crate) check: &'static str,
-    pub(super) exceptions: &'static [Exception],
     violated: Option<Breach>,
     excused: Option<Breach>,
     counted: Option<Breach>,
@@ -78,10 +63,9 @@ pub(crate) struct Breaches {
 }
 
 impl Breaches {
-    pub(crate) fn of(check: &dyn Check) -> Self {
+    pub(crate) fn new(check: &'static str) -> Self {
         Breaches {
-            check: check.name(),
-            exceptions: check.exceptions(),
+            check,
             violated: None,
             excused: None,
             counted: None,
@@ -91,27 +75,12 @@ impl Breaches {
         }
     }
 
+    /// Adds a breach with the request and key that its event implies. It is a violation unless
+    /// there is evidence.
     pub(super) fn report(
         &mut self,
         evidence: Option<Evidence>,
-        found: Breach,
-        at: &Record,
-        known: &Known,
-    ) {
-        let severity = match evidence {
-            None => Severity::Violated,
-            Some(it) if it.excuses() => Severity::Excused,
-            Some(_) => Severity::Counted,
-        };
-        self.add(severity, found, evidence.map_or(Grounds::None, Grounds::Evidence), at, known);
-    }
-
-    /// Adds a breach with the request and key that its event implies.
-    pub(super) fn add(
-        &mut self,
-        severity: Severity,
         Breach { mut found, named, .. }: Breach,
-        grounds: Grounds,
         at: &Record,
         known: &Known,
     ) {
@@ -125,10 +94,10 @@ impl Breaches {
         if self.only.as_ref().is_some_and(|it| !it.concerns(&found)) {
             return;
         }
-        let (first, status) = match severity {
-            Severity::Violated => (&mut self.violated, Status::Violated),
-            Severity::Excused => (&mut self.excused, Status::Excused),
-            Severity::Counted => {
+        let (first, status) = match evidence {
+            None => (&mut self.violated, Status::Violated),
+            Some(evidence) if evidence.excuses() => (&mut self.excused, Status::Excused),
+            Some(_) => {
                 self.events.extend(found.guilty.first().copied());
                 (&mut self.counted, Status::Counted(0))
             }
@@ -136,7 +105,7 @@ impl Breaches {
         first.get_or_insert(Breach {
             found: Finding { status, ..found },
             named,
-            grounds,
+            evidence,
             at: Some(at.moment),
             response,
         });

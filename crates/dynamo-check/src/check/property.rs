@@ -1,22 +1,39 @@
-//! The interface of the built-in checks. Unlike `Check`, it offers no way to a `counted` or
-//! `excused` result without [`Evidence`].
+//! The interface of the built-in checks. It offers no way to a `counted` or `excused` result
+//! without [`Evidence`].
 
 use dynamo_core::{Operation, RequestId};
 use dynamo_sim::{EventId, Finding, Moment, Record, Status, Time};
 
-use super::{Breach, Breaches, Grounds, Named};
+use super::{Breach, Breaches, Named};
 use crate::causes::Evidence;
 use crate::clients::{ClientHistory, Rule};
 use crate::known::Known;
 
 /// A built-in check. The methods are those of [`super::Check`].
-pub(crate) trait Property {
+pub(crate) trait Property: CloneProperty {
     fn name(&self) -> &'static str;
 
     fn see(&mut self, step: &mut Step);
 
     fn eventually(&self, _now: Time, _known: &Known) -> Option<Verdict> {
         None
+    }
+}
+
+/// Clones a boxed property, for checkpoints.
+pub(crate) trait CloneProperty {
+    fn clone_property(&self) -> Box<dyn Property>;
+}
+
+impl<P: Property + Clone + 'static> CloneProperty for P {
+    fn clone_property(&self) -> Box<dyn Property> {
+        Box::new(self.clone())
+    }
+}
+
+impl Clone for Box<dyn Property> {
+    fn clone(&self) -> Self {
+        (**self).clone_property()
     }
 }
 
@@ -29,7 +46,7 @@ impl Verdict {
     pub(crate) fn exempt(evidence: Evidence, cases: u32, first: Finding, _: &Known) -> Self {
         let status = if evidence.excuses() { Status::Excused } else { Status::Counted(cases) };
         let breach = Breach::new(Finding { status, ..first }, Named::Nothing);
-        Verdict(Breach { grounds: Grounds::Evidence(evidence), ..breach })
+        Verdict(Breach { evidence: Some(evidence), ..breach })
     }
 
     pub(crate) fn naming(self, named: Named) -> Self {
@@ -58,25 +75,32 @@ pub(crate) struct Note {
     check: &'static str,
     put: Option<RequestId>,
     get: Option<RequestId>,
-    detail: Option<String>,
+    statement: Option<String>,
+    remedy: Option<String>,
     evidence: Option<Evidence>,
     id: EventId,
     at: Moment,
 }
 
 impl Note {
-    /// An `ok` with these words before the detail.
+    /// An `ok` with these words before the statement.
     pub(crate) fn after(&self, words: String, known: &Known) -> Verdict {
         let found = Finding {
             guilty: vec![self.id],
             request: self.put,
             missed_by: self.get,
             key: self.put.and_then(|it| known.oracle.puts.key_of(it).cloned()),
-            detail: self.detail.as_ref().map(|it| words + it),
+            statement: self.statement.as_ref().map(|it| words + it),
+            remedy: self.remedy.clone(),
             ..Finding::plain(self.check, Status::Holds)
         };
-        let grounds = self.evidence.map_or(Grounds::None, Grounds::Evidence);
-        Verdict(Breach { found, named: Named::All, grounds, at: Some(self.at), response: self.get })
+        Verdict(Breach {
+            found,
+            named: Named::All,
+            evidence: self.evidence,
+            at: Some(self.at),
+            response: self.get,
+        })
     }
 }
 
@@ -86,13 +110,18 @@ pub(crate) struct Step<'a> {
     pub(crate) record: &'a Record,
     pub(crate) known: &'a Known,
     clients: &'a ClientHistory,
-    breaches: &'a mut Breaches,
+    pub(super) breaches: &'a mut Breaches,
 }
 
 impl<'a> Step<'a> {
-    pub(crate) fn of(step: &'a mut super::Step) -> Self {
-        let super::Step { id, record, known, clients, .. } = *step;
-        Step { id, record, known, clients, breaches: step.breaches }
+    pub(crate) fn new(
+        id: EventId,
+        record: &'a Record,
+        known: &'a Known,
+        clients: &'a ClientHistory,
+        breaches: &'a mut Breaches,
+    ) -> Self {
+        Step { id, record, known, clients, breaches }
     }
 
     /// The disk operation that this event is about.
@@ -107,7 +136,7 @@ impl<'a> Step<'a> {
 
     /// The same with the rule that the event broke.
     pub(crate) fn broken(&self, rule: &str) -> Finding {
-        Finding { detail: Some(rule.into()), ..self.breach() }
+        Finding { statement: Some(rule.into()), ..self.breach() }
     }
 
     /// The same for a put and its key.
@@ -121,7 +150,7 @@ impl<'a> Step<'a> {
         self.report_naming(Named::Nothing, evidence, breach);
     }
 
-    /// Reports a breach whose detail has names in it.
+    /// Reports a breach whose statement has names in it.
     pub(crate) fn report_naming(
         &mut self,
         named: Named,
@@ -143,7 +172,7 @@ impl<'a> Step<'a> {
             request: Some(breach.write),
             missed_by: Some(breach.read),
             key: self.known.oracle.key_of_get(breach.read).cloned(),
-            detail: Some(rule.violation().into()),
+            statement: Some(rule.violation().into()),
             ..self.breach()
         });
     }
@@ -158,8 +187,8 @@ impl<'a> Step<'a> {
         if self.is_replay() {
             self.report(evidence, found.clone());
         }
-        let Finding { check, request: put, missed_by: get, detail, .. } = found;
-        Note { check, put, get, detail, evidence, id: self.id, at: self.record.moment }
+        let Finding { check, request: put, missed_by: get, statement, remedy, .. } = found;
+        Note { check, put, get, statement, remedy, evidence, id: self.id, at: self.record.moment }
     }
 
     /// Notes cases that the check leaves out, so that an `ok` can say so.

@@ -176,9 +176,9 @@ impl Property for Convergence {
             (None, None) => Finding::plain(NAME, Status::Holds),
             (None, Some((why, odd))) => {
                 let node = cluster.setup().name(odd.1);
-                let detail =
+                let statement =
                     Some(format!("key {} differs between {node} and its other replicas", odd.0));
-                let first = Finding { settled, detail, ..self.finding(Status::Violated, odd) };
+                let first = Finding { settled, statement, ..self.finding(Status::Violated, odd) };
                 return Some(Verdict::exempt(why, counted, first, known).naming(Named::All));
             }
         };

@@ -79,7 +79,7 @@ impl Property for Durability {
                     request: Some(put),
                     key: Some(key.clone()),
                     node,
-                    detail: Some(STRANDED.statement.into()),
+                    statement: Some(STRANDED.statement.into()),
                     ..Finding::plain(NAME, Status::Violated)
                 };
                 if is_lost {
@@ -88,10 +88,8 @@ impl Property for Durability {
                         None => breach.into(),
                     });
                 }
-                let detail = Some(STRANDED.to_string());
-                found = Some(
-                    Finding { status: Status::NotYetDue(Wait::Mending), detail, ..breach }.into(),
-                );
+                let waiting = Finding { status: Status::NotYetDue(Wait::Mending), ..breach };
+                found = Some(STRANDED.describe(waiting).into());
             }
         }
         found

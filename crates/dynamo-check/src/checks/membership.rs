@@ -31,6 +31,7 @@ use dynamo_sim::{Command, EventId, Finding, Status, Time, TraceEvent, Wait};
 
 use crate::causes::Evidence;
 use crate::check::property::{Property, Step, Verdict};
+use crate::detail::Detail;
 use crate::known::Known;
 
 /// The name in run texts and links.
@@ -90,11 +91,11 @@ impl MembershipCheck {
             let breach = self.blame_order(change, step.breach());
             let evidence = Evidence::impossible_change(stamp, membership, step.known)
                 .filter(|_| self.was_overtaken(stamp, membership));
-            let detail = Some(format!(
+            let statement = Some(format!(
                 "the change is in effect on {} but missing from its ring",
                 step.known.cluster.setup().name(node)
             ));
-            step.report(evidence, Finding { detail, ..breach });
+            step.report(evidence, Finding { statement, ..breach });
         }
     }
 
@@ -228,13 +229,13 @@ impl Property for MembershipCheck {
             } if !is_refused_rightly(change, *why, known)
                 || self.overlooks_a_join(change, *why, *via) =>
             {
-                let (change, detail) = (
+                let (change, statement) = (
                     Some(change.clone()),
                     Some(format!(
                         "the change was rejected for a reason that no node's ring supports: {why}"
                     )),
                 );
-                step.violate(Finding { change, detail, ..step.breach() });
+                step.violate(Finding { change, statement, ..step.breach() });
             }
             TraceEvent::CommandRefused {
                 command: Command::Membership { change, .. },
@@ -278,12 +279,10 @@ impl Property for MembershipCheck {
             let (finding, named) = waiting::pending(now, &pending.stamp, of, &self.givers, known);
             return Some(Verdict::from(self.blame_order(&pending.change, finding)).naming(named));
         }
-        let with =
-            |status, detail| Finding { detail: Some(detail), ..Finding::plain(NAME, status) };
-        let stuck = |node, detail| {
+        let stuck = |node, statement| {
             let status = waiting::status(now, cluster.is_healthy(), known);
-            let detail = (status == Status::Violated).then_some(detail);
-            Finding { node, detail, ..Finding::plain(NAME, status) }
+            let statement = (status == Status::Violated).then_some(statement);
+            Finding { node, statement, ..Finding::plain(NAME, status) }
         };
         if let Some(change) = self.unheard.first() {
             let finding = stuck(None, unrecorded_by(self.told(change, known)));
@@ -297,12 +296,12 @@ impl Property for MembershipCheck {
                     .into(),
             ),
             Some(node) => {
-                let detail = format!(
-                    "only {} knows of the change, and it is down or can reach no seed; restart it \
-                     or a seed, or issue the change at a member",
+                let statement = format!(
+                    "only {} knows of the change, and it is down or can reach no seed",
                     cluster.setup().name(node)
                 );
-                with(Status::NotYetDue(Wait::Mending), detail)
+                Detail::new(statement, "restart it or a seed, or issue the change at a member")
+                    .describe(Finding::plain(NAME, Status::NotYetDue(Wait::Mending)))
             }
             None if let Some(evidence) = self.why_lost(change, known) => {
                 let breach = self.blame_order(change, Finding::plain(NAME, Status::Violated));

@@ -114,7 +114,7 @@ impl Overlap {
         let (promised, skipped): (Vec<_>, Vec<_>) = missed.into_iter().partition(is_promised);
         let breach = |put, why: &str, step: &Step| Finding {
             missed_by: Some(get.request),
-            detail: Some(format!(
+            statement: Some(format!(
                 "{} missed the acknowledged write {put} of {} {why}",
                 get.request, get.key
             )),
@@ -123,13 +123,16 @@ impl Overlap {
         if let Some(put) = skipped.last().copied() {
             if self.skipped.is_none() || step.is_replay() {
                 let evidence = Evidence::missed(put, get, known);
-                let why = match evidence {
-                    Some(_) => "",
+                let found = match evidence {
+                    Some(_) => breach(put, "", step),
                     // This check also discounts removals that the put has outlived.
-                    None if had_removal(put) => &format!("because {}", REMOVAL),
-                    None => "for no known reason",
+                    None if had_removal(put) => Finding {
+                        remedy: REMOVAL.remedy.map(String::from),
+                        ..breach(put, &format!("because {}", REMOVAL.statement), step)
+                    },
+                    None => breach(put, "for no known reason", step),
                 };
-                self.skipped = Some((0, step.note(evidence, breach(put, why, step))));
+                self.skipped = Some((0, step.note(evidence, found)));
             }
             self.skipped.iter_mut().for_each(|it| it.0 += 1);
         }

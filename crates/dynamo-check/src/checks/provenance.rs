@@ -64,8 +64,8 @@ impl Property for Provenance {
                 } else if oracle.puts.has_two_dots(put)
                     && Evidence::repeated(put, step.known).is_none()
                 {
-                    let detail = Some(NEEDLESS_REPEAT.into());
-                    step.violate(Finding { detail, ..breach(step, &change.key, put) });
+                    let statement = Some(NEEDLESS_REPEAT.into());
+                    step.violate(Finding { statement, ..breach(step, &change.key, put) });
                 }
             }
         }

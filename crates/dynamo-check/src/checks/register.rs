@@ -106,7 +106,7 @@ impl Register {
                 "{} fits no single order of the key's operations",
                 names::subject(&breach, step.known)
             );
-            step.report_naming(Named::All, evidence, Finding { detail: Some(what), ..breach });
+            step.report_naming(Named::All, evidence, Finding { statement: Some(what), ..breach });
         }
     }
 }

@@ -60,7 +60,7 @@ impl Repair {
             Store::Main => round.is_some_and(|it| it.replicas().any(|it| it.place() == to)),
             Store::Hints(_) => config.max_hint_window.is_none(),
         };
-        let detail = match () {
+        let statement = match () {
             _ if !config.read_repair => {
                 Some("read repair wrote to a replica although read-repair is off".into())
             }
@@ -69,7 +69,7 @@ impl Repair {
             _ => return,
         };
         let (request, key, node) = (Some(reading.0), Some(key.clone()), Some(to));
-        step.violate(Finding { request, key, node, detail, ..step.breach() });
+        step.violate(Finding { request, key, node, statement, ..step.breach() });
     }
 }
 
@@ -79,8 +79,8 @@ impl Property for Repair {
     }
 
     fn eventually(&self, _: Time, known: &Known) -> Option<Verdict> {
-        let detail = Some(self.manual.left_out(known)?);
-        Some(Finding { detail, ..Finding::plain(NAME, Status::Holds) }.into())
+        let detail = self.manual.left_out(known)?;
+        Some(detail.describe(Finding::plain(NAME, Status::Holds)).into())
     }
 
     fn see(&mut self, step: &mut Step) {

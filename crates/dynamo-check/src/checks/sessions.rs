@@ -37,7 +37,7 @@ impl Sessions {
         let Some((put, evidence)) = Evidence::weakest(&mut missed, &evidence) else { return };
         self.has_breach = true;
         let why = if evidence.is_none() { MUST_OVERLAP } else { "" };
-        let detail = Some(match own.contains(&put) {
+        let statement = Some(match own.contains(&put) {
             true => {
                 format!("{} missed its client's own write {put} of {} {why}", get.request, get.key)
             }
@@ -46,7 +46,7 @@ impl Sessions {
                 get.request, get.key
             ),
         });
-        let breach = Finding { missed_by: Some(get.request), detail, ..step.breach_of(put) };
+        let breach = Finding { missed_by: Some(get.request), statement, ..step.breach_of(put) };
         step.report_naming(Named::All, evidence, breach);
     }
 
@@ -90,7 +90,7 @@ impl Property for Sessions {
     fn eventually(&self, _: Time, known: &Known) -> Option<Verdict> {
         let skipped = Some(known.activity.failed).filter(|it| *it > 0 && !self.has_breach)?;
         let requests = english::counted(skipped, "request");
-        let detail = Some(format!("skipped {requests} that failed or timed out"));
-        Some(Finding { detail, ..Finding::plain(NAME, Status::Holds) }.into())
+        let statement = Some(format!("skipped {requests} that failed or timed out"));
+        Some(Finding { statement, ..Finding::plain(NAME, Status::Holds) }.into())
     }
 }

@@ -9,8 +9,8 @@ use dynamo_sim::settings::Settings;
 use dynamo_sim::trace::{Access, Started};
 use dynamo_sim::{Command, Record, Setup, Time, TraceEvent};
 
+use crate::conditions::is_wrong_on_purpose;
 use crate::quiescence::{handoff_bound, membership_bound};
-use crate::severity::is_wrong_on_purpose;
 
 #[derive(Clone, Debug)]
 pub(super) struct Faults {

@@ -1,5 +1,5 @@
 //! The sentence of an exempt breach: what happened, the cause with its place in the script, and
-//! after a semicolon the remedy.
+//! the remedy.
 
 use std::fmt::Display;
 

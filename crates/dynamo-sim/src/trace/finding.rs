@@ -64,9 +64,11 @@ pub struct Finding {
     pub node: Option<NodeId>,
     /// How fast the replicas converged, if the check is about that.
     pub settled: Option<Settled>,
-    /// What happened, why, and after a semicolon the remedy. A check may leave out the request, key,
-    /// node or change; its result then names them in front.
-    pub detail: Option<String>,
+    /// What happened, and why. A check may leave out the request, key, node or change; its result
+    /// then names them in front.
+    pub statement: Option<String>,
+    /// What prevents it, or what to do next.
+    pub remedy: Option<String>,
 }
 
 /// How long the disks went on changing after the last disturbance.
@@ -91,12 +93,13 @@ impl Finding {
             key: None,
             node: None,
             settled: None,
-            detail: None,
+            statement: None,
+            remedy: None,
         }
     }
 
-    /// The detail with the number of cases and a full stop. It may begin with a name, so it is not
-    /// capitalized.
+    /// The statement, the remedy and the number of cases, with a full stop. It may begin with a
+    /// name, so it is not capitalized.
     #[doc(hidden)]
     pub fn sentence(&self) -> Option<String> {
         let cases = match self.status {
@@ -106,7 +109,11 @@ impl Finding {
             },
             _ => String::new(),
         };
-        self.detail.as_ref().map(|detail| format!("{detail}{cases}."))
+        let statement = self.statement.as_ref()?;
+        Some(match &self.remedy {
+            Some(remedy) => format!("{statement}; {remedy}{cases}."),
+            None => format!("{statement}{cases}."),
+        })
     }
 }
 

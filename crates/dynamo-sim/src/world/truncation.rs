@@ -54,11 +54,11 @@ impl Truncation {
     pub fn qualify(&self, findings: &mut [Finding]) {
         for finding in findings.iter_mut().filter(|it| it.status == Status::Holds) {
             *finding = Finding::plain(finding.check, Status::NotYetDue(Wait::Mending));
-            finding.detail = Some(format!(
-                "there was no violation up to {}, where the run reached a limit; shorten the run \
-                 to check all of it",
+            finding.statement = Some(format!(
+                "there was no violation up to {}, where the run reached a limit",
                 self.at
             ));
+            finding.remedy = Some("shorten the run to check all of it".into());
         }
     }
 }

@@ -111,7 +111,7 @@ impl Policy {
         let slack = periods * config.probe_every.as_micros() + config.deadline.as_micros();
         let has_passed =
             |window: Duration| silent.as_micros() > window.as_micros() * 101 / 100 + slack;
-        let detail = match config.max_hint_window {
+        let statement = match config.max_hint_window {
             // A request keeps the settings with which it began.
             _ if !config.hinted_handoff
                 && !known.faults.interrupts(by.into(), known.requests.began(request)) =>
@@ -128,8 +128,12 @@ impl Policy {
             ),
             _ => return,
         };
-        let (request, node, detail) = (Some(request), Some(owner), Some(detail));
-        step.report_naming(Named::Node, None, Finding { request, node, detail, ..step.breach() });
+        let (request, node, statement) = (Some(request), Some(owner), Some(statement));
+        step.report_naming(
+            Named::Node,
+            None,
+            Finding { request, node, statement, ..step.breach() },
+        );
     }
 }
 

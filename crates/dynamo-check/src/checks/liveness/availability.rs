@@ -21,9 +21,9 @@ use super::route::{Route, Standby};
 use super::setbacks::{Common, Incident, Setback};
 use crate::causes::{Evidence, NOW};
 use crate::check::property::Step;
+use crate::conditions::is_wrong_on_purpose;
 use crate::known::Known;
 use crate::model::{Flight, noted};
-use crate::severity::is_wrong_on_purpose;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Availability {

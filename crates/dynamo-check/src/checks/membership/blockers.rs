@@ -63,9 +63,9 @@ impl Blockers {
         // Votes that take longer than a round never count.
         if *rounds > ROUNDS && now.since(*since) > bound && life >= setup.shortest_tombstone_life()
         {
-            let detail =
+            let statement =
                 Some(format!("the former member {} blocks tombstone collection", setup.name(node)));
-            step.violate(Finding { key: Some(key.clone()), detail, ..step.breach() });
+            step.violate(Finding { key: Some(key.clone()), statement, ..step.breach() });
         }
     }
 }

@@ -6,6 +6,7 @@ use dynamo_sim::{Finding, Status, Time, Wait};
 
 use super::NAME;
 use crate::check::Named;
+use crate::detail::Detail;
 use crate::known::Known;
 
 /// The status of a change that has not taken effect.
@@ -32,10 +33,8 @@ pub(super) fn pending(
 ) -> (Finding, Named) {
     let cluster = &known.cluster;
     let name = |node| cluster.setup().name(node);
-    let result = |status, node, detail| Finding {
-        node,
-        detail: Some(detail),
-        ..Finding::plain(NAME, status)
+    let result = |status, node, detail: Detail| {
+        detail.describe(Finding { node, ..Finding::plain(NAME, status) })
     };
     let blocked = |node, detail| result(Status::NotYetDue(Wait::Mending), node, detail);
     // Nobody waits for a node that is being removed or replaced.
@@ -44,46 +43,32 @@ pub(super) fn pending(
         members.iter().copied().find(|node| !membership.is_removed(*node) && test(*node))
     };
     if let Some(node) = first(&|node| cluster.is_down(node)) {
-        return (
-            blocked(
-                Some(node),
-                format!(
-                    "the change waits for {node}, which is down; restart {node}, or give it up \
-                     with `remove {node}`",
-                    node = name(node)
-                ),
-            ),
-            Named::Node,
+        let name = name(node);
+        let detail = Detail::new(
+            format!("the change waits for {name}, which is down"),
+            format!("restart {name}, or give it up with `remove {name}`"),
         );
+        return (blocked(Some(node), detail), Named::Node);
     }
     let giver = first(&|node| givers.contains(&node));
     let unaware = first(&|node| cluster.memberships.of(node).history.get(stamp).is_none());
     let Some(faulty) = cluster.faulty() else {
-        return (
-            blocked(
-                giver.or(unaware),
-                "the change is held up by blocked links or lost \
-            messages; heal the links and stop the loss"
-                    .into(),
-            ),
-            Named::Nothing,
+        let detail = Detail::new(
+            "the change is held up by blocked links or lost messages",
+            "heal the links and stop the loss",
         );
+        return (blocked(giver.or(unaware), detail), Named::Nothing);
     };
     if let Some(node) = first(&|node| faulty.contains(&node)) {
-        return (
-            blocked(
-                Some(node),
-                format!(
-                    "the change waits for {}, which is paused, slow, full or partitioned; end \
-                     that fault",
-                    name(node)
-                ),
-            ),
-            Named::Node,
+        let name = name(node);
+        let detail = Detail::new(
+            format!("the change waits for {name}, which is paused, slow, full or partitioned"),
+            "end that fault",
         );
+        return (blocked(Some(node), detail), Named::Node);
     }
     let status = status(now, cluster.setup().config.detector != Detector::Contrary, known);
-    let detail = match (status, giver, unaware) {
+    let statement: String = match (status, giver, unaware) {
         (Status::Violated, Some(_), _) => {
             "the range transfer did not finish although the cluster is healthy".into()
         }
@@ -93,16 +78,17 @@ pub(super) fn pending(
         (Status::Violated, None, None) => {
             "the change did not complete although every member knows it and is healthy".into()
         }
-        (_, Some(node), _) => format!(
-            "the change waits for {}, which is transferring its ranges; run longer",
-            name(node)
-        ),
-        (_, None, Some(node)) => format!(
-            "the change waits for {}, which has not heard of it yet; run longer",
-            name(node)
-        ),
-        (_, None, None) => "the members have not all confirmed the change yet; run longer".into(),
+        (_, Some(node), _) => {
+            format!("the change waits for {}, which is transferring its ranges", name(node))
+        }
+        (_, None, Some(node)) => {
+            format!("the change waits for {}, which has not heard of it yet", name(node))
+        }
+        (_, None, None) => "the members have not all confirmed the change yet".into(),
     };
-    let named = if status == Status::Violated { Named::Nothing } else { Named::Node };
+    let (detail, named) = match status {
+        Status::Violated => (statement.into(), Named::Nothing),
+        _ => (Detail::new(statement, "run longer"), Named::Node),
+    };
     (result(status, giver.or(unaware), detail), named)
 }

@@ -55,8 +55,8 @@ impl Reads {
         };
         let breach =
             Finding { request: Some(request), key: Some(get.key.clone()), ..step.breach() };
-        let detail = Some(format!("{} {what}", names::subject(&breach, known)));
-        step.report_naming(Named::All, evidence, Finding { detail, ..breach });
+        let statement = Some(format!("{} {what}", names::subject(&breach, known)));
+        step.report_naming(Named::All, evidence, Finding { statement, ..breach });
         true
     }
 }

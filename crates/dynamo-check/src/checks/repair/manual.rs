@@ -8,6 +8,7 @@ use dynamo_sim::{EventId, Finding, TraceEvent};
 
 use crate::check::Named;
 use crate::check::property::Step;
+use crate::detail::Detail;
 use crate::known::Known;
 use crate::oracle::Cause;
 
@@ -61,26 +62,32 @@ impl ManualRepairs {
     }
 
     /// Names a repair that was left out, why, and the remedy.
-    pub(super) fn left_out(&self, known: &Known) -> Option<String> {
+    pub(super) fn left_out(&self, known: &Known) -> Option<Detail> {
         let name = |node| known.cluster.setup().name(node);
         let (node, why) = self.unchecked.iter().next()?;
         let node = name(*node);
         Some(match why {
-            Unchecked::Running => format!(
-                "the repair of {node} was not checked, because it is still running; run longer"
+            Unchecked::Running => Detail::new(
+                format!("the repair of {node} was not checked, because it is still running"),
+                "run longer",
             ),
-            Unchecked::Abandoned => format!(
-                "the repair of {node} was not checked, because a crash interrupted it; repeat \
-                 `repair {node}`"
+            Unchecked::Abandoned => Detail::new(
+                format!("the repair of {node} was not checked, because a crash interrupted it"),
+                format!("repeat `repair {node}`"),
             ),
-            Unchecked::FailedAt(at) => format!(
-                "the repair of {node} was not checked, because it failed at {at}; repeat `repair \
-                 {node}` once {at} is healthy",
-                at = name(*at)
-            ),
-            Unchecked::RingChanged => format!(
-                "the result of the repair of {node} was not checked, because the membership \
-                 changed meanwhile; repeat `repair {node}`"
+            Unchecked::FailedAt(at) => {
+                let at = name(*at);
+                Detail::new(
+                    format!("the repair of {node} was not checked, because it failed at {at}"),
+                    format!("repeat `repair {node}` once {at} is healthy"),
+                )
+            }
+            Unchecked::RingChanged => Detail::new(
+                format!(
+                    "the result of the repair of {node} was not checked, because the membership \
+                     changed meanwhile"
+                ),
+                format!("repeat `repair {node}`"),
             ),
         })
     }
@@ -120,16 +127,16 @@ fn judge(repairer: NodeId, key: Key, due: &Set<RequestId>, step: &mut Step) {
             |put: &&RequestId| !puts.is_covered(**put, &held) && !puts.is_victim_of_forgery(**put);
         if let Some(put) = due.iter().find(is_missing) {
             let setup = known.cluster.setup();
-            let detail = format!(
+            let statement = format!(
                 "the repair of {} reported success although {} still lacks the write",
                 setup.name(repairer),
                 setup.name(node)
             );
-            let (key, detail) = (Some(key.clone()), Some(detail));
+            let (key, statement) = (Some(key.clone()), Some(statement));
             step.report_naming(
                 Named::Node,
                 None,
-                Finding { key, node: Some(node), detail, ..step.breach_of(*put) },
+                Finding { key, node: Some(node), statement, ..step.breach_of(*put) },
             );
         }
     }

@@ -43,7 +43,7 @@ impl Collection {
             {
                 let breach = Finding { node: Some(change.place.0), ..step.breach_of(*delete) };
                 step.violate(Finding {
-                    detail: Some(
+                    statement: Some(
                         "the tombstone was collected before tombstone-life or gc-grace had passed"
                             .into(),
                     ),
