@@ -8,7 +8,8 @@ use std::path::Path;
 use std::{env, error::Error, fs};
 
 use dynamo_core::{Key, NodeId};
-use dynamo_scene::{Pick, STYLE, seen, svg};
+use dynamo_scene::stage::Drawing;
+use dynamo_scene::{Pick, STYLE, svg};
 use dynamo_sim::{Moment, PickName, Run, Time};
 
 fn main() -> Result<(), Box<dyn Error>> {
@@ -28,7 +29,9 @@ fn main() -> Result<(), Box<dyn Error>> {
         let pick = option("pick").and_then(|name| Pick::named(&PickName::new(name)?, key.as_ref()));
         let eyes =
             option("eyes").and_then(|it| it.trim_start_matches('n').parse().ok()).map(NodeId);
-        let items = seen(&view, eyes, key.as_ref(), pick.as_ref());
+        let items =
+            Drawing { eyes, focus: key.as_ref(), pick: pick.as_ref(), ..Drawing::of(&view) }
+                .items();
         let picture = svg::document(&items, &name, STYLE);
         fs::write(Path::new(folder).join(format!("{name}-{millis}.svg")), picture)?;
     }

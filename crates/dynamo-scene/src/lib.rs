@@ -75,10 +75,9 @@ pub use pick::Pick;
 pub use shape::{Item, Shape, Touch};
 pub use stage::belief as eyes;
 pub use stage::{
-    Knife, LAYERS, Lasso, Layer, NoCut, Stops, cut_off, is_crowd, is_same_ring, layers, seen, stage,
+    Knife, LAYERS, Lasso, Layer, NoCut, Stops, cut_off, is_crowd, is_same_ring, stage,
 };
-pub use words::captions::{Caption, caption};
-pub use words::{badges, captions, machines, members};
+pub use words::{badges, machines, members};
 
 /// The style sheet for [`svg::document`], in light and dark. Without one, every shape is black.
 // The page links these files, and should not be compiled again when one changes.

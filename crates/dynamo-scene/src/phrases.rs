@@ -20,7 +20,7 @@ pub mod until;
 pub use checks::{CheckWords, check, status};
 pub use commands::{command_help, refused, workload};
 pub use ends::{Tone, WAITING, ended_after, refusal, tone};
-pub use faults::{fault_section, recovery_found};
+pub use faults::recovery_found;
 pub use messages::{KindWords, kind, loss};
 pub use names::Names;
 pub use settings::sloppy_with_primaries;

@@ -79,17 +79,7 @@ pub use {gestures::lasso::lasso, gestures::lasso::marks};
 /// A view as shapes, from the back to the front. The versions of the key in focus give the hues;
 /// what is picked is marked.
 pub fn stage(view: &View, focus: Option<&Key>, pick: Option<&Pick>) -> Vec<Item> {
-    seen(view, None, focus, pick)
-}
-
-/// A view as one node sees it, with what differs from how things stand; as it is without a node.
-pub fn seen(
-    view: &View,
-    eyes: Option<NodeId>,
-    focus: Option<&Key>,
-    pick: Option<&Pick>,
-) -> Vec<Item> {
-    layers(LAYERS, view, eyes, focus, pick).into_iter().flatten().collect()
+    Drawing { focus, pick, ..Drawing::of(view) }.items()
 }
 
 /// The layers, from the back to the front.
@@ -122,17 +112,6 @@ pub fn is_same_ring(one: &View, other: &View) -> bool {
         && one.nodes.keys().eq(other.nodes.keys())
         && one.clients.keys().eq(other.clients.keys())
         && ring::keys::drawn(one).eq(ring::keys::drawn(other))
-}
-
-/// Some layers of what is [`seen`].
-pub fn layers<const N: usize>(
-    wanted: [Layer; N],
-    view: &View,
-    eyes: Option<NodeId>,
-    focus: Option<&Key>,
-    pick: Option<&Pick>,
-) -> [Vec<Item>; N] {
-    Drawing { eyes, focus, pick, ..Drawing::of(view) }.layers(wanted)
 }
 
 /// A view, how it is drawn, and what only its run can tell about it.
@@ -230,6 +209,11 @@ impl<'a> Drawing<'a> {
             is_brief: false,
             is_asking: false,
         }
+    }
+
+    /// The shapes of all layers, from the back to the front.
+    pub fn items(&self) -> Vec<Item> {
+        self.layers(LAYERS).into_iter().flatten().collect()
     }
 
     /// Some of its layers.

@@ -43,7 +43,6 @@ pub use endings::{End, Ending};
 pub use faults::blocked_links;
 #[doc(hidden)]
 pub use forwarding::is_takeover;
-pub(crate) use handoff::is_handoff;
 pub use messages::purpose;
 use naming::{Naming, Style};
 pub(crate) use narrator::Narrator;
@@ -272,19 +271,8 @@ impl Steps {
     }
 
     /// The caption of the `held` record, or else the newest one. It is true of the view.
+    /// Beside a picture of the key in `focus`, it names the key of any other version.
     pub fn caption(
-        &self,
-        run: &Run,
-        audit: &Audit,
-        view: &View,
-        held: Option<EventId>,
-    ) -> Option<Caption> {
-        self.caption_beside(run, audit, view, held, None)
-    }
-
-    /// The caption beside a picture of the key in `focus`. It names the key of any other version.
-    #[doc(hidden)]
-    pub fn caption_beside(
         &self,
         run: &Run,
         audit: &Audit,

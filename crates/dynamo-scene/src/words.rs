@@ -1,7 +1,7 @@
 //! A short description of everything that a run can hold.
 
-pub mod captions;
 pub mod causes;
+pub mod label;
 mod source;
 
 pub use crate::phrases::*;

@@ -2,7 +2,8 @@
 
 use dynamo_scene::ladder::{Context, Events, Scope, Source};
 use dynamo_scene::words::Names;
-use dynamo_scene::{Letters, Shape, caption, why};
+use dynamo_scene::words::label::record_label;
+use dynamo_scene::{Letters, Shape, why};
 use dynamo_sim::explain::{Question, explain};
 use dynamo_sim::{Moment, Run, Script, TraceEvent};
 
@@ -15,7 +16,7 @@ fn texts(script: Script) -> Vec<String> {
     let names = Names::of_setup(&run.script().setup);
     let mut texts = Vec::new();
     for (id, record) in trace.iter().take(3_000) {
-        texts.extend(caption(trace, &view, id).map(|it| it.text));
+        texts.extend(record_label(trace, &view, id));
         texts.push(source.words(id, names));
         if matches!(record.event, TraceEvent::OperationEnded { .. }) {
             let chain = explain(trace, &Question::Event(id));

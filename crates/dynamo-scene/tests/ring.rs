@@ -6,7 +6,7 @@ use dynamo_core::{Fact, Key, NodeId};
 use dynamo_scene::layout::{BAND, CENTRE};
 use dynamo_scene::shape::Point;
 use dynamo_scene::stage::{Drawing, Trail};
-use dynamo_scene::{Item, LAYERS, Layer, Shape, gossip, is_same_ring, layers, node_class, stage};
+use dynamo_scene::{Item, LAYERS, Layer, Shape, gossip, is_same_ring, node_class, stage};
 use dynamo_sim::trace::TraceEvent;
 use dynamo_sim::{Moment, Run, Time, View};
 use proptest::prelude::*;
@@ -237,7 +237,7 @@ fn views_with_the_same_ring_draw_the_same_ring_layer() {
     for kind in KINDS {
         let (run, key) = (run(&format!("nodes=5 {kind}"), commands), key("k1"));
         let views: Vec<View> = (0..6_000).step_by(25).map(|it| at(&run, it)).collect();
-        let ring = |view| layers([Layer::Ring], view, None, Some(&key), None);
+        let ring = |view| Drawing { focus: Some(&key), ..Drawing::of(view) }.layers([Layer::Ring]);
         let same: Vec<_> = views.windows(2).filter(|it| is_same_ring(&it[0], &it[1])).collect();
         assert!(same.len() > 220, "the layer is rarely redrawn");
         assert!(same.iter().all(|it| ring(&it[0]) == ring(&it[1])), "{kind}");

@@ -9,7 +9,8 @@ use dynamo_core::{Key, NodeId};
 use dynamo_scene::layout::{Size, WIDTH};
 use dynamo_scene::shape::{Point, Shape, number};
 use dynamo_scene::stage::in_crowd;
-use dynamo_scene::{Item, Pick, Touch, caption, stage, svg};
+use dynamo_scene::words::label::record_label;
+use dynamo_scene::{Item, Pick, Touch, stage, svg};
 use dynamo_sim::{Moment, Run, Script, Time, View};
 use expect_test::expect;
 
@@ -222,9 +223,9 @@ fn every_record_that_has_a_caption_has_a_short_sentence() {
         let run = run(text);
         let view = run.view_at(Moment::at(run.known_until()));
         for (id, _) in run.trace().iter() {
-            if let Some(caption) = caption(run.trace(), &view, id) {
-                assert!(caption.text.ends_with(['.', '?', '!']), "{}", caption.text);
-                assert!(caption.text.chars().count() < 200, "{}", caption.text);
+            if let Some(label) = record_label(run.trace(), &view, id) {
+                assert!(label.ends_with(['.', '?', '!']), "{label}");
+                assert!(label.chars().count() < 200, "{label}");
             }
         }
     }

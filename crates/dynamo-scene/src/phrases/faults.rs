@@ -37,15 +37,6 @@ pub(crate) fn disk_fault(node: NodeId, fault: DiskFault, slots: usize, names: Na
     }
 }
 
-/// The section of the paper behind a fault of a disk.
-pub fn fault_section(fault: DiskFault) -> &'static str {
-    match fault {
-        DiskFault::BufferLost => "6.1",
-        DiskFault::Wiped => "4.7",
-        DiskFault::Finished | DiskFault::Rotten | DiskFault::Restored | DiskFault::Outdated => "5",
-    }
-}
-
 /// What befalls a machine; nothing if what follows tells it.
 pub(crate) fn machine_fault(node: NodeId, fault: MachineFault, names: Names<'_>) -> Option<String> {
     let node = names.node(node);

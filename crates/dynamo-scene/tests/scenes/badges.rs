@@ -1,5 +1,7 @@
 //! Unusual states are drawn, and every kind of shape is explained.
 
+use dynamo_scene::stage::Drawing;
+
 use super::*;
 
 /// Everything that can befall a node, a join, and a look through the eyes of one.
@@ -26,7 +28,9 @@ fn every_kind_of_thing_that_is_drawn_has_a_badge() {
             let view = run.view_at(Moment::at(Time(millis * 1_000)));
             for eyes in [None, Some(NodeId(2))] {
                 let pick = Pick::Node(NodeId(1));
-                for item in dynamo_scene::seen(&view, eyes, Some(&key), Some(&pick)) {
+                let drawing =
+                    Drawing { eyes, focus: Some(&key), pick: Some(&pick), ..Drawing::of(&view) };
+                for item in drawing.items() {
                     let badge = dynamo_scene::badges::badge_of(&item.class);
                     assert!(badge.is_some(), "{} at {millis} ms: {}", item.id, item.class);
                 }
@@ -76,7 +80,7 @@ fn through_the_eyes_of_a_node_the_others_hold_nothing_that_it_could_see() {
     let (run, key) = (run(HINT), key("cart"));
     let view = run.view_at(Moment::at(Time(3_000_000)));
     let chips = |eyes| {
-        let items = dynamo_scene::seen(&view, eyes, Some(&key), None);
+        let items = Drawing { eyes, focus: Some(&key), ..Drawing::of(&view) }.items();
         let chips = items
             .into_iter()
             .filter(|item| item.id.starts_with("node.") && item.class.starts_with("chip "));

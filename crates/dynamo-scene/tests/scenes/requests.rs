@@ -98,34 +98,30 @@ fn a_node_says_its_state_in_words() {
 fn the_story_of_a_hint_in_captions() {
     let run = run(HINT);
     let view = run.view_at(Moment::at(Time(8_000_000)));
-    let told: Vec<String> = run
-        .trace()
-        .iter()
-        .filter_map(|(id, _)| caption(run.trace(), &view, id))
-        .map(|caption| format!("{} ({})", caption.text, caption.section))
-        .collect();
+    let told: Vec<String> =
+        run.trace().iter().filter_map(|(id, _)| record_label(run.trace(), &view, id)).collect();
     expect![[r#"
-        n5 crashes. (4.6)
-        c1 writes cart. (5)
-        n1 coordinates c1's request for cart: 2 of n4, n5 and n1 must respond. (4.5)
-        n1 stores version A of cart on disk: “milk”. (4.4)
-        n4 stores version A of cart on disk. (4.4)
-        The write of cart from n1 to n5 is lost. The receiver is down. ()
-        Quorum reached: n1 has 2 responses for c1's request. (4.5)
-        c1: Put succeeded: 2 replicas acknowledged it (W = 2). (4.5)
-        n1 suspects that n5 is down: no response to c1's request. (4.8.3)
-        n5 does not respond, so n2 is its fallback. (4.6)
-        Sloppy quorum: n2 stores version A of cart as a hint for n5. (4.4)
-        Sloppy quorum: n2 stores cart as a hint for n5. (4.6)
-        n5 starts. (4.6)
-        n1 receives a message from n5 and no longer suspects it. (4.8.3)
-        n5 stores version A of cart on disk. (4.4)
-        Anti-entropy synchronized cart between n4 and n5. (4.7)
-        Anti-entropy between n4 and n5 repaired 1 key (1 hash, 125 bytes sent). (4.7)
-        n2 sends its hinted replica of cart to n5 (hinted handoff). (4.6)
-        Hinted handoff: n2 delivers cart to n5. (4.6)
-        Hint delivered: n5 acknowledges cart to n2. (4.6)
-        Handoff complete: n5 already has cart, and n2 deletes its hint. (4.6)"#]]
+        n5 crashes.
+        c1 writes cart.
+        n1 coordinates c1's request for cart: 2 of n4, n5 and n1 must respond.
+        n1 stores version A of cart on disk: “milk”.
+        n4 stores version A of cart on disk.
+        The write of cart from n1 to n5 is lost. The receiver is down.
+        Quorum reached: n1 has 2 responses for c1's request.
+        c1: Put succeeded: 2 replicas acknowledged it (W = 2).
+        n1 suspects that n5 is down: no response to c1's request.
+        n5 does not respond, so n2 is its fallback.
+        Sloppy quorum: n2 stores version A of cart as a hint for n5.
+        Sloppy quorum: n2 stores cart as a hint for n5.
+        n5 starts.
+        n1 receives a message from n5 and no longer suspects it.
+        n5 stores version A of cart on disk.
+        Anti-entropy synchronized cart between n4 and n5.
+        Anti-entropy between n4 and n5 repaired 1 key (1 hash, 125 bytes sent).
+        n2 sends its hinted replica of cart to n5 (hinted handoff).
+        Hinted handoff: n2 delivers cart to n5.
+        Hint delivered: n5 acknowledges cart to n2.
+        Handoff complete: n5 already has cart, and n2 deletes its hint."#]]
     .assert_eq(&told.join("\n"));
 }
 
@@ -135,8 +131,7 @@ fn a_redirected_hint_is_not_called_handed_off() {
         at 0.1s crash n2\nat 0.1s crash n3\n\
         at 0.2s c1 put basket tea via n1\nat 1s restart n2\nat 4s remove n3\nuntil 12s\n");
     let view = run.view_at(Moment::at(Time(12_000_000)));
-    let captions = run.trace().iter().filter_map(|(id, _)| caption(run.trace(), &view, id));
-    let texts = captions.map(|caption| caption.text);
+    let texts = run.trace().iter().filter_map(|(id, _)| record_label(run.trace(), &view, id));
     let deletions: Vec<String> = texts.filter(|text| text.contains("deletes its hint")).collect();
     expect![[r#"
         Handoff complete: n2 already has basket, and n4 deletes its hint.

@@ -242,7 +242,7 @@ impl SharedRun {
 
     /// The caption of the `held` record in a view of this run, or else the newest one.
     pub fn caption(&self, view: &View, held: Option<EventId>) -> Option<Caption> {
-        self.index.steps.caption(&self.get(), &self.audit(), view, held)
+        self.caption_beside(view, held, None)
     }
 
     /// The caption beside a picture of the key in `focus`. It names the key of any other version.
@@ -252,7 +252,7 @@ impl SharedRun {
         held: Option<EventId>,
         focus: Option<&Key>,
     ) -> Option<Caption> {
-        self.index.steps.caption_beside(&self.get(), &self.audit(), view, held, focus)
+        self.index.steps.caption(&self.get(), &self.audit(), view, held, focus)
     }
 
     /// The text below the stage. Unless an author has written one, All keys and Gossip describe

@@ -5,8 +5,9 @@ use crate::kit::text::{fact, woven};
 use crate::parts::{key, link, node, time};
 use crate::state::store::Dispatch;
 use dynamo_core::{Duration, Endpoint, Message, MessageName, Shared, Store, Subject};
+use dynamo_scene::Pick;
 use dynamo_scene::steps::purpose;
-use dynamo_scene::{Pick, caption};
+use dynamo_scene::words::label::record_label;
 use dynamo_session::commands::message_faults::is_changeable;
 use dynamo_session::session::{Action, Input, Playback};
 use dynamo_session::shown::phrase::Phrase;
@@ -159,8 +160,8 @@ fn cause(shown: &Shown, dispatch: &Dispatch, cause: Option<EventId>) -> Html {
                     purpose(run.trace(), id),
                     shown.names().endpoint(name.from)
                 ),
-                None => caption(run.trace(), &shown.view, id)
-                    .map_or_else(|| log::Entry::of(shown, &row.row).what.to_string(), |it| it.text),
+                None => record_label(run.trace(), &shown.view, id)
+                    .unwrap_or_else(|| log::Entry::of(shown, &row.row).what.to_string()),
             };
             return tag::button("link", words, onclick);
         }
