@@ -13,7 +13,6 @@ use dynamo_core::{
     Outcome, Recovery, Ring, Slot, Versions, wire,
 };
 use dynamo_sim::link::Link;
-use dynamo_sim::script::decode;
 use dynamo_sim::{Saved, Script};
 use twox_hash::XxHash64;
 
@@ -128,7 +127,7 @@ fn assert_same<T: PartialEq + Debug>(again: Option<T>, read: T, written: &[u8]) 
 }
 
 fn script(bytes: &[u8]) -> Option<Check> {
-    let read: Script = decode(bytes).ok()?.parse().ok()?;
+    let read: Script = str::from_utf8(bytes).ok()?.parse().ok()?;
     Some(Box::new(move || {
         let written = read.to_string();
         assert_same(written.parse().ok(), read, written.as_bytes());
@@ -136,7 +135,7 @@ fn script(bytes: &[u8]) -> Option<Check> {
 }
 
 fn saved(bytes: &[u8]) -> Option<Check> {
-    let read: Saved = decode(bytes).ok()?.parse().ok()?;
+    let read: Saved = str::from_utf8(bytes).ok()?.parse().ok()?;
     Some(Box::new(move || {
         let written = read.to_string();
         assert_same(written.parse().ok(), read, written.as_bytes());

@@ -19,7 +19,9 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
-use dynamo_sim::script::{MAX_TEXT_BYTES, decode, misreading, setting_name, unused_settings};
+use dynamo_sim::script::{
+    MAX_TEXT_BYTES, check_encoding, misreading, setting_name, unused_settings,
+};
 use dynamo_sim::{ParseError, Saved, Script};
 
 use output::{print, write};
@@ -175,7 +177,7 @@ impl Source {
             false => fs::File::open(&self.file).and_then(read_script),
         };
         read.map_err(|error| error.to_string())
-            .and_then(|bytes| decode(&bytes).map_err(|error| error.to_string()))
+            .and_then(|bytes| decode(&bytes))
             .and_then(|text| choose(&text, self.branch.as_deref()).map(|saved| (text, saved)))
             .map_err(|error| format!("{}: {error}", self.name()))
     }
@@ -200,6 +202,13 @@ fn read_script(input: impl Read) -> io::Result<Vec<u8>> {
         )));
     }
     Ok(bytes)
+}
+
+/// UTF-8, or UTF-16 after a byte order mark.
+fn decode(bytes: &[u8]) -> Outcome<String> {
+    let (text, ..) = encoding_rs::UTF_8.decode(bytes);
+    check_encoding(&text, bytes.len()).map_err(|error| error.to_string())?;
+    Ok(text.into_owned())
 }
 
 /// A parsed script cannot tell `num_tokens=16` from the default, so only its text shows that the user

@@ -3,6 +3,8 @@
 
 #[path = "commands/effects.rs"]
 mod effects;
+#[path = "commands/encodings.rs"]
+mod encodings;
 mod ends;
 #[path = "commands/explain.rs"]
 mod explain;

@@ -1,10 +1,10 @@
-//! Reads the text or the bytes of a file as a run or a lesson.
+//! Reads the text of a file as a run or a lesson.
 
 use std::fmt;
 
 use dynamo_lessons::{Lesson, Problem};
 use dynamo_sim::ParseError;
-use dynamo_sim::script::{MAX_TEXT_BYTES, decode, misreading};
+use dynamo_sim::script::{MAX_TEXT_BYTES, check_encoding, misreading};
 
 use crate::course::outdated;
 use crate::course::study::Study;
@@ -66,8 +66,8 @@ fn misreading_in(text: &str) -> Option<ParseError> {
 pub const MOST_BYTES: usize = 2 * MAX_TEXT_BYTES;
 
 /// What an export for students is, and how to open it. `package.js` writes these beginnings.
-fn export_kind(bytes: &[u8]) -> Option<&'static str> {
-    let head = String::from_utf8_lossy(&bytes[..bytes.len().min(1_000)]);
+fn export_kind(text: &str) -> Option<&'static str> {
+    let head = &text[..text.floor_char_boundary(1_000)];
     if head.starts_with("<!doctype html>") && head.contains("<meta name=\"lesson\"") {
         Some(
             "it is a web page for students. Double-click it to open it in a browser, where Share can save its lesson",
@@ -79,7 +79,7 @@ fn export_kind(bytes: &[u8]) -> Option<&'static str> {
     }
 }
 
-/// The state in which a file of this size is open, of which `bytes` may be only the beginning.
+/// The state in which a file of `size` bytes is open, of which `text` may be only the beginning.
 ///
 /// # Errors
 ///
@@ -87,24 +87,24 @@ fn export_kind(bytes: &[u8]) -> Option<&'static str> {
 pub fn opened(
     workspace: &mut Workspace,
     session: &Session,
-    bytes: &[u8],
+    text: &str,
     size: usize,
 ) -> Result<Session, String> {
-    if let Some(kind) = export_kind(bytes) {
+    if let Some(kind) = export_kind(text) {
         return Err(kind.into());
     } else if size > MOST_BYTES {
         return Err(format!("it has {size} bytes and the limit is {MAX_TEXT_BYTES}"));
     }
-    let text = decode(bytes).map_err(|wrong| wrong.to_string())?;
-    let editable = file::unmarked(&text);
-    let show = opening(editable.unwrap_or(&text)).map_err(|wrong| wrong.to_string())?;
+    check_encoding(text, size).map_err(|wrong| wrong.to_string())?;
+    let editable = file::unmarked(text);
+    let show = opening(editable.unwrap_or(text)).map_err(|wrong| wrong.to_string())?;
     let next = match editable {
         Some(text) => workspace.open_file(session, text, show),
         None => session.reduce(show),
     };
     let next = next.with_author_warned();
     // Only the text has words such as `quorum`. The open run has their numbers.
-    Ok(match misreading_in(editable.unwrap_or(&text)) {
+    Ok(match misreading_in(editable.unwrap_or(text)) {
         Some(error) => next.reduce(Action::Fail(problems::misread(&error))),
         None => next,
     })

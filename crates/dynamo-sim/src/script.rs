@@ -81,7 +81,7 @@ pub use setting::Setting;
 pub use setting_spec::{FIELDS, Field, SettingGroup, SettingSpec};
 pub use setting_table::{NOT_FOUND_LABEL, SETTINGS};
 pub use setup::{Driven, Setup};
-pub use source::decode;
+pub use source::check_encoding;
 #[doc(hidden)]
 pub use source::half_width;
 pub(crate) use source::is_space;

@@ -1,6 +1,5 @@
 //! Runs as people type and save them open like clean ones, and what stays wrong is told plainly.
 
-use dynamo_sim::script::decode;
 use dynamo_sim::{ParseError, Saved, Script};
 
 const CLEAN: &str = "dynamo 1\n# Käse\nsetup nodes=5 n=3 r=2 w=2 seed=7\nat 1s crash n3\n\
@@ -27,43 +26,21 @@ fn setup(typed: &str) -> String {
     }
 }
 
-fn utf16(text: &str, bytes: impl Fn(u16) -> [u8; 2]) -> Vec<u8> {
-    text.encode_utf16().flat_map(bytes).collect()
-}
-
 #[test]
 fn a_file_is_read_however_it_was_saved() {
-    let marked = format!("\u{feff}{CLEAN}");
-    let windows = CLEAN.replace('\n', "\r\n");
-    for (how, bytes) in [
-        ("clean", CLEAN.as_bytes().to_vec()),
-        ("byte order mark", marked.as_bytes().to_vec()),
-        ("UTF-16, little end first", utf16(&marked, u16::to_le_bytes)),
-        ("UTF-16, big end first", utf16(&marked, u16::to_be_bytes)),
-        ("UTF-16 without a mark, little end first", utf16(CLEAN, u16::to_le_bytes)),
-        ("UTF-16 without a mark, big end first", utf16(CLEAN, u16::to_be_bytes)),
-        ("Windows", windows.as_bytes().to_vec()),
-        ("converted twice", CLEAN.replace('\n', "\r\r\n").into_bytes()),
-        ("old Mac", CLEAN.replace('\n', "\r").into_bytes()),
-        ("separators of lines", CLEAN.replace('\n', "\u{2028}").into_bytes()),
-        ("UTF-16 and Windows", utf16(&format!("\u{feff}{windows}"), u16::to_le_bytes)),
+    for (how, text) in [
+        ("clean", CLEAN.to_string()),
+        ("byte order mark", format!("\u{feff}{CLEAN}")),
+        ("Windows", CLEAN.replace('\n', "\r\n")),
+        ("converted twice", CLEAN.replace('\n', "\r\r\n")),
+        ("old Mac", CLEAN.replace('\n', "\r")),
+        ("separators of lines", CLEAN.replace('\n', "\u{2028}")),
     ] {
-        let text = decode(&bytes).unwrap_or_else(|wrong| panic!("{how}: {wrong}"));
         let run = text.parse::<Script>().map(|script| script.to_string());
         assert_eq!(run.as_deref(), Ok(CLEAN), "{how}");
         let saved = text.parse::<Saved>().map(|saved| saved.to_string());
         assert_eq!(saved.as_deref(), Ok(CLEAN), "{how}, with branches");
     }
-}
-
-#[test]
-fn a_code_page_is_not_guessed() {
-    let windows: Vec<u8> = CLEAN.chars().map(|c| u8::try_from(c).unwrap_or(b'?')).collect();
-    let half = &utf16(CLEAN, u16::to_le_bytes)[..21];
-    let said = [windows.as_slice(), half].map(|bytes| decode(bytes).unwrap_err().to_string());
-    let expected = "expected UTF-8 text (save the file with this encoding)";
-    assert_eq!(said[0], format!("line 2, column 4: {expected}, found byte 0xe4"));
-    assert_eq!(said[1], format!("line 2, column 2: {expected}, found byte 0x20"));
 }
 
 #[test]

@@ -235,7 +235,7 @@ journey("a run that is too long for a link is offered as a file", async ({ page 
 async function drop(page, name, content) {
   const held = await page.evaluateHandle(([name, content]) => {
     const held = new DataTransfer();
-    held.items.add(new File([content], name));
+    held.items.add(new File([Array.isArray(content) ? Uint8Array.from(content) : content], name));
     return held;
   }, [name, content]);
   await page.dispatchEvent("main", "dragover", { dataTransfer: held });
@@ -284,12 +284,21 @@ journey("a file that is no run says what is wrong and where, and nothing is lost
     ["dynamo 1\nsetup nodes=5\nat 1s explode\n", /line 3, column 7: expected a command, .*, found explode/],
     ["", /line 1, column 1: expected a command, found empty input/],
     ["\u0000\ufffd\u0001", /line 1, column 1/],
+    [[...Buffer.from("dynamo 1\n# Käse\n", "latin1")], /line 2, column 4: expected UTF-8 text \(save the file with this encoding\)/],
+    [[...Buffer.from("dynamo 1\n", "utf16le")], /UTF-16 without a byte order mark/],
   ]) {
     await drop(page, "wrong.txt", content);
     await notice(page).getByText(said).waitFor();
     assert.equal(await text(page), before);
   }
   assert.equal(await value.inputValue(), "half typed");
+});
+
+journey("a file opens in UTF-16 with a byte order mark, and with a U+FFFD of its own", async ({ page }) => {
+  for (const [value, mark, encoding] of [["Käse", "\ufeff", "utf16le"], ["K\ufffdse", "", "utf8"]]) {
+    await drop(page, "run.txt", [...Buffer.from(`${mark}dynamo 1\n# ${value}\nsetup nodes=5\n`, encoding)]);
+    await page.waitForFunction((value) => dynamo.text().includes(value), value);
+  }
 });
 
 journey("every run to watch is on a card, breaks no promise, and leads to the next", { hash: "#page=examples" }, async ({ page }) => {

@@ -8,10 +8,8 @@ use dynamo_session::session::{Action, Session};
 use dynamo_session::storage::library::Entry;
 use dynamo_session::storage::workspace::file;
 use gloo_timers::callback::Timeout;
-use js_sys::Uint8Array;
 use wasm_bindgen::prelude::*;
-use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{Blob, DragEvent, Event, File, HtmlAnchorElement, HtmlInputElement, Url};
+use web_sys::{Blob, DragEvent, Event, File, FileReader, HtmlAnchorElement, HtmlInputElement, Url};
 
 use crate::kit::hooks::use_window_event;
 use crate::kit::prelude::*;
@@ -170,23 +168,38 @@ pub fn choose(dispatch: &Dispatch) {
 
 /// Opens a file once the browser has read it.
 fn read(file: File, dispatch: Dispatch) {
-    spawn_local(async move {
-        let head = file.slice_with_f64_and_f64(0.0, MOST_BYTES as f64);
-        let head = head.unwrap_or_else(|_| file.clone().into());
-        let bytes = JsFuture::from(head.array_buffer()).await;
-        let bytes = bytes.map(|it| Uint8Array::new(&it).to_vec());
-        dispatch.change(&|workspace, session| {
-            let next = match &bytes {
-                Ok(bytes) => opened(workspace, session, bytes, file.size() as usize),
-                Err(_) => Err("the browser could not read it".into()),
-            };
-            next.unwrap_or_else(|why| {
-                session.reduce(Action::Fail(format!(
-                    "{} cannot be opened: {why}. The current run is unchanged.",
-                    file.name()
-                )))
-            })
-        });
+    if read_then_open(file.clone(), dispatch.clone()).is_err() {
+        open(&file, None, &dispatch);
+    }
+}
+
+/// The browser decodes UTF-8, or UTF-16 after a byte order mark.
+fn read_then_open(file: File, dispatch: Dispatch) -> Result<(), JsValue> {
+    let reader = FileReader::new()?;
+    reader.read_as_text(&file.slice_with_f64_and_f64(0.0, MOST_BYTES as f64)?)?;
+    let finished = reader.clone();
+    // This event also follows an error, after which there is no result.
+    let listener = Closure::once_into_js(move || {
+        let text = finished.result().ok().and_then(|result| result.as_string());
+        open(&file, text.as_deref(), &dispatch);
+    });
+    reader.set_onloadend(Some(listener.unchecked_ref()));
+    Ok(())
+}
+
+/// Opens the text of a file, if it could be read, or says why not.
+fn open(file: &File, text: Option<&str>, dispatch: &Dispatch) {
+    dispatch.change(&|workspace, session| {
+        let next = match text {
+            Some(text) => opened(workspace, session, text, file.size() as usize),
+            None => Err("the browser could not read it".into()),
+        };
+        next.unwrap_or_else(|why| {
+            session.reduce(Action::Fail(format!(
+                "{} cannot be opened: {why}. The current run is unchanged.",
+                file.name()
+            )))
+        })
     });
 }
 

@@ -160,10 +160,10 @@ fn an_export_for_students_says_what_it_is() {
     let Tab { mut workspace, session, .. } = Tab::first();
     for (head, kind) in [
         ("<!doctype html><html><meta name=\"lesson\" content=\"", "web page"),
-        ("PK\u{3}\u{4}imsmanifest.xml", "SCORM package"),
+        ("PK\u{3}\u{4}\0\u{fffd}imsmanifest.xml", "SCORM package"),
         ("<!doctype html><html>", "3000000 bytes"),
     ] {
-        let why = opened(&mut workspace, &session, head.as_bytes(), 3_000_000).unwrap_err();
+        let why = opened(&mut workspace, &session, head, 3_000_000).unwrap_err();
         assert!(why.contains(kind), "{why}");
     }
 }

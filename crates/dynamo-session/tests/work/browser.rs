@@ -177,7 +177,7 @@ impl Tab {
     }
 
     pub fn open_file(&mut self, text: &str) -> &mut Tab {
-        let next = files::opened(&mut self.workspace, &self.session, text.as_bytes(), text.len());
+        let next = files::opened(&mut self.workspace, &self.session, text, text.len());
         self.change(|_| next.expect(text))
     }
 

@@ -1,43 +1,38 @@
-//! From the bytes of a file to text, and from text to lines.
+//! The text of a file: whether it was decoded, and its lines.
 
 use super::error::ParseError;
 
-/// Reads the bytes of a file: UTF-8, or UTF-16 as some editors and shells save it. Other encodings
-/// cannot be told apart, so they are refused with the place of the first letter that is not UTF-8.
-pub fn decode(bytes: &[u8]) -> Result<String, ParseError> {
-    // A run begins with an ASCII letter, so the place of the zero byte tells the byte order.
-    let unit = match bytes {
-        [0xff, 0xfe, ..] | [b'\t'..=b'z', 0, ..] => u16::from_le_bytes,
-        [0xfe, 0xff, ..] | [0, b'\t'..=b'z', ..] => u16::from_be_bytes,
-        _ => {
-            let text = std::str::from_utf8(bytes).map_err(|wrong| {
-                let (read, rest) = bytes.split_at(wrong.valid_up_to());
-                let found = rest.first().map_or(String::new(), |byte| format!("byte 0x{byte:02x}"));
-                undecodable(&String::from_utf8_lossy(read), found)
-            })?;
-            return Ok(text.to_string());
-        }
-    };
-    let (pairs, rest) = bytes.as_chunks::<2>();
-    let mut text = String::new();
-    for letter in char::decode_utf16(pairs.iter().map(|pair| unit(*pair))) {
-        let letter = letter
-            .map_err(|half| undecodable(&text, format!("0x{:04x}", half.unpaired_surrogate())))?;
-        text.push(letter);
+/// Checks the text of a file of `size` bytes that was decoded as browsers do: as UTF-16 after a byte
+/// order mark, or else as UTF-8, with U+FFFD for whatever is invalid.
+///
+/// # Errors
+///
+/// The first place that shows another encoding.
+pub fn check_encoding(text: &str, size: usize) -> Result<(), ParseError> {
+    // A file begins with an ASCII character, which has a zero byte in UTF-16.
+    if let Some((at, _)) = text.char_indices().take(2).find(|(_, it)| *it == '\0') {
+        return Err(undecodable(
+            &text[..at],
+            "a zero byte, as in UTF-16 without a byte order mark",
+        ));
     }
-    match rest {
-        [] => Ok(text),
-        [byte, ..] => Err(undecodable(&text, format!("byte 0x{byte:02x}"))),
+    // We save plain UTF-8, whose size decoding does not change. A U+FFFD there is the author's.
+    if text.len() == size {
+        return Ok(());
+    }
+    match text.split_once(char::REPLACEMENT_CHARACTER) {
+        Some((read, _)) => Err(undecodable(read, "a character that cannot be decoded")),
+        None => Ok(()),
     }
 }
 
-fn undecodable(read: &str, found: String) -> ParseError {
+fn undecodable(read: &str, found: &str) -> ParseError {
     let line = read.matches('\n').count() + 1;
     let column = read.rsplit('\n').next().map_or(0, |line| line.chars().count()) + 1;
     ParseError {
         line,
         column,
-        found,
+        found: found.to_string(),
         expected: "UTF-8 text (save the file with this encoding)".to_string(),
         meant: None,
         example: None,
