@@ -17,9 +17,9 @@ use dynamo_scene::{Pick, excerpt};
 use dynamo_session::session::{Action, Explain, Select};
 use dynamo_session::shown::Shown;
 use dynamo_session::shown::phrase::{Part, Phrase};
-use dynamo_session::sort::InOrder;
 use dynamo_sim::explain::Question;
 use dynamo_sim::{Command, Time};
+use itertools::Itertools;
 use yew::prelude::*;
 
 use crate::kit::tag;
@@ -96,7 +96,8 @@ pub fn hint(label: Html, chips: Html) -> Html {
 /// The siblings of a key, each with its value. A long clock is left to the Replicas view.
 pub fn versions(shown: &Shown, key: &Key, set: &Versions) -> Html {
     const LONGEST_CLOCK: usize = 18;
-    let siblings = set.siblings().in_order(|(_, sibling)| shown.version(key, sibling.request));
+    let siblings =
+        set.siblings().sorted_by_cached_key(|(_, sibling)| shown.version(key, sibling.request));
     let notation = Notation::of(shown.run.get().trace(), &shown.view, key);
     let clock = |dot| Some(notation.text(set, dot)).filter(|text| text.len() <= LONGEST_CLOCK);
     html! {

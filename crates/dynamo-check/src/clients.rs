@@ -17,7 +17,8 @@ mod faults;
 #[cfg(test)]
 mod tests;
 
-use dynamo_core::collections::long_map::LongMap;
+use std::collections::BTreeMap;
+
 use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Key, RequestId, Shared, Sibling, Versioning};
 use dynamo_sim::trace::{Access, Ended, Started};
@@ -143,7 +144,7 @@ struct Open {
 pub(crate) struct ClientHistory {
     faults: Faults,
     keys: Map<Key, Shared<OfKey>>,
-    open: LongMap<RequestId, Open>,
+    open: BTreeMap<RequestId, Open>,
     /// What the last event broke.
     pub(crate) breach: Option<Breach>,
 }
@@ -153,7 +154,7 @@ impl ClientHistory {
         ClientHistory {
             faults: Faults::new(setup),
             keys: Map::new(),
-            open: LongMap::default(),
+            open: BTreeMap::default(),
             breach: None,
         }
     }

@@ -10,7 +10,6 @@ mod grounds;
 mod results;
 mod symptom;
 
-use dynamo_core::collections::sorted;
 use dynamo_core::{Endpoint, NodeId, Replica, RequestId, Subject};
 use dynamo_sim::account::Account;
 use dynamo_sim::explain::{Question, Step, explain};
@@ -242,7 +241,9 @@ impl<'a> Inquiry<'a> {
             }
             None => self.view.name(it.node),
         };
-        let names: Vec<String> = sorted(replicas.to_vec()).into_iter().map(name).collect();
+        let mut replicas = replicas.to_vec();
+        replicas.sort_unstable();
+        let names: Vec<String> = replicas.into_iter().map(name).collect();
         english::listed(&names)
     }
 }

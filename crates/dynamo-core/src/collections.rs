@@ -4,22 +4,12 @@
 //! tree, and it adds far less code to the page for each type. Large collections, such as a disk,
 //! use a search tree.
 
-#[doc(hidden)]
-pub mod long_map;
-
-use alloc::collections::BinaryHeap;
 use alloc::vec::Vec;
 
 use serde::{Deserialize, Deserializer, Serialize};
 
 /// An ordered map.
 pub type Map<K, V> = litemap::LiteMap<K, V>;
-
-/// These items in ascending order. A heap sort adds far less code for each type than the sort of a
-/// slice.
-pub fn sorted<T: Ord>(items: Vec<T>) -> Vec<T> {
-    BinaryHeap::from(items).into_sorted_vec()
-}
 
 /// A map of these pairs. It inserts them one by one, since a sort adds kilobytes of code for each
 /// type.

@@ -3,7 +3,7 @@
 
 use std::ops::Range;
 
-use dynamo_core::collections::{Map, sorted};
+use dynamo_core::collections::Map;
 use dynamo_sim::{ParseError, Script, Seed, Time};
 use serde::{Deserialize, Serialize};
 
@@ -105,7 +105,8 @@ impl CellResult {
     /// Adds other runs of the same cell. Fails if a seed was played twice, since it would count
     /// twice.
     pub fn add(&mut self, other: &CellResult) -> Result<(), String> {
-        let seeds = sorted([&*self.seeds, &*other.seeds].concat());
+        let mut seeds = [&*self.seeds, &*other.seeds].concat();
+        seeds.sort_unstable();
         if let Some(two) = seeds.windows(2).find(|two| two[1].0 < two[0].1) {
             return Err(format!(
                 "seed {} appears in two of these results and would count twice",

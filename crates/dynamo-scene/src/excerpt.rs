@@ -92,7 +92,8 @@ fn shortest(value: &str, others: &[&str], fits: &dyn Fn(&str) -> bool) -> String
         .enumerate()
         .filter(|it| *it.1 != "…")
         .map(|(index, it)| (shared(it), rank(index), index));
-    let mut ranked = dynamo_core::collections::sorted(ranked.collect());
+    let mut ranked: Vec<_> = ranked.collect();
+    ranked.sort_unstable();
     let (mut untold, mut needed): (Vec<_>, _) = (foreign.iter().collect(), 0);
     loop {
         let lacking =
@@ -129,9 +130,10 @@ fn shortest(value: &str, others: &[&str], fits: &dyn Fn(&str) -> bool) -> String
 
 /// Those of the needed parts that fit whole, if any does. Earlier ones come first: the ellipsis
 /// after them tells a union from the sibling that ends there.
-fn some_of(parts: &[&str], needed: Vec<usize>, fits: &dyn Fn(&str) -> bool) -> Option<String> {
+fn some_of(parts: &[&str], mut needed: Vec<usize>, fits: &dyn Fn(&str) -> bool) -> Option<String> {
     let (mut kept, mut best) = (vec![false; parts.len()], None);
-    for index in dynamo_core::collections::sorted(needed) {
+    needed.sort_unstable();
+    for index in needed {
         kept[index] = true;
         let text = joined(parts, &kept).replace("… ", "…");
         if fits(&text) {

@@ -6,7 +6,6 @@ mod notation;
 
 use std::fmt;
 
-use dynamo_core::collections::sorted;
 use serde::Deserializer;
 use serde::de::{MapAccess, Visitor};
 use serde_json::value::RawValue;
@@ -99,8 +98,9 @@ fn respelled(json: &str, depth: usize) -> String {
     let mut parts = Vec::new();
     if let Some(fields) = fields(json) {
         // Of two fields with one name, readers take the last, so those keep their order.
-        for (name, at) in sorted(fields.iter().map(|it| it.name.as_str()).zip(0_usize..).collect())
-        {
+        let mut order: Vec<_> = fields.iter().map(|it| it.name.as_str()).zip(0_usize..).collect();
+        order.sort_unstable();
+        for (name, at) in order {
             parts.push(format!("{}:{}", quoted(name), respelled(fields[at].value, depth - 1)));
         }
         format!("{{{}}}", parts.join(","))

@@ -13,7 +13,6 @@ pub mod merge;
 pub mod selection;
 pub mod session;
 pub mod shown;
-pub mod sort;
 pub mod status;
 pub mod storage;
 pub mod tour;

@@ -27,6 +27,7 @@ use dynamo_scene::words::Names;
 use dynamo_sim::trace::Ended;
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{Command, EventId, Moment, Place, TraceEvent, Tree, View};
+use itertools::Itertools;
 
 use crate::merge::Merging;
 use crate::selection::Mode;
@@ -35,7 +36,6 @@ use crate::selection::why::Why;
 use crate::session::Rest;
 use crate::shown::health::Report;
 use crate::shown::pair::Beside;
-use crate::sort::InOrder;
 use crate::status::Status;
 use crate::trace::index::key_or_first;
 use crate::trace::shared::{SharedRun, Viewer};
@@ -234,7 +234,7 @@ impl Shown {
     pub fn puts<'a>(&'a self, key: &'a Key) -> impl DoubleEndedIterator<Item = &'a RequestView> {
         let requests = self.view.requests.values().map(|request| &**request);
         let puts = requests.filter(|request| request.started.key == *key && is_put(request));
-        puts.in_order(|request| request.event)
+        puts.sorted_by_key(|request| request.event)
     }
 
     /// The value that a put wrote; `None` if it deleted.

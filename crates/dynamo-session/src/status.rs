@@ -14,8 +14,8 @@ mod survey;
 use dynamo_core::{ClientId, Key, NodeId};
 use dynamo_scene::words::listed;
 use dynamo_sim::{Command, View};
+use itertools::Itertools;
 
-use crate::sort::InOrder;
 use crate::trace::cluster::is_running;
 use crate::trace::shared::SharedRun;
 use crate::words::quoted;
@@ -212,7 +212,7 @@ fn problems_in(view: &View, situation: Situation<'_>, damage: &Damage) -> Vec<Pr
         });
         problems.push(problem);
     }
-    problems.into_iter().in_order(|problem| problem.concern).collect()
+    problems.into_iter().sorted_by_key(|problem| problem.concern).collect()
 }
 
 /// The damage can be older than the last click, which may have crashed its node.
@@ -236,8 +236,8 @@ fn named(view: &View, nodes: &[NodeId]) -> String {
     listed(&nodes.iter().map(|node| view.name(*node)).collect::<Vec<_>>())
 }
 
-fn distinct(nodes: Vec<NodeId>) -> Vec<NodeId> {
-    let mut nodes = dynamo_core::collections::sorted(nodes);
+fn distinct(mut nodes: Vec<NodeId>) -> Vec<NodeId> {
+    nodes.sort_unstable();
     nodes.dedup();
     nodes
 }

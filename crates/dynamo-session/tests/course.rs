@@ -162,10 +162,9 @@ fn the_outlined_quorums_are_those_of_the_text() {
         let quorums =
             Shown { step_view, ..shown(&session, session.playhead()) }.quorums().expect(name);
         for (counted, nodes) in [quorums.write, quorums.read].into_iter().zip(expected) {
-            assert_eq!(
-                dynamo_core::collections::sorted(counted.expect(name).nodes),
-                nodes.map(NodeId)
-            );
+            let mut counted = counted.expect(name).nodes;
+            counted.sort_unstable();
+            assert_eq!(counted, nodes.map(NodeId));
         }
     }
 }

@@ -26,6 +26,7 @@ use dynamo_session::trace::walkthrough::{Picture, Step};
 use dynamo_sim::explain::Question;
 use dynamo_sim::link::Link;
 use dynamo_sim::{Run, Saved, Seed, TraceEvent};
+use itertools::Itertools;
 
 use crate::integration::driver::{after, caption, labels, opened};
 
@@ -220,7 +221,7 @@ fn explained(script: &str) -> (Session, Vec<Step>, Option<Choice>) {
 fn outlined(picture: &Picture) -> [Vec<u16>; 2] {
     [&picture.quorums.write, &picture.quorums.read].map(|it| {
         let nodes = it.iter().flat_map(|it| &it.nodes);
-        dynamo_core::collections::sorted(nodes.map(|it| it.0).collect())
+        nodes.map(|it| it.0).sorted().collect()
     })
 }
 

@@ -239,7 +239,8 @@ impl Attempt {
         let in_time = self.contacts.iter().enumerate().filter_map(|(index, contact)| {
             Some((contact.response.filter(|at| self.is_open_at(*at))?, index))
         });
-        let order = dynamo_core::collections::sorted(in_time.collect());
+        let mut order: Vec<_> = in_time.collect();
+        order.sort_unstable();
         order.into_iter().map(|(_, index)| &self.contacts[index]).collect()
     }
 

@@ -17,8 +17,7 @@ const LAYERS: [&[&str]; 6] = [
 ];
 
 /// The modules of the session. Each imports only those before it.
-const SUBJECTS: [&str; 16] = [
-    "sort",
+const SUBJECTS: [&str; 15] = [
     "words",
     "trace",
     "commands",

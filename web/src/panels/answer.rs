@@ -3,18 +3,17 @@
 use std::cell::RefCell;
 
 use dynamo_check::audit::{Anomaly, Concurrent, Flag, Unseen};
-use dynamo_core::collections::sorted;
 use dynamo_core::{ClientId, NodeId, Refusal, RequestId};
 use dynamo_scene::steps::explanation::delay;
 use dynamo_scene::words::{Tone, WAITING, ended_after, instant, tone};
 use dynamo_session::shown::Shown;
-use dynamo_session::sort::InOrder;
 use dynamo_session::trace::flags;
 use dynamo_sim::account::{Account, Failure, Words};
 use dynamo_sim::explain::Question;
 use dynamo_sim::trace::{Access, Ended};
 use dynamo_sim::view::RequestView;
 use dynamo_sim::{EventId, english};
+use itertools::Itertools;
 
 use crate::kit::prelude::*;
 use crate::kit::tag;
@@ -221,7 +220,7 @@ fn answer(
         Ended::Found { siblings } => siblings.as_slice(),
         _ => &[],
     };
-    let got = siblings.iter().in_order(|it| shown.version(key, it.request));
+    let got = siblings.iter().sorted_by_cached_key(|it| shown.version(key, it.request));
     let values: Vec<&str> = siblings.iter().filter_map(|sibling| sibling.text()).collect();
     let draw = |put| match siblings.len() {
         count if count > MOST_VALUES => version(shown, key, put),
@@ -385,7 +384,7 @@ fn places(shown: &Shown, control: Controls<'_>, put: &Account) -> Html {
     let mut sentence = Vec::new();
     for (clause, (start, nodes)) in clauses.iter().enumerate() {
         sentence.push(Html::from(*start));
-        for (at, node) in sorted(nodes.clone()).into_iter().enumerate() {
+        for (at, node) in nodes.iter().copied().sorted_unstable().enumerate() {
             let joint = match nodes.len() - at {
                 1 if clause + 1 == clauses.len() => ".",
                 2 => " and",

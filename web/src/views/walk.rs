@@ -2,7 +2,6 @@
 
 use dynamo_core::{Key, NodeId, Ring};
 use dynamo_scene::node_class;
-use dynamo_session::sort::InOrder;
 use dynamo_sim::View;
 use itertools::Itertools;
 use yew::prelude::*;
@@ -25,7 +24,7 @@ fn tokens(ring: &Ring, key: &Key, primaries: &[NodeId]) -> Vec<(NodeId, Option<u
         ring.marks_of(node)
             .map(move |at| (at.0.wrapping_sub(start), node, (at == first).then_some(rank)))
     });
-    let passed = all.filter(|it| it.0 <= last.0.wrapping_sub(start)).in_order(|it| it.0);
+    let passed = all.filter(|it| it.0 <= last.0.wrapping_sub(start)).sorted_by_key(|it| it.0);
     passed.map(|(_, node, rank)| (node, rank)).collect()
 }
 

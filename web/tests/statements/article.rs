@@ -1,12 +1,12 @@
 //! The article's figures, for more choices than a browser has time for.
 
-use dynamo_core::collections::sorted;
 use dynamo_session::address::options::with_options;
 use dynamo_session::course::topics::topics;
 use dynamo_session::host::RequestResult;
 use dynamo_session::host::queue::{Next, Queue};
 use dynamo_session::session::Session;
 use dynamo_web::panels::quorums::drawing;
+use itertools::Itertools;
 
 use super::{parts, read};
 use crate::integration::driver::{caption, opened, shown};
@@ -97,7 +97,7 @@ fn the_script_of_the_figures_knows_every_field_of_a_setup() {
     let [list] = parts(include_str!("../../example/article.js"), "const SETTINGS = `*`").unwrap();
     let fields = dynamo_sim::script::SETTINGS.iter().filter(|spec| spec.field.is_some());
     let expected = fields.flat_map(|spec| spec.keywords()).chain(["sloppy"]);
-    assert_eq!(sorted(list.split_whitespace().collect()), sorted(expected.collect()));
+    assert_eq!(list.split_whitespace().sorted().collect_vec(), expected.sorted().collect_vec());
 }
 
 #[test]

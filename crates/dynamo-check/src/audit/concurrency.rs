@@ -4,7 +4,7 @@ use std::fmt::Display;
 
 use dynamo_sim::{EventId, View};
 
-use dynamo_core::collections::{Map, Set, sorted};
+use dynamo_core::collections::{Map, Set};
 use dynamo_core::{Endpoint, NodeId, RequestId, Versioning};
 use dynamo_sim::links::Cuts;
 use dynamo_sim::script::ContextChoice;
@@ -131,7 +131,8 @@ pub(super) fn of(
     let mut existing = oracle.live(key);
     existing.extend(before.live.iter().copied());
     let others = existing.iter().filter(|it| !covers(put, **it) && !covers(**it, put));
-    let others = sorted(others.map(|it| (puts.began(*it), *it)).collect());
+    let mut others: Vec<_> = others.map(|it| (puts.began(*it), *it)).collect();
+    others.sort_unstable();
     let newest = &others[others.len().saturating_sub(MOST)..];
     let successor = |old: RequestId| {
         newest.iter().map(|(_, new)| *new).rfind(|new| *new != old && covers(*new, old))

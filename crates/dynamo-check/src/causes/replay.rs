@@ -8,7 +8,6 @@
 //! replay has it only for a reason that the original lacks, such as a fallback that only the replay
 //! uses.
 
-use dynamo_core::collections::sorted;
 use dynamo_core::{Detector, Duration, Endpoint, NodeId};
 use dynamo_sim::machine::MachineFault::{Clock, Free, Resume, Slow, Snapshot};
 use dynamo_sim::script::{Cut, LinkCommand, MessageFault, Rate, Setting};
@@ -93,7 +92,9 @@ impl Causes {
         });
 
         suspects.retain(|it| finished.is_none() && is_proposed(it));
-        Causes { confirmed: sorted(confirmed), possible: sorted(suspects) }
+        confirmed.sort_unstable();
+        suspects.sort_unstable();
+        Causes { confirmed, possible: suspects }
     }
 }
 

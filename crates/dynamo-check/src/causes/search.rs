@@ -50,7 +50,6 @@ pub(super) fn search(
 
 #[cfg(test)]
 mod tests {
-    use dynamo_core::collections::sorted;
 
     use super::*;
 
@@ -62,7 +61,8 @@ mod tests {
             experiments += 1;
             Some(removed.iter().fold(mask, |left, it| left & !(1 << it)).count_ones() < needed)
         });
-        (sorted(found), experiments)
+        found.sort_unstable();
+        (found, experiments)
     }
 
     #[test]

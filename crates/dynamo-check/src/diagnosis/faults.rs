@@ -1,7 +1,6 @@
 //! Keeps the faults of a diagnosis that replays confirm, and drops the others from its events.
 
 use dynamo_core::Fact;
-use dynamo_core::collections::sorted;
 use dynamo_sim::explain::{Role, Step};
 use dynamo_sim::script::Setting;
 use dynamo_sim::{Command, EventId, Moment, TraceEvent, reach};
@@ -60,7 +59,7 @@ impl Inquiry<'_> {
                 );
             }
         }
-        for id in sorted(faults.iter().copied().chain(self.events).collect()) {
+        for id in faults.iter().copied().chain(self.events) {
             if let Err(at) = steps.binary_search_by_key(&id, |step| step.id) {
                 steps.insert(at, Step { id, role: Role::Cause, messages: Vec::new() });
             }

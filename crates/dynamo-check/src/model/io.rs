@@ -1,7 +1,8 @@
 //! The messages in flight and the disk operations in progress.
 
+use std::collections::BTreeMap;
+
 use dynamo_core::collections::Map;
-use dynamo_core::collections::long_map::LongMap;
 use dynamo_core::{
     Message, MessageName, NodeId, Operation, Outcome, RequestId, Shared, Subject, Timer, Versions,
 };
@@ -36,7 +37,7 @@ pub(crate) struct DiskTask {
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Io {
-    pub(crate) flights: LongMap<EventId, Flight>,
+    pub(crate) flights: BTreeMap<EventId, Flight>,
     /// The message that the last event delivered or lost.
     pub(crate) landed: Option<Flight>,
     /// Disk operations by their last event, until their nodes have acted on the result.

@@ -272,7 +272,9 @@ impl Teller<'_> {
             (_, Some((_, Fact::ExchangeEnded { keys, .. })))
                 if !self.is_only_exchange(step, *keys, effects) => {}
             _ if step.subject == Subject::Wipe && count > 1 && count == step.commands.len() => {
-                let nodes = list(view, &dynamo_core::collections::sorted(step.nodes.clone()));
+                let mut nodes = step.nodes.clone();
+                nodes.sort_unstable();
+                let nodes = list(view, &nodes);
                 row.add([format!("{nodes} are down, and their disks are wiped.")]);
             }
             (Kind::Fault | Kind::Command, _) => self.commands(step, &mut row),

@@ -10,7 +10,6 @@
 use alloc::vec::Vec;
 
 use super::{History, Membership, Stage, Stamp};
-use crate::collections::sorted;
 use crate::ring::Ring;
 use crate::shared::Shared;
 
@@ -21,7 +20,8 @@ impl Membership {
         if history.valid().map(turn).is_sorted() {
             return;
         }
-        let turns: Vec<(u8, Stamp)> = sorted(history.valid().map(turn).collect());
+        let mut turns: Vec<(u8, Stamp)> = history.valid().map(turn).collect();
+        turns.sort_unstable();
         let stamps: Vec<Stamp> = turns.into_iter().map(|(_, stamp)| stamp).collect();
         let done = history.valid().filter(|(_, entry)| entry.stage == Stage::InEffect).count();
         self.before = self.ring_with(history, &stamps[..done.saturating_sub(1)], work);

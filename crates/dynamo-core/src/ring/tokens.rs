@@ -7,7 +7,6 @@ use alloc::vec;
 use alloc::vec::Vec;
 
 use super::{Member, Position, Ring, Strategy};
-use crate::collections::sorted;
 use crate::shared::Shared;
 use crate::work;
 
@@ -101,7 +100,8 @@ impl Ring {
         }
         let mut tokens = Vec::with_capacity(all.iter().map(|it| it.len()).sum());
         self.positions = all;
-        let mut added = sorted(added).into_iter().peekable();
+        added.sort_unstable();
+        let mut added = added.into_iter().peekable();
         for old in previous.map_or(&[][..], |ring| &ring.tokens) {
             let Some(member) = kept[usize::from(old.member)] else { continue };
             let token = Token { member, ..*old };

@@ -2,12 +2,12 @@
 //!
 //! An operation writes at most once, after all its reads, so it is atomic if that write is.
 
+use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use core::ops::Bound;
 
 use super::{Operation, Outcome, Removal, Slot, Store};
 use crate::clock::{Actor, CausalContext};
-use crate::collections::long_map::LongMap;
 use crate::id::{Boot, Key, NodeId};
 use crate::membership::History;
 use crate::shared::Shared;
@@ -41,7 +41,7 @@ pub(crate) trait Slots {
 pub(crate) struct Rules {
     boot: Boot,
     /// For every key that this process wrote: the creation, and the last counter that it issued.
-    issued: LongMap<Key, (u32, u64)>,
+    issued: BTreeMap<Key, (u32, u64)>,
     creations: u32,
     versioning: Versioning,
     clock_pairs: u16,
@@ -53,7 +53,7 @@ impl Rules {
     pub(crate) fn new(versioning: Versioning, clock_pairs: u16, boot: Boot) -> Self {
         Rules {
             boot,
-            issued: LongMap::default(),
+            issued: BTreeMap::default(),
             creations: 0,
             versioning,
             clock_pairs,
@@ -63,7 +63,7 @@ impl Rules {
 
     /// The rules for the next process of the node.
     pub(super) fn restarted(self, boot: Boot) -> Self {
-        Rules { boot, issued: LongMap::default(), creations: 0, ..self }
+        Rules { boot, issued: BTreeMap::default(), creations: 0, ..self }
     }
 
     pub(crate) fn apply<S: Slots>(

@@ -3,7 +3,6 @@
 //! A request takes a round trip from its client, and then waits for the R-th or W-th fastest
 //! replica. Sampling that formula is far cheaper than a simulation, so the fit can iterate on it.
 
-use dynamo_core::collections::sorted;
 use dynamo_core::{Duration, Strictness};
 use dynamo_sim::latency::Model;
 use dynamo_sim::{Latency, Seed};
@@ -122,9 +121,10 @@ impl Request<'_> {
                 // A coordinator writes to its own disk before it sends anything.
                 responses.push(trip + disk * (1 + u64::from(is_write && node != coordinator)));
             }
-            times.extend(sorted(responses).get(usize::from(quorum) - 1).map(|it| time + it));
+            responses.sort_unstable();
+            times.extend(responses.get(usize::from(quorum) - 1).map(|it| time + it));
         }
-        let times = sorted(times);
+        times.sort_unstable();
         [50, 99].map(|percent| times.get(times.len() * percent / 100).copied().unwrap_or(0))
     }
 }

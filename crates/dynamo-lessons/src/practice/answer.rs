@@ -48,7 +48,7 @@ impl Part {
         let position = |item: &str| self.options.iter().position(|it| it == item.trim());
         let mut selected: Vec<usize> = response.split(',').filter_map(position).collect();
         if self.input != Input::Sequence {
-            selected = dynamo_core::collections::sorted(selected);
+            selected.sort_unstable();
         }
         let selected: Vec<&str> = selected.iter().map(|it| self.options[*it].as_str()).collect();
         match self.input {

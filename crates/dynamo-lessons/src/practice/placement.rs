@@ -16,9 +16,9 @@ fn figure(draw: &mut Draw, count: usize, keys: &[&str], marked: &'static str) ->
     let slots = draw.shuffled(0..20);
     let positions: Vec<usize> = slots.iter().map(|it| it * 5 + draw.between(1, 2)).collect();
     let mut positions = positions.into_iter();
-    let tokens =
+    let mut tokens: Vec<_> =
         nodes(count).chain(nodes(count)).zip(&mut positions).map(|(node, at)| (at, node)).collect();
-    let tokens = dynamo_core::collections::sorted(tokens);
+    tokens.sort_unstable();
     let keys = positions.zip(strings(keys)).collect();
     Figure { tokens, keys, marked: (NodeId(count as u16), marked) }
 }

@@ -42,7 +42,10 @@ fn with_outcomes(draw: &mut Draw, outcomes: [bool; 4]) -> Option<Problem> {
     let (r, w) = (draw.between(1, n), draw.between(2, n));
     let all = draw.shuffled(nodes(count));
     let (left, right) = all.split_at(draw.between(2, count - 2));
-    let [left, right] = [left, right].map(|it| dynamo_core::collections::sorted(it.to_vec()));
+    let mut left = left.to_vec();
+    left.sort_unstable();
+    let mut right = right.to_vec();
+    right.sort_unstable();
     let sides = [&*left, &*right];
     let setup = format!(
         "nodes={count} n={n} r={r} w={w} positions=even key-positions=\"cart: {}\" deadline=400ms \

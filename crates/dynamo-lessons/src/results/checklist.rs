@@ -102,12 +102,11 @@ impl Clicks<'_> {
             };
             all.insert(all.len().min(1), condition);
         }
-        let mut ordered: Vec<Condition> = Vec::new();
-        for (rank, condition) in all.into_iter().enumerate() {
-            let place = ordered.partition_point(|it| it.event <= condition.event);
-            ordered.insert(place, Condition { rank, ..condition });
+        for (rank, condition) in all.iter_mut().enumerate() {
+            condition.rank = rank;
         }
-        ordered
+        all.sort_by_key(|it| it.event);
+        all
     }
 
     /// The default goal: the outcome of the clicks. It includes their faults and settings only if

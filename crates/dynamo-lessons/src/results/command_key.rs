@@ -100,8 +100,8 @@ pub(super) fn side(group: &[Endpoint]) -> Vec<Endpoint> {
 }
 
 /// The distinct items in ascending order.
-pub(super) fn set<T: Ord>(items: Vec<T>) -> Vec<T> {
-    let mut items = dynamo_core::collections::sorted(items);
+pub(super) fn set<T: Ord>(mut items: Vec<T>) -> Vec<T> {
+    items.sort_unstable();
     items.dedup();
     items
 }

@@ -1,7 +1,7 @@
 //! The ways in which the items of an array can correspond in its versions. JSON does not say whether
 //! `[8, 47]` is a list of two IDs or one point, so this only ranks them.
 
-use dynamo_core::collections::{Map, sorted};
+use dynamo_core::collections::Map;
 
 use super::{Entry, canonical, fields, is_number};
 
@@ -36,7 +36,8 @@ impl Matching {
             if !arrays.iter().map(ids).all(|it: Option<Vec<_>>| it.is_some_and(are_unique)) {
                 continue;
             }
-            let mut seen = sorted(all.iter().filter_map(ids).flatten().collect());
+            let mut seen: Vec<_> = all.iter().filter_map(ids).flatten().collect();
+            seen.sort_unstable();
             let count = seen.len();
             seen.dedup();
             let shared = count - seen.len();
@@ -49,7 +50,8 @@ impl Matching {
             let is_likely = is_named || shared > 0 && (is_text || is_serial);
             ranked.push((is_likely, known, is_named, shared, is_text, first.len() - at));
         }
-        for (is_likely, .., from_end) in sorted(ranked) {
+        ranked.sort_unstable();
+        for (is_likely, .., from_end) in ranked {
             let field = Matching::Field(first[first.len() - from_end].name.clone());
             offered.insert(if is_likely { 0 } else { 2 }, field);
         }
@@ -108,8 +110,9 @@ fn id(record: &str, field: &str) -> Option<String> {
     Some(canonical(fields(record)?.iter().find(|it| it.name == field)?.value))
 }
 
-fn are_unique(names: Vec<String>) -> bool {
-    sorted(names).windows(2).all(|it| it[0] != it[1])
+fn are_unique(mut names: Vec<String>) -> bool {
+    names.sort_unstable();
+    names.windows(2).all(|it| it[0] != it[1])
 }
 
 /// Whether the arrays look like sets of strings. In a tuple, several positions differ and nothing moves.

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use dynamo_core::collections::{Map, sorted};
+use dynamo_core::collections::Map;
 use dynamo_core::{Key, NodeId, Operation, Position, Ring, Shared, Store, Versions};
 use dynamo_sim::{Trace, TraceEvent, View};
 
@@ -146,7 +146,10 @@ impl Inventory {
         let touched = records.filter(|_| is_same_ring).and_then(|it| touched(trace, view, it));
         let mut keys = match touched {
             Some(keys) if keys.is_empty() => return,
-            Some(keys) => sorted(keys),
+            Some(mut keys) => {
+                keys.sort_unstable();
+                keys
+            }
             None => {
                 self.spokes.clear();
                 view.minted.keys().cloned().collect()

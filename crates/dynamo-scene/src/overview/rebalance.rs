@@ -1,6 +1,6 @@
 //! What a membership change has moved, and what modulo hashing would have moved instead (4.2, 4.9).
 
-use dynamo_core::collections::{Map, sorted};
+use dynamo_core::collections::Map;
 use dynamo_core::membership::Stamp;
 use dynamo_core::{Change, History, Key, Member, NodeId, Operation, Position, Ring, Shared, Stage};
 use dynamo_sim::{EventId, Trace, TraceEvent, View};
@@ -102,7 +102,8 @@ impl Rebalance {
         let n = rings[1].replicas(view.founding.n());
         let is_copy = |step: &&Step| matches!(step, Step::Copied { .. });
         let copied = replicas.iter().filter(|(_, steps)| steps.iter().any(is_copy));
-        let copied: Vec<&Key> = sorted(copied.map(|((_, key), _)| *key).collect());
+        let mut copied: Vec<&Key> = copied.map(|((_, key), _)| *key).collect();
+        copied.sort_unstable();
         // A put during the change goes to the new owner too, so its key needs no copy. That owner has
         // no gain from it, and so the old one has no loss.
         let has_come_by_put = |key: &Key| {

@@ -239,8 +239,9 @@ impl<'a> Clocks<'a> {
                 counter,
                 beyond,
             };
-            entries.insert(entries.partition_point(|it| it.actor.node() <= actor.node()), entry);
+            entries.push(entry);
         }
+        entries.sort_by_key(|it| it.actor.node());
         Clock { entries, timestamp: None }
     }
 }

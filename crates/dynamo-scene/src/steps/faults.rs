@@ -1,6 +1,5 @@
 //! Faults, and all other commands that are no requests. Their steps end at once.
 
-use dynamo_core::collections::sorted;
 use dynamo_core::{
     Change, Detector, Fact, NodeId, RequestId, Slot, Store, Strictness, TaskKind, Versions,
 };
@@ -283,7 +282,8 @@ pub(super) fn disk_change(
         Store::Hints(owner) => Some(owner),
         Store::Main => None,
     });
-    let mut owners = sorted(owners.collect());
+    let mut owners: Vec<_> = owners.collect();
+    owners.sort_unstable();
     let count = owners.len();
     owners.dedup();
     let hints = match count {

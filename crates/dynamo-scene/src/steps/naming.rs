@@ -1,6 +1,5 @@
 //! What a sentence calls the versions of a key.
 
-use dynamo_core::collections::sorted;
 use dynamo_core::{Key, RequestId, Sibling, Value, Versions};
 use dynamo_sim::trace::{Access, Started};
 use dynamo_sim::{View, english};
@@ -101,7 +100,8 @@ pub(crate) fn value(request: &Started) -> Option<&Value> {
 
 /// Names versions of one key. Those without a number are known only by their value or their count.
 pub(crate) fn name(names: Names<'_>, style: Style, versions: &[Version<'_>]) -> Option<String> {
-    let mut numbers: Vec<usize> = sorted(versions.iter().filter_map(|it| it.number).collect());
+    let mut numbers: Vec<usize> = versions.iter().filter_map(|it| it.number).collect();
+    numbers.sort_unstable();
     numbers.dedup();
     let is_full = matches!(style, Style::Nouns | Style::Values);
     match (numbers.len(), versions) {

@@ -131,7 +131,8 @@ pub(super) fn written(naming: Naming<'_>, put: &RequestView) -> String {
 
 /// A set of nodes in All keys or Gossip, whose captions have room for one more name.
 pub(super) fn named(view: &View, nodes: impl Iterator<Item = NodeId>) -> String {
-    let mut nodes = dynamo_core::collections::sorted(nodes.collect());
+    let mut nodes: Vec<_> = nodes.collect();
+    nodes.sort_unstable();
     nodes.dedup();
     match nodes.len() {
         count if count <= MOST_NAMED + 1 => {

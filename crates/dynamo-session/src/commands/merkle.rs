@@ -1,6 +1,6 @@
 //! The experiment of the Merkle mode: store many keys, let a replica fall behind, and compare trees.
 
-use dynamo_core::collections::{Map, sorted};
+use dynamo_core::collections::Map;
 use dynamo_core::merkle::FAN_OUT;
 use dynamo_core::{
     ClientId, Config, Key, Knob, MessageKind, NodeId, Partition, RequestId, Strategy, Strictness,
@@ -13,6 +13,7 @@ use dynamo_sim::script::{
     ContextChoice, MessageFault, MessageRef, OperationCommand, OperationKind, Setting,
 };
 use dynamo_sim::{Command, View};
+use itertools::Itertools;
 
 use crate::commands::conflict::conflicting_values;
 use crate::commands::offers;
@@ -60,7 +61,7 @@ impl Pair {
 
     /// The two nodes whose trees a repair compares first. It takes its peers in the order of their IDs.
     pub(crate) fn first_compared(&self, view: &View) -> [NodeId; 2] {
-        let mut peers = sorted(view.primaries(&self.key)).into_iter();
+        let mut peers = view.primaries(&self.key).into_iter().sorted_unstable();
         let first = peers.find(|it| *it != self.behind && are_connected(view, self.behind, *it));
         [self.behind, first.unwrap_or(self.ahead)]
     }
@@ -298,7 +299,7 @@ fn difference(view: &View, spoke: &Spoke) -> Option<Pair> {
     for behind in spoke.dots.iter().filter(|dot| dot.is_behind).map(|dot| dot.node) {
         let copies = Copies::of(view, key);
         // A repair takes its peers in this order, so it shows the same pair.
-        for ahead in sorted(view.primaries(key)) {
+        for ahead in view.primaries(key).into_iter().sorted_unstable() {
             if copies.is_ahead(ahead, behind) {
                 found = Some(Pair { key: key.clone(), behind, ahead });
                 if are_connected(view, behind, ahead) {

@@ -1,7 +1,6 @@
 //! What happens in the steps that students predict. An edit elsewhere can change that, and only the
 //! author can tell whether the ticked answer is still right.
 
-use dynamo_core::collections::sorted;
 use dynamo_core::{Sibling, wire};
 use dynamo_scene::steps::naming::{Naming, Style};
 use dynamo_scene::steps::outcome::Report;
@@ -65,7 +64,8 @@ impl Predicted {
                 while all.iter().any(|earlier| earlier.outcome.question == question) {
                     question = question.wrapping_add(1);
                 }
-                let nodes: Vec<_> = sorted(step.nodes.clone());
+                let mut nodes = step.nodes.clone();
+                nodes.sort_unstable();
                 let result =
                     nodes.iter().fold(caption.clone(), |text, node| format!("{text} {node}"));
                 let caption_hash =
@@ -115,7 +115,8 @@ fn facts(run: &SharedRun, step: &Step, view: &View) -> String {
             _ => {}
         }
     }
-    sorted(facts).join("\n")
+    facts.sort_unstable();
+    facts.join("\n")
 }
 
 /// Whether the script releases a message, or delays one without holding it.

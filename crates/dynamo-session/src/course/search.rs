@@ -12,9 +12,9 @@ mod words;
 use std::cmp::Reverse;
 use std::iter::once;
 
-use crate::sort::InOrder;
 use entries::Passage;
 pub use entries::{Entry, Place};
+use itertools::Itertools;
 pub use query::Correction;
 use query::{Pattern, Query, TypedWord};
 use vocabulary::Vocabulary;
@@ -109,7 +109,7 @@ impl Index {
     pub fn find(&self, typed: &str) -> Found {
         let query = Query::read(typed, &self.vocabulary, &self.entries);
         let ranked = self.entries.iter().filter_map(|entry| Some((rank(&query, entry)?, entry)));
-        let ranked: Vec<_> = ranked.in_order(|(rank, _)| Reverse(*rank)).collect();
+        let ranked: Vec<_> = ranked.sorted_by_key(|(rank, _)| Reverse(*rank)).collect();
         let best_score = ranked.iter().map(|(rank, _)| rank.score).max().unwrap_or(0);
         let least_score = best_score * LEAST_SHARE / 100;
 

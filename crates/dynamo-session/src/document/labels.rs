@@ -9,11 +9,11 @@ use dynamo_scene::steps::notes::Note;
 use dynamo_sim::script::OperationKind;
 use dynamo_sim::view::Labels;
 use dynamo_sim::{Command, Place, Script, Tree};
+use itertools::Itertools;
 
 use super::Document;
 use super::activity::Activity;
 use crate::course::outline::graded;
-use crate::sort::InOrder;
 use crate::tour::famous;
 
 /// The keys whose values were all labels when a script was first opened. No later command changes
@@ -62,7 +62,7 @@ impl Labelling {
             return Labelling::default();
         }
         let script = tree.script(place);
-        let by_key: Vec<Put<'_>> = puts(&script).in_order(|put| put.key).collect();
+        let by_key: Vec<Put<'_>> = puts(&script).sorted_by_key(|put| put.key).collect();
         let keys = by_key.chunk_by(|one, next| one.key == next.key);
         let all: Vec<Series> = keys.filter_map(|puts| Series::of(&script, puts)).collect();
         if all.is_empty() || may_refer_to_letters(tree, by_key.len()) {
@@ -93,7 +93,7 @@ impl Labelling {
     /// The labels of a script that has grown from the opened one.
     fn labels(&self, script: &Script) -> Labels {
         let all = self.0.iter().flat_map(|series| series.name(script).0);
-        all.in_order(|(put, _)| *put).collect()
+        all.sorted_by_key(|(put, _)| *put).collect()
     }
 }
 

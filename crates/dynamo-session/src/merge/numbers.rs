@@ -1,7 +1,6 @@
 //! Numbers that several siblings have changed, and the exact sum of those changes.
 
 use dynamo_core::Value;
-use dynamo_core::collections::sorted;
 use dynamo_scene::json::is_number;
 
 use super::comparison::Comparison;
@@ -58,7 +57,8 @@ impl Comparison {
                 false => lost.push(format!("{}’s {step}", change.author)),
             }
         }
-        let effect = match (&kept[..], &sorted(lost)[..]) {
+        lost.sort_unstable();
+        let effect = match (&kept[..], &lost[..]) {
             ([_], [one]) => format!("{one} is lost"),
             ([_], several @ [_, ..]) => format!("{} are lost", several.join(" and ")),
             ([step, _], []) if step.starts_with('+') => "an increment is lost".into(),

@@ -3,8 +3,7 @@
 use std::collections::BTreeMap;
 
 use dynamo_scene::json::Matched;
-
-use crate::sort::InOrder;
+use itertools::Itertools;
 
 /// For each item, whether two lists disagree on its place among the items that both have.
 pub fn moved(all: &[Matched<'_>], orders: &[Vec<usize>]) -> Vec<bool> {
@@ -51,7 +50,7 @@ pub fn arranged_in_places(
     let by_place: Vec<Vec<usize>> =
         orders.iter().map(|it| it.iter().map(place).collect()).collect();
     let ranks: BTreeMap<usize, usize> = arranged(&by_place, columns).into_iter().zip(0..).collect();
-    all.into_iter().in_order(|entry| ranks[&place(entry)]).collect()
+    all.into_iter().sorted_by_cached_key(|entry| ranks[&place(entry)]).collect()
 }
 
 /// The entries in the order of their indices, if the columns are equally long and every entry has
@@ -63,5 +62,5 @@ pub fn arranged_by_index(orders: &[Vec<usize>], columns: &[usize]) -> Option<Vec
     let is_in_place = lists().all(|list| {
         Some(list.len()) == length && list.iter().enumerate().all(|(at, it)| index(it) == Some(at))
     });
-    is_in_place.then(|| arranged(orders, columns).into_iter().in_order(index).collect())
+    is_in_place.then(|| arranged(orders, columns).into_iter().sorted_by_cached_key(index).collect())
 }

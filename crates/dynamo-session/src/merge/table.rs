@@ -18,7 +18,6 @@ use super::prose::{self, Run};
 use super::replacements::{self, Fork};
 use super::row::{Cell, Doubt, Heading, Kind, Row, shortened};
 use super::separators::Style;
-use crate::sort::InOrder;
 
 /// Values that are nested deeper than this are chosen as a whole.
 const DEEPEST: usize = 8;
@@ -108,7 +107,7 @@ impl Table {
             lists: Lists::new(matchings),
             ids: Set::new(),
             siblings,
-            sources: (0..sources).in_order(|it| texts[*it]).collect(),
+            sources: (0..sources).sorted_by_key(|it| texts[*it]).collect(),
             forks,
             styles: Vec::new(),
             root: None,

@@ -6,9 +6,9 @@ use dynamo_core::{Key, RequestId, Versions};
 use dynamo_scene::excerpt;
 use dynamo_scene::letters::hue;
 use dynamo_sim::trace::{Access, Started};
+use itertools::Itertools;
 
 use super::Shown;
-use crate::sort::InOrder;
 use crate::words::text;
 
 /// The characters of a value that fit on a line of the log, beside its letter.
@@ -80,7 +80,7 @@ impl Phrase {
 
     /// Appends the versions that these puts wrote, oldest first.
     pub fn puts(mut self, shown: &Shown, key: &Key, puts: &[RequestId], detail: Detail) -> Self {
-        let puts_in_order = puts.iter().in_order(|put| number(shown, key, **put));
+        let puts_in_order = puts.iter().sorted_by_cached_key(|put| number(shown, key, **put));
         for (place, &put) in puts_in_order.take(MOST_VERSIONS).enumerate() {
             self = self.words(if place > 0 { " " } else { "" });
             let is_label = shown

@@ -6,9 +6,9 @@ use dynamo_scene::steps::blocked_links;
 use dynamo_scene::words::Names;
 use dynamo_sim::script::Rate;
 use dynamo_sim::{Command, View, hold, reach};
+use itertools::Itertools;
 
 use super::{Concern, Problem, Remedy, named};
-use crate::sort::InOrder;
 use crate::trace::hold::release;
 use crate::trace::shared::SharedRun;
 
@@ -65,7 +65,7 @@ fn of_nodes(run: &SharedRun, view: &View, kind: NodeFault, nodes: Vec<NodeId>) -
     let crash = |node: &NodeId| {
         run.get().script().lines.iter().rposition(|line| line.command == Command::Crash(*node))
     };
-    let nodes: Vec<NodeId> = nodes.into_iter().in_order(crash).collect();
+    let nodes: Vec<NodeId> = nodes.into_iter().sorted_by_cached_key(crash).collect();
     let first = *nodes.first()?;
     let remedy = |&node: &NodeId| {
         let name = view.name(node);

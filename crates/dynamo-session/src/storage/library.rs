@@ -9,7 +9,8 @@ mod summary;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use crate::sort::InOrder;
+use itertools::Itertools;
+
 pub use entry::{Content, Entry, Kind, Revision, revision};
 pub use import::old_id;
 pub(crate) use summary::is_untouched;
@@ -175,7 +176,7 @@ impl Library {
         for (base, entry) in &self.unstored {
             add(Listed { id: base.id.clone(), entry: entry.clone(), status: Status::Unstored });
         }
-        rows.into_values().in_order(|it| Reverse(it.entry.changed)).collect()
+        rows.into_values().sorted_by_key(|it| Reverse(it.entry.changed)).collect()
     }
 
     fn tick(&mut self) -> u64 {

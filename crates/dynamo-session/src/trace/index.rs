@@ -5,8 +5,6 @@
 mod keys;
 
 use super::partitions::Partitions;
-use crate::sort::InOrder;
-use dynamo_core::collections::sorted;
 use dynamo_core::{ClientId, Endpoint, Fact, Key, NodeId, Operation, Outcome, RequestId};
 use dynamo_scene::overview::Chronicle;
 use dynamo_scene::steps::Steps;
@@ -144,7 +142,7 @@ impl RunIndex {
     /// Continues with a run that begins with the records read so far, up to this many records.
     pub fn resume(&mut self, run: &mut Run, records: usize) {
         let requests = run.script().lines.iter().filter_map(|line| line.command.request());
-        self.own = sorted(requests.collect());
+        self.own = requests.sorted_unstable().collect();
         self.read_until(run, records);
     }
 
@@ -428,5 +426,5 @@ pub fn clients(run: &Run) -> Vec<ClientId> {
         Command::Workload(workload) => (1..=workload.clients).map(ClientId).collect(),
         _ => Vec::new(),
     });
-    (1..=3).map(ClientId).chain(acting).in_order(|it| *it).dedup().collect()
+    (1..=3).map(ClientId).chain(acting).sorted_unstable().dedup().collect()
 }

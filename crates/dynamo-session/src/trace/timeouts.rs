@@ -1,7 +1,6 @@
 //! Finds timeouts that fit the network of a setup, before a run shows that they do not.
 
 use dynamo_core::Duration;
-use dynamo_core::collections::sorted;
 use dynamo_sim::{Seed, Setup};
 
 /// How many round trips are drawn.
@@ -29,7 +28,7 @@ pub fn misfit(setup: &Setup) -> Option<Misfit> {
         *trip = parts.iter().map(|(part, name)| part.sample(draw(*name)).as_micros()).sum();
         *trip += 2 * delay;
     }
-    let trips = sorted(trips.into());
+    trips.sort_unstable();
     let round_trip = Duration::millis(trips[SAMPLES * 9 / 10].div_ceil(1_000));
     if round_trip <= setup.config.answer_within {
         return None;

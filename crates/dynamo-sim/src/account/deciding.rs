@@ -2,7 +2,6 @@
 //!
 //! Only faults that the request met count, and none after its coordinator's decision.
 
-use dynamo_core::collections::sorted;
 use dynamo_core::{Duration, Endpoint, NodeId};
 
 use super::past::Past;
@@ -197,7 +196,9 @@ impl Account {
         }
         let mut causes: Vec<Cause> = Vec::new();
         // The index makes this a stable sort by node.
-        for (_, index) in sorted(found.iter().map(rank).zip(0..).collect()) {
+        let mut order: Vec<_> = found.iter().map(rank).zip(0_usize..).collect();
+        order.sort_unstable();
+        for (_, index) in order {
             let statement: &Statement = &found[index];
             let origin = self.start_of_fault(past, statement).and_then(|id| Origin::of(trace, id));
             let cause = Cause { claim: statement.claim.clone(), origin };

@@ -74,7 +74,8 @@ impl Account {
             }
         }
         let stored = self.jobs.iter().filter(|job| job.stored.is_some_and(|stored| stored < at));
-        let mut nodes = dynamo_core::collections::sorted(stored.map(|job| job.node).collect());
+        let mut nodes: Vec<_> = stored.map(|job| job.node).collect();
+        nodes.sort_unstable();
         nodes.dedup();
         if !nodes.is_empty() {
             let stored = known(Claim::Stored { nodes });

@@ -1,6 +1,5 @@
 //! What counts toward a quorum. A response counts for one slot of the preference list, on each ring.
 
-use dynamo_core::collections::sorted;
 use dynamo_core::ring::PreferenceList;
 use dynamo_core::{Endpoint, NodeId, Replica, Ring, Role, Shared, Strictness};
 
@@ -89,8 +88,10 @@ impl Attempt {
                 contact.counts_from.filter(|since| *since < at && self.is_open_at(*since))?;
             tally.may_count(slot, started.strictness).then_some((since, slot))
         });
+        let mut counting: Vec<_> = counting.collect();
+        counting.sort_unstable();
         let mut counted: Vec<Replica> = Vec::new();
-        for (_, slot) in sorted(counting.collect()) {
+        for (_, slot) in counting {
             match counted.iter_mut().find(|other| other.place() == slot.place()) {
                 None => counted.push(slot),
                 Some(fallback)
@@ -139,7 +140,9 @@ pub(super) fn ring_counts(
     tallies: &[Tally],
     counted: &dyn Fn(&Tally) -> Vec<Replica>,
 ) -> Vec<RingCount> {
-    let order = sorted(tallies.iter().enumerate().map(|(at, it)| (it.ring.epoch(), at)).collect());
+    let mut order: Vec<_> =
+        tallies.iter().enumerate().map(|(at, it)| (it.ring.epoch(), at)).collect();
+    order.sort_unstable();
     let count = |(_, index): &(u32, usize)| {
         let (tally, oldest) = (&tallies[*index], &tallies[order[0].1]);
         let slots = counted(tally);

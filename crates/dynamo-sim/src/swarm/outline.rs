@@ -1,7 +1,5 @@
 //! A random script that is written as text, in any order. Times are in milliseconds.
 
-use dynamo_core::collections::sorted;
-
 use super::draw::Draw;
 use crate::script::Script;
 
@@ -42,6 +40,7 @@ impl Outline {
 
 /// Commands as lines of a script, by time. Those at the same time keep their order.
 pub(super) fn in_order(lines: &[(u64, String)]) -> String {
-    let order = sorted(lines.iter().map(|(time, _)| *time).zip(0_usize..).collect());
-    order.into_iter().map(|(time, index)| format!("at {time}ms {}\n", lines[index].1)).collect()
+    let mut lines = lines.to_vec();
+    lines.sort_by_key(|(time, _)| *time);
+    lines.iter().map(|(time, command)| format!("at {time}ms {command}\n")).collect()
 }

@@ -1,6 +1,6 @@
 //! Warns about timeouts that are shorter than the round trips measured in a run.
 
-use dynamo_core::collections::{Map, sorted};
+use dynamo_core::collections::Map;
 use dynamo_core::{Duration, Endpoint, MessageKind, RequestId, Subject};
 
 use super::{EventId, Record, Trace, TraceEvent, local_quorums};
@@ -30,9 +30,12 @@ impl Trips {
     /// The median of the late ones in milliseconds, if most were late. One pause would inflate a
     /// mean.
     fn typical(&self) -> Option<u64> {
-        let late = self.late.len();
-        (2 * late as u64 > self.all)
-            .then(|| sorted(self.late.clone())[(late - 1) / 2].div_ceil(1_000))
+        if 2 * self.late.len() as u64 <= self.all {
+            return None;
+        }
+        let mut late = self.late.clone();
+        late.sort_unstable();
+        Some(late[(late.len() - 1) / 2].div_ceil(1_000))
     }
 }
 

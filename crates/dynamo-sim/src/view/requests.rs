@@ -1,6 +1,7 @@
 //! Requests as reports count them, and the rule for latency. The checks keep their own records.
 
-use dynamo_core::collections::long_map::LongMap;
+use std::collections::BTreeMap;
+
 use dynamo_core::{Duration, RequestId};
 
 use super::RequestView;
@@ -51,7 +52,7 @@ impl Completed {
 
 /// The requests that are in flight, for a report that reads each record once.
 #[derive(Clone, Debug, Default)]
-pub struct Requests(LongMap<RequestId, (Started, Time)>);
+pub struct Requests(BTreeMap<RequestId, (Started, Time)>);
 
 impl Requests {
     /// Takes the next record, and returns the request that it ends.

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use dynamo_core::collections::Set;
-use dynamo_core::collections::long_map::LongMap;
 
 use dynamo_core::node::get::GetOutcome;
 use dynamo_core::node::put::PutOutcome;
@@ -88,7 +87,7 @@ struct Client {
     held: Vec<Option<Shared<Held>>>,
     /// Every operation that has begun, in the order of their numbers.
     begun: Vec<Begun>,
-    open: LongMap<u32, OpenOperation>,
+    open: BTreeMap<u32, OpenOperation>,
 }
 
 impl Client {

@@ -3,7 +3,6 @@
 
 use std::collections::VecDeque;
 
-use dynamo_core::collections::sorted;
 use dynamo_core::storage::Content;
 use dynamo_core::{
     Boot, Config, Duration, Engine, History, Key, Operation, Outcome, Recovery, Shared, Slot,
@@ -243,7 +242,7 @@ impl Disk {
 fn differences(now: &Engine, then: &Engine) -> (Vec<Content>, Vec<Content>) {
     let mut slots = now.slots();
     slots.extend(then.slots());
-    let mut slots = sorted(slots);
+    slots.sort_unstable();
     slots.dedup();
     let (mut changed, mut rotten) = (Vec::new(), Vec::new());
     for slot in slots {

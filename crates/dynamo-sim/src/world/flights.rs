@@ -81,7 +81,8 @@ impl Flights {
             let flight = flight.as_ref().filter(|flight| is_meant(flight))?;
             Some((flight.sent, place as u32))
         });
-        let found = dynamo_core::collections::sorted(found.collect());
+        let mut found: Vec<_> = found.collect();
+        found.sort_unstable();
         found.into_iter().map(|(sent, place)| FlightId { sent, place }).collect()
     }
 }

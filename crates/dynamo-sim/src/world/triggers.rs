@@ -5,7 +5,6 @@
 
 use std::cmp::Ordering;
 
-use dynamo_core::collections::sorted;
 use dynamo_core::{Endpoint, Fact, Shared};
 
 use crate::script::{Command, Pattern, fields};
@@ -19,7 +18,7 @@ pub(super) struct Triggers(Vec<Conditional>);
 
 impl Triggers {
     pub(super) fn add(&mut self, index: u32, mut pattern: Pattern, command: Command) {
-        pattern.fields = sorted(pattern.fields);
+        pattern.fields.sort_unstable();
         pattern.fields.dedup();
         let key = (&pattern.fact, &pattern.fields);
         let place = self.0.partition_point(|(_, line)| (&line.0.fact, &line.0.fields) <= key);
@@ -44,9 +43,9 @@ impl Triggers {
             }
             let fields = known.get_or_insert_with(|| fields(by, fact));
             let Some(offset) = find(lines, 0, fields) else { break };
-            let line = self.0.remove(start + offset);
-            taken.insert(taken.partition_point(|(index, _)| *index < line.0), line);
+            taken.push(self.0.remove(start + offset));
         }
+        taken.sort_unstable_by_key(|(index, _)| *index);
         taken
     }
 }

@@ -6,12 +6,12 @@ use dynamo_scene::words::{Tone, WAITING, ended_after, tone};
 use dynamo_session::shown::log::writers;
 use dynamo_session::shown::phrase::{Phrase, verb};
 use dynamo_session::shown::{Shown, is_put};
-use dynamo_session::sort::InOrder;
 use dynamo_session::trace::flags;
 use dynamo_sim::english;
 use dynamo_sim::explain::Question;
 use dynamo_sim::trace::{Ended, Started};
 use dynamo_sim::view::RequestView;
+use itertools::Itertools;
 use yew::prelude::*;
 
 use super::layout::slot;
@@ -59,7 +59,7 @@ pub fn values(shown: &Shown, view: &RequestView, most: usize) -> Option<Html> {
 
 /// At most `most` versions with their values, oldest first.
 pub fn chips(shown: &Shown, key: &Key, puts: &[RequestId], most: usize) -> Html {
-    let in_order = puts.iter().in_order(|put| shown.version(key, **put));
+    let in_order = puts.iter().sorted_by_cached_key(|put| shown.version(key, **put));
     let mut all: Vec<Html> = in_order.take(most).map(|put| chip(shown, key, *put)).collect();
     if puts.is_empty() {
         all.push(tag::hint("no version"));

@@ -67,7 +67,7 @@ impl Meeting {
             let mut counted = Vec::new();
             let account = Account::of(run.trace(), view, request.started.request);
             let all = account.as_ref().and_then(|it| Some(it.quorum(it.decisive()?)));
-            for replica in dynamo_core::collections::sorted(all.unwrap_or_default()) {
+            for replica in all.into_iter().flatten().sorted_unstable() {
                 counted.push(replica.node);
                 if nodes.iter().all(|it| it.node != replica.node) {
                     nodes.push(replica);

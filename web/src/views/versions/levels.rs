@@ -36,10 +36,10 @@ pub fn levels(parents: &[&[usize]]) -> Vec<Vec<Cell>> {
                     }
                 };
                 let above = (0..previous.len()).filter(|at| leads(&previous[*at])).collect();
-                let cell = Cell { version, is_line, above };
-                level.insert(level.partition_point(|it| centre(it) <= centre(&cell)), cell);
+                level.push(Cell { version, is_line, above });
             }
         }
+        level.sort_by(|a, b| centre(a).total_cmp(&centre(b)));
         levels.push(level);
     }
     levels

@@ -2,9 +2,9 @@
 //! clock can order two versions whose clients knew nothing of each other.
 
 use dynamo_scene::history::{History, Version};
-use dynamo_session::sort::InOrder;
 use dynamo_sim::View;
 use dynamo_sim::trace::Access;
+use itertools::Itertools;
 
 /// For each version of a history, in the order of storing, the earlier ones that it is based on.
 pub struct Seen {
@@ -16,7 +16,7 @@ pub struct Seen {
 impl Seen {
     pub fn of(view: &View, history: &History) -> Self {
         let puts: Vec<_> =
-            history.versions.iter().in_order(|it| it.number).map(|it| it.put).collect();
+            history.versions.iter().sorted_by_key(|it| it.number).map(|it| it.put).collect();
         let mut rows: Vec<Vec<bool>> = Vec::new();
         for (index, put) in puts.iter().enumerate() {
             let mut row = vec![false; puts.len()];
@@ -40,7 +40,7 @@ impl Seen {
 
     /// The same versions in the order of storing, related by what their clients had seen.
     pub fn relate(&self, versions: &[Version]) -> Vec<Version> {
-        let all: Vec<&Version> = versions.iter().in_order(|it| it.number).collect();
+        let all: Vec<&Version> = versions.iter().sorted_by_key(|it| it.number).collect();
         let relate = |own: &&Version| {
             let (mut newer_than, mut in_conflict) = (Vec::new(), Vec::new());
             for (index, other) in all.iter().enumerate().rev() {

@@ -5,8 +5,9 @@
 //! healthy node was suspected a moment before, or because its library had an outdated ring. That is
 //! counted if the script explains the delay, suspicion or ring. Any other failure is a violation.
 
+use std::collections::BTreeMap;
+
 use dynamo_core::collections::Map;
-use dynamo_core::collections::long_map::LongMap;
 use dynamo_core::node::get::{GetOutcome, GetReply};
 use dynamo_core::node::put::{PutOutcome, PutReply};
 use dynamo_core::{
@@ -28,7 +29,7 @@ use crate::model::{Flight, noted};
 #[derive(Clone, Debug, Default)]
 pub(super) struct Availability {
     /// The open requests that no fault or repair has interrupted. Only those that fail are judged.
-    open: LongMap<RequestId, Open>,
+    open: BTreeMap<RequestId, Open>,
     common: Common,
     /// The start of the latest request.
     latest: Option<EventId>,

@@ -1,7 +1,7 @@
 //! A crowd: so many messages that one cannot be told from the other. They are dots without ways,
 //! signs and words; thousands are only counted.
 
-use dynamo_core::collections::{Map, sorted};
+use dynamo_core::collections::Map;
 use dynamo_core::{Endpoint, Message};
 use dynamo_sim::View;
 
@@ -151,8 +151,10 @@ pub(in crate::stage) fn paint_counts(scene: &Scene<'_>, items: &mut Vec<Item>) {
         *links.entry((flight.name.from, flight.name.to)).or_default() += 1;
     }
     let ranked = links.into_iter().map(|(link, count)| (std::cmp::Reverse(count), link));
+    let mut ranked: Vec<_> = ranked.collect();
+    ranked.sort_unstable();
     let mut busiest: Vec<((Endpoint, Endpoint), usize)> =
-        sorted(ranked.collect()).into_iter().map(|(count, link)| (link, count.0)).collect();
+        ranked.into_iter().map(|(count, link)| (link, count.0)).collect();
     let all = busiest.len();
     busiest.truncate(MOST_COUNTS);
     let mut text = format!("{} messages in flight", scene.view.flights.len());

@@ -1,7 +1,6 @@
 //! The faults behind a wrong result, as the first sentence of its story.
 
 use dynamo_check::audit::Flag;
-use dynamo_core::collections::sorted;
 use dynamo_core::{Endpoint, NodeId};
 use dynamo_sim::account::{Account, Claim, Fault, Origin, Words};
 use dynamo_sim::script::{Cut, FaultKind, MessageFault};
@@ -44,7 +43,7 @@ pub fn describe(trace: &Trace, view: &View, flag: &Flag, faults: &[EventId]) -> 
     if !relevant.is_empty() {
         relevant.extend(crashes_of_holders(trace, view, flag, &flagged));
     }
-    let mut relevant = sorted(relevant);
+    relevant.sort_unstable();
     relevant.dedup();
 
     let origins = Vec::from_iter(relevant.iter().filter_map(|id| Origin::of(trace, *id)));
@@ -123,10 +122,11 @@ impl Wording<'_> {
                 None => groups.push((clause, Vec::from_iter(node))),
             }
         }
-        let clauses = groups.into_iter().map(|(clause, struck)| match clause {
+        let clauses = groups.into_iter().map(|(clause, mut struck)| match clause {
             Clause::Predicate(one, several) => {
+                struck.sort_unstable();
                 let predicate = if struck.len() == 1 { one } else { several };
-                format!("{} {predicate}", nodes(Names::of(self.view), &sorted(struck)))
+                format!("{} {predicate}", nodes(Names::of(self.view), &struck))
             }
             Clause::Text(text) => text,
         });

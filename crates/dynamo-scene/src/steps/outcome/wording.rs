@@ -1,7 +1,6 @@
 //! A request's outcome in words, at the length of a caption and in full.
 
 use dynamo_check::audit::{Anomaly, Flag};
-use dynamo_core::collections::sorted;
 use dynamo_core::{NodeId, RequestId, Sibling};
 use dynamo_sim::english;
 use dynamo_sim::trace::{Access, Ended, Started};
@@ -181,7 +180,9 @@ impl Report<'_> {
     }
 
     fn all_nodes(&self, nodes: &[NodeId]) -> String {
-        let names = sorted(nodes.to_vec()).into_iter().map(|node| self.naming.view.name(node));
+        let mut nodes = nodes.to_vec();
+        nodes.sort_unstable();
+        let names = nodes.into_iter().map(|node| self.naming.view.name(node));
         listed(&names.collect::<Vec<_>>())
     }
 }

@@ -7,8 +7,8 @@ use dynamo_scene::network;
 pub use dynamo_sim::reach::Walk;
 use dynamo_sim::script::Cut;
 use dynamo_sim::{Command, View, english};
+use itertools::Itertools;
 
-use crate::sort::InOrder;
 use crate::trace::cluster::is_running;
 
 pub(crate) const NEEDS_TWO_NODES: &str =
@@ -53,8 +53,12 @@ pub fn cut(view: &View, key: &Key) -> Result<Command, String> {
 /// those, a minority with the key's last primary and as few other primaries as possible.
 fn minority(view: &View, key: &Key) -> Vec<NodeId> {
     let (layout, walk) = (Layout::of(view), Walk::of(view, key));
-    let mut order: Vec<NodeId> =
-        layout.nodes.iter().in_order(|(_, spot)| spot.angle.to_bits()).map(|it| *it.0).collect();
+    let mut order: Vec<NodeId> = layout
+        .nodes
+        .iter()
+        .sorted_by_key(|(_, spot)| spot.angle.to_bits())
+        .map(|it| *it.0)
+        .collect();
     let last = walk.primaries().iter().rfind(|it| is_running(view, **it));
     let at = order.iter().position(|it| Some(it) == last).unwrap_or(0);
     order.rotate_left(at);

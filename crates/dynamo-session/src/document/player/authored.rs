@@ -43,10 +43,10 @@ impl Authored {
                 cue.map_or((step.start, step.id), |cue| (cue.moment, cue.record));
             let text = Note::of(&played, steps.all(), step).text;
             if !text.is_empty() && after < Some(moment) && moment <= until {
-                let index = due.partition_point(|earlier| earlier.moment <= moment);
-                due.insert(index, Authored { moment, record, text });
+                due.push(Authored { moment, record, text });
             }
         }
+        due.sort_by_key(|it| it.moment);
         due
     }
 }

@@ -6,6 +6,7 @@ use dynamo_scene::compare::{Aspect, differences};
 use dynamo_scene::steps::naming::{Naming, Style};
 use dynamo_sim::trace::Ended;
 use dynamo_sim::{Moment, Time, View};
+use itertools::Itertools;
 
 use crate::trace::shared::SharedRun;
 use crate::trace::walkthrough::Walkthrough;
@@ -124,7 +125,7 @@ pub(super) fn found(view: &View, get: RequestId) -> Option<Vec<RequestId>> {
     let (_, Ended::Found { siblings }, _) = view.requests.get(&get)?.ended.as_ref()? else {
         return None;
     };
-    Some(dynamo_core::collections::sorted(siblings.iter().map(|it| it.request).collect()))
+    Some(siblings.iter().map(|it| it.request).sorted_unstable().collect())
 }
 
 /// The names of the versions that a get has returned.

@@ -298,7 +298,7 @@ pub(super) fn handoff(scene: &Scene<'_>, step: &Step) -> Option<Insight> {
     let mut owners =
         if latest.len() > 1 { scene.view.primaries(scene.key) } else { step.nodes.clone() };
     owners.retain(|node| latest.iter().all(|put| scene.has(*node, *put)));
-    let owners = dynamo_core::collections::sorted(owners);
+    owners.sort_unstable();
     owners.first()?;
     Some(match latest.len() {
         ..=1 => Insight::new(

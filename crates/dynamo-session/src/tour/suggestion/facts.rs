@@ -9,7 +9,6 @@ use itertools::Itertools;
 
 use crate::commands::presets::partition::{CLIENTS, Walk};
 use crate::commands::proposal;
-use crate::sort::InOrder;
 use crate::tour::chapter::Chapter;
 use crate::trace::cluster::{self, are_connected, is_running};
 use crate::trace::shared::SharedRun;
@@ -122,12 +121,7 @@ impl Facts<'_> {
 
     /// The versions that no primary within a client's reach has superseded.
     pub fn latest(&self, client: ClientId) -> Vec<RequestId> {
-        self.merged(client)
-            .siblings()
-            .map(|(_, it)| it.request)
-            .in_order(|it| *it)
-            .dedup()
-            .collect()
+        self.merged(client).siblings().map(|(_, it)| it.request).sorted_unstable().dedup().collect()
     }
 
     fn complete_replica(&self, client: ClientId) -> Option<NodeId> {

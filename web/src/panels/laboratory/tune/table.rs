@@ -1,7 +1,7 @@
 //! "Choose N, R and W": the sortable table of all configurations.
 
 use dynamo_lab::tune::{Figure, Figures, Input, Row, Tuning, Verdict};
-use dynamo_session::sort::InOrder;
+use itertools::Itertools;
 
 use crate::kit::prelude::*;
 use crate::panels::laboratory::open::Opener;
@@ -58,7 +58,7 @@ pub fn table(tuning: &Tuning, order: &UseStateHandle<usize>, opener: &Opener) ->
         <table class="tune-table" aria-label="Configurations">
             <caption class="hint">{ "Under the chosen failure. Ranges are 95% confidence intervals, and latencies cover successful requests." }</caption>
             <thead><tr>{ for titles.into_iter().zip([CONFIGURATION, VERDICT, 2, 3, 4, 5, 6]).map(heading) }</tr></thead>
-            { for tuning.rows().iter().in_order(|row| key(row, sorted_by, is_descending)).map(body) }
+            { for tuning.rows().iter().sorted_by_cached_key(|row| key(row, sorted_by, is_descending)).map(body) }
         </table>
     }
 }

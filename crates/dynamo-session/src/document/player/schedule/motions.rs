@@ -1,6 +1,5 @@
 //! What moves on the stage, and how much real time that takes without any caption.
 
-use dynamo_core::collections::sorted;
 use dynamo_core::{Fact, Message, Subject};
 use dynamo_scene::steps::{Kind, Plot, Steps};
 use dynamo_sim::{EventId, Moment, Time, TraceEvent, hold};
@@ -109,7 +108,8 @@ impl Motions {
         });
         let last = played.view_at(showing.end);
         flights.extend(last.flights.iter().map(|(sent, flight)| (*sent, flight.due)));
-        let moving = sorted(flights).into_iter().filter(|(_, end)| !hold::is_held(*end));
+        flights.sort_unstable();
+        let moving = flights.into_iter().filter(|(_, end)| !hold::is_held(*end));
         moving
             .filter_map(|(id, end)| Some(Flight { id, start: trace.get(id)?.moment, end }))
             .collect()
@@ -152,8 +152,9 @@ impl Motions {
 
     fn unlimited_spans(&self, showing: &Showing<'_>, start: Moment, end: Moment) -> Vec<Span> {
         let edges = self.all.iter().flat_map(|motion| [motion.start, motion.end]);
-        let mut edges =
-            sorted(edges.filter(|time| start.time < *time && *time < end.time).collect());
+        let mut edges: Vec<_> =
+            edges.filter(|time| start.time < *time && *time < end.time).collect();
+        edges.sort_unstable();
         edges.dedup();
         let edges = edges.into_iter().map(Moment::at);
         let mut spans: Vec<Span> = ([start].into_iter().chain(edges.clone()))

@@ -2,7 +2,6 @@
 
 use dynamo_check::audit::{Anomaly, Flag};
 use dynamo_check::diagnosis::Ground;
-use dynamo_core::collections::sorted;
 use dynamo_core::{NodeId, RequestId};
 use dynamo_scene::stage::Counted;
 use dynamo_scene::steps::naming::{Naming, Style};
@@ -75,8 +74,9 @@ impl Author<'_> {
         let (get, _) = asked::result(self.shared, self.question)?;
         let account = Account::of(self.run.trace(), self.view, get).filter(Account::is_get)?;
         let attempt = account.success()?;
-        let responders = Vec::from_iter(attempt.responders().iter().map(|it| it.replica.node));
-        let names = self.names(&sorted(responders));
+        let mut responders = Vec::from_iter(attempt.responders().iter().map(|it| it.replica.node));
+        responders.sort_unstable();
+        let names = self.names(&responders);
         let mut step = self.step(format!("{}’s get uses {names}", get.client), result);
         step.lines = self.replies(attempt);
         step.request = Some(get);

@@ -1,7 +1,6 @@
 //! The steps of a story that are no request: faults, their ends, and what the cluster does by itself.
 
 use dynamo_check::audit::Flag;
-use dynamo_core::collections::sorted;
 use dynamo_core::{Endpoint, NodeId, RequestId, Subject, TaskKind};
 use dynamo_scene::steps::writes::{Fate, Write};
 use dynamo_sim::script::{Cut, FaultKind};
@@ -55,7 +54,8 @@ impl Author<'_> {
             TraceEvent::NodeStarted { boot } => Some(boot.node),
             _ => None,
         });
-        let mut nodes = sorted(nodes.collect());
+        let mut nodes: Vec<_> = nodes.collect();
+        nodes.sort_unstable();
         nodes.dedup();
         nodes
     }

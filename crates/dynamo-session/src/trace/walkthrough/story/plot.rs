@@ -2,7 +2,6 @@
 
 use dynamo_check::audit::Anomaly;
 use dynamo_check::diagnosis::Ground;
-use dynamo_core::collections::sorted;
 use dynamo_core::{NodeId, Operation, Outcome, Removal, RequestId};
 use dynamo_scene::steps::explanation::opening;
 use dynamo_scene::steps::writes::{Fate, Write};
@@ -10,6 +9,7 @@ use dynamo_sim::explain::Question;
 use dynamo_sim::script::{FaultChange, FaultKind};
 use dynamo_sim::trace::{Access, DiskFault, Ended};
 use dynamo_sim::{Command, EventId, TraceEvent};
+use itertools::Itertools;
 
 use super::{Author, puts_in};
 use crate::trace::walkthrough::line::left_by_crash;
@@ -258,7 +258,7 @@ impl Author<'_> {
 fn joined(all: &[(EventId, Kind)]) -> Vec<Event> {
     let order = all.iter().enumerate().map(|(index, (id, _))| (*id, index));
     let mut events: Vec<Event> = Vec::new();
-    for (id, index) in sorted(order.collect()) {
+    for (id, index) in order.sorted_unstable() {
         let kind = all[index].1;
         match events.last_mut().filter(|last| last.kind == kind) {
             // Several faults can have the same end.

@@ -14,9 +14,10 @@ pub fn hops(showing: &Showing<'_>, run: &SharedRun) -> Vec<Highlight> {
     let mut in_order: Vec<Hop> = Vec::new();
     for hop in run.index().chronicle.hops() {
         if showing.start < hop.end && hop.end <= showing.end {
-            in_order.insert(in_order.partition_point(|other| other.start <= hop.start), *hop);
+            in_order.push(*hop);
         }
     }
+    in_order.sort_by_key(|hop| hop.start);
     let mut cursor = run.get().cursor();
     let mut all: Vec<Highlight> = Vec::new();
     let (mut group, mut origin) = (Vec::new(), String::new());
