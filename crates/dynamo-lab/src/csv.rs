@@ -6,19 +6,13 @@ use crate::result::CellResult;
 
 /// Rows as CSV, quoted as in RFC 4180. No field becomes a formula.
 pub fn document(rows: &[Vec<String>]) -> String {
-    // The writer of the `csv` crate would add a float parser of 14 KB to the page.
-    let mut text = String::new();
+    let mut writer = csv::WriterBuilder::new().flexible(true).from_writer(Vec::new());
     for row in rows {
-        for (column, field) in row.iter().enumerate() {
-            let field = without_formulas(field);
-            match field.chars().any(|c| ",\"\r\n".contains(c)) {
-                true => text.push_str(&format!("\"{}\"", field.replace('"', "\"\""))),
-                false => text.push_str(&field),
-            }
-            text.push(if column + 1 == row.len() { '\n' } else { ',' });
-        }
+        let fields = row.iter().map(|field| without_formulas(field));
+        writer.write_record(fields).expect("a vector takes any row");
     }
-    text
+    let bytes = writer.into_inner().expect("a vector takes any row");
+    String::from_utf8(bytes).expect("the fields are text")
 }
 
 /// Puts an apostrophe before each sign that would start a formula. Spreadsheets in some locales

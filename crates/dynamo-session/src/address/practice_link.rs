@@ -2,6 +2,7 @@
 
 use dynamo_core::wire;
 use dynamo_lessons::practice::Set;
+use percent_encoding::percent_decode_str;
 
 use crate::course::study::Study;
 use crate::course::task::Practice;
@@ -24,12 +25,12 @@ pub fn assignment(practice: &Practice) -> String {
 
 /// The set that a hash asks for.
 pub(super) fn decode(hash: &str, new_seed: fn() -> u32) -> Result<Study, String> {
-    let hash = hash.replace("%3A", ":").replace("%2C", ",").replace("%20", " ");
+    let value = |name: &str| part(hash, name).map(|it| percent_decode_str(it).decode_utf8_lossy());
     let number = |name: &str| {
         let expected = |_| format!("expected a {name} from 0 to {}", u32::MAX);
-        part(&hash, name).map(|it| it.trim().parse::<u32>().map_err(expected)).transpose()
+        value(name).map(|it| it.trim().parse::<u32>().map_err(expected)).transpose()
     };
-    let set = part(&hash, "practice").unwrap_or_default().parse()?;
+    let set = value("practice").unwrap_or_default().parse()?;
     Ok(match number("seed")? {
         Some(seed) => Study::of_practice(Practice::new(set, seed, None)),
         None => fresh(set, new_seed(), number("salt")?.unwrap_or(0)),

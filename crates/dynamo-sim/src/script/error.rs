@@ -67,7 +67,7 @@ pub fn nearest<'n>(word: &str, names: impl IntoIterator<Item = &'n str>) -> Opti
     }
     let (mut nearest, mut least) = (String::new(), word.len() / 3);
     for name in names {
-        let distance = edit_distance(word.as_bytes(), name.as_bytes());
+        let distance = edit_distance(word, name);
         if distance == 0 {
             return None;
         }
@@ -87,24 +87,12 @@ pub fn nearest<'n>(word: &str, names: impl IntoIterator<Item = &'n str>) -> Opti
 /// No name is longer.
 pub(super) const LONGEST_NAME: usize = 40;
 
-/// How many letters must be added, removed, replaced, or swapped with the next.
+/// How many bytes must be added, removed, replaced, or swapped with the next.
 #[doc(hidden)]
-pub fn edit_distance(from: &[u8], to: &[u8]) -> usize {
-    let to = &to[..to.len().min(LONGEST_NAME)];
-    let mut rows = [[0; LONGEST_NAME + 1], std::array::from_fn(|column| column)];
-    for (i, a) in from.iter().enumerate() {
-        let [before, above] = rows;
-        let mut row = [i + 1; LONGEST_NAME + 1];
-        for (j, b) in to.iter().enumerate() {
-            let replaced = above[j] + usize::from(a != b);
-            row[j + 1] = replaced.min(above[j + 1] + 1).min(row[j] + 1);
-            if i > 0 && j > 0 && *a == to[j - 1] && from[i - 1] == *b {
-                row[j + 1] = row[j + 1].min(before[j - 1] + 1);
-            }
-        }
-        rows = [above, row];
-    }
-    rows[1][to.len()]
+pub fn edit_distance(from: &str, to: &str) -> usize {
+    // Callers compare the distance with lengths in bytes, but `strsim` counts characters.
+    let bytewise = |text: &str| text.bytes().map(char::from).collect::<String>();
+    strsim::osa_distance(&bytewise(from), &bytewise(to))
 }
 
 /// Suggests the word that was probably meant.

@@ -90,16 +90,15 @@ const PART: usize = 200;
 /// Ranks a name: synonyms, typos, then by the parts that it shares with the word and by spelling.
 /// None if it has no resemblance.
 fn remoteness(word: &str, name: &str) -> Option<usize> {
-    let distance = |a: &str, b: &str| edit_distance(a.as_bytes(), b.as_bytes());
     if let Some(rank) = related(word, name) {
         return Some(rank);
     }
-    let letters = distance(word, name);
+    let letters = edit_distance(word, name);
     if letters == 1 && word.len() > 2 {
         return Some(TYPO);
     }
     let is_shared = |part: &&str| {
-        let is_like = |other| distance(part, other) <= usize::from(part.len() > 3);
+        let is_like = |other| edit_distance(part, other) <= usize::from(part.len() > 3);
         name.split('-').any(is_like) || related(part, name).is_some()
     };
     let shared = word.split('-').filter(is_shared).count().min(9);

@@ -77,8 +77,7 @@ impl Vocabulary {
             return None;
         }
         let is_near = |known: &str| {
-            known.len().abs_diff(word.text.len()) <= 1
-                && edit_distance(word.text.as_bytes(), known.as_bytes()) == 1
+            known.len().abs_diff(word.text.len()) <= 1 && edit_distance(&word.text, known) == 1
         };
         let near = self.counts.iter().filter(|(known, _)| is_near(known));
         near.max_by_key(|(_, count)| **count).map(|(known, _)| known.as_str())
