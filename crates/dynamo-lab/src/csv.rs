@@ -34,7 +34,7 @@ pub fn decimal(value: f64) -> String {
     if value >= 1e12 {
         return String::new();
     }
-    let millionths = libm::round(value * 1e6) as u64;
+    let millionths = (value * 1e6).round() as u64;
     let text = format!("{}.{:06}", millionths / 1_000_000, millionths % 1_000_000);
     text.trim_end_matches('0').trim_end_matches('.').to_string()
 }

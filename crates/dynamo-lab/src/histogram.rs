@@ -162,7 +162,7 @@ impl Histogram {
         let rank = (total * thousandths).div_ceil(1_000).max(1);
         let share = thousandths as f64 / 1_000.0;
         let spread = 1.96 * libm::sqrt(total as f64 * share * (1.0 - share));
-        let spread = libm::ceil(spread) as u64;
+        let spread = spread.ceil() as u64;
         (rank.saturating_sub(spread).max(1), rank, (rank + spread).min(total))
     }
 

@@ -462,7 +462,7 @@ fn digits(value: f64) -> String {
         0.995.. => 10.0,
         _ => 100.0,
     };
-    number(libm::round(value * unit) / unit)
+    number((value * unit).round() / unit)
 }
 
 /// A time for people: `8 ms`, `1.3 s`.
@@ -487,7 +487,7 @@ pub(crate) fn significant(value: f64, digits: u32) -> String {
     while value * unit < f64::from(10_u32.pow(digits - 1)) && unit < 1e6 {
         unit *= 10.0;
     }
-    crate::csv::decimal(libm::round(value * unit) / unit)
+    crate::csv::decimal((value * unit).round() / unit)
 }
 
 fn estimate_text(

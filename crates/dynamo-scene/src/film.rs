@@ -169,7 +169,7 @@ impl Film {
     }
 
     fn animation(&self, start: &str, steps: &[(f64, String)]) -> String {
-        let share = |time: f64| match libm::round(time / self.length() * 10_000.0) as u32 {
+        let share = |time: f64| match (time / self.length() * 10_000.0).round() as u32 {
             10_000.. => "1".into(),
             share => format!("0.{share:04}"),
         };

@@ -131,7 +131,7 @@ pub(crate) fn clockwise(from: f64, to: f64) -> f64 {
 
 /// The shorter turn from one angle to another; negative if it is counterclockwise.
 pub(crate) fn turn(from: f64, to: f64) -> f64 {
-    to - from - TAU * libm::round((to - from) / TAU)
+    to - from - TAU * ((to - from) / TAU).round()
 }
 
 /// Like [`spread`], for angles anywhere on the circle. Each result is near its input, so it may be

@@ -250,7 +250,7 @@ pub fn number(value: f64) -> String {
 
 /// Writes a number as [`number`] does. By hand: a scene writes thousands for every frame.
 fn push_number(text: &mut String, value: f64) {
-    let hundredths = libm::round(value * 100.0) as i64;
+    let hundredths = (value * 100.0).round() as i64;
     let mut digits = [0u8; 24];
     let mut at = digits.len();
     let mut rest = hundredths.unsigned_abs();

@@ -83,7 +83,7 @@ impl Model {
     fn slowest(self) -> Duration {
         match self {
             Model::Constant(delay) | Model::Uniform(_, delay) => delay,
-            _ => Duration::micros((libm::round(self.p99()) as u64).saturating_mul(LONGEST_TAIL)),
+            _ => Duration::micros((self.p99().round() as u64).saturating_mul(LONGEST_TAIL)),
         }
     }
 
@@ -106,7 +106,7 @@ impl Model {
                 least.as_micros() as f64 * pareto(chance.fraction(), shape)
             }
         };
-        Duration::micros(libm::round(delay) as u64).min(self.slowest())
+        Duration::micros(delay.round() as u64).min(self.slowest())
     }
 }
 

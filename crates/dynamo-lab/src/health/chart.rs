@@ -75,7 +75,7 @@ fn label_width(text: &str) -> f64 {
 
 /// A scale from zero to a round number. A lane has room for one label only.
 fn scale(most: f64, show: &dyn Fn(f64) -> String) -> Scale {
-    let to = libm::ceil(Scale::linear(most.max(1.0), &|_| String::new()).to);
+    let to = Scale::linear(most.max(1.0), &|_| String::new()).to.ceil();
     // The shortest times have no number, so a latency scale then ends at a millisecond.
     let to = if show(to) == "immediately" { 1_000.0 } else { to };
     Scale {

@@ -85,7 +85,7 @@ fn latencies_are_order_statistics_of_round_trips() {
         let is_replica = f64::from(it.n) / 5.0;
         for (kind, (inside, outside, disks)) in [read, write].into_iter().enumerate() {
             for (figure, share) in [(&figures.medians[kind], 0.5), (&figures.columns[kind], 0.95)] {
-                let t = libm::round(figure.value.expect("an estimate") - disks) as usize;
+                let t = (figure.value.expect("an estimate") - disks).round() as usize;
                 let below = is_replica * inside[t] + (1.0 - is_replica) * outside[t];
                 assert_share(below, share, figure.samples, &format!("{it}, kind {kind}"));
             }

@@ -9,10 +9,10 @@ impl Scale {
     #[doc(hidden)]
     pub fn linear(most: f64, label: &dyn Fn(f64) -> String) -> Scale {
         let most = if most > 0.0 { most } else { 1.0 };
-        let unit = libm::pow(10.0, libm::floor(libm::log10(most / 5.0)));
+        let unit = libm::pow(10.0, libm::log10(most / 5.0).floor());
         let step =
             unit * [1.0, 2.0, 5.0].into_iter().find(|it| most <= 5.0 * it * unit).unwrap_or(10.0);
-        let steps = libm::ceil(most / step);
+        let steps = (most / step).ceil();
         let tick = |index: u8| {
             let value = f64::from(index) * step;
             (value, if index == 0 { "0".into() } else { label(value) })

@@ -223,6 +223,6 @@ mod tests {
     #[test]
     fn every_tenfold_is_as_long() {
         let places = [1, 10, 100, 1_000, 10_000, 99_999].map(|it| place(Duration::millis(it)));
-        assert_eq!(places.map(|it| libm::round(it) as i64), [0, 25, 50, 75, 100, 100]);
+        assert_eq!(places.map(|it| it.round() as i64), [0, 25, 50, 75, 100, 100]);
     }
 }

@@ -73,7 +73,7 @@ impl Emphasis {
     /// The angle at which a true angle is drawn. It keeps the order of keys and tokens.
     pub fn drawn(&self, angle: f64) -> f64 {
         let Some(&(key, _)) = self.knots.first() else { return angle };
-        let turns = TAU * libm::floor((angle - key) / TAU);
+        let turns = TAU * ((angle - key) / TAU).floor();
         let next = self
             .knots
             .partition_point(|(exact, _)| *exact < angle - turns)
@@ -211,7 +211,7 @@ fn outer_orbit(ring: &Nodes) -> f64 {
 
 /// The ring for tiles that are an angle apart, if they fit at every seat, whatever the key.
 fn fit(sector: f64, size: Size, detail: Detail, form: Form) -> Option<Nodes> {
-    let count = if form == Form::OnRing { libm::round(TAU / sector) as u16 } else { 1 };
+    let count = if form == Form::OnRing { (TAU / sector).round() as u16 } else { 1 };
     let seats: Vec<_> = (0..count).map(|seat| (sector * f64::from(seat), NodeId(seat))).collect();
     let (ring, fits) = attempt(&seats, size, detail, form);
     let half_chord = ring.orbit * libm::sin((sector / 2.0).clamp(0.0, TAU / 4.0));
@@ -250,7 +250,7 @@ fn seat_on_ring(
     let Seating { tiles, sector } = *seating;
     let (large, small): (Vec<_>, Vec<_>) =
         clockwise_from(view, key).into_iter().partition(|(_, node)| tiles.contains(node));
-    let first = sector * libm::round(large[0].0 / sector);
+    let first = sector * (large[0].0 / sector).round();
     let marker = before_tile(&ring, first, if small.is_empty() { sector / 2.0 } else { sector });
     let start = first + sector * (large.len() as f64 - 0.5);
     let end = TAU + (first - sector / 2.0).min(marker - MARKER / ring.band);

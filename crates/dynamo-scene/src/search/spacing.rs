@@ -96,7 +96,7 @@ impl Demand {
         let shared = self.height - root_gap - ROOM_FOR_CARDS;
         // There is a gap above each level, and one above the cards.
         let gaps = self.levels as f64 + 1.0;
-        let level_gap = libm::floor(shared / gaps).clamp(least_gap, 128.0);
+        let level_gap = (shared / gaps).floor().clamp(least_gap, 128.0);
         let card_gap = (level_gap * 0.8).max(40.0);
         Spacing { root_gap, level_gap, card_gap, has_dots: true, detail: CardDetail::Full }
     }
@@ -110,7 +110,7 @@ impl Demand {
         let heading_room = if self.is_wide { 28.0 } else { 0.0 };
         let room_below = detail.room_below(self.values).max(heading_room);
         let shared = self.height - root_gap - card_gap - room_below;
-        let level_gap = libm::floor(shared / self.levels.max(1) as f64).clamp(least_gap, 68.0);
+        let level_gap = (shared / self.levels.max(1) as f64).floor().clamp(least_gap, 68.0);
         let has_dots = level_gap >= least_gap_with_dots;
         Spacing { root_gap, level_gap, card_gap, has_dots, detail }
     }

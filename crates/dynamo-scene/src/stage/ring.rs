@@ -216,7 +216,7 @@ pub(super) fn shares(ring: &Ring) -> Map<NodeId, String> {
     for (partition, owner) in ring.partitions() {
         *sweeps.entry(owner).or_default() += extent(ring.range(partition)).1;
     }
-    let percent = |sweep: f64| match libm::round(sweep / TAU * 100.0) as u32 {
+    let percent = |sweep: f64| match (sweep / TAU * 100.0).round() as u32 {
         0 => "<1%".into(),
         percent => format!("{percent}%"),
     };

@@ -69,7 +69,7 @@ pub(super) fn dial(
     now: Time,
 ) -> [Item; 2] {
     let left = due.since(now).as_micros() as f64;
-    let part = libm::ceil(STEPS * left / due.since(armed).as_micros().max(1) as f64) / STEPS;
+    let part = (STEPS * left / due.since(armed).as_micros().max(1) as f64).ceil() / STEPS;
     [
         Item::new(
             format!("{id}.face"),

@@ -88,7 +88,7 @@ impl Crowd {
         };
         let look = Look { form, direction: direction(message), hue: version.map_or(PLAIN, hue) };
         // Closer than anybody sees; shorter is sooner read.
-        let tenths = |value: f64| libm::round(value * 10.0) / 10.0;
+        let tenths = |value: f64| (value * 10.0).round() / 10.0;
         let d = self.0.entry(look).or_default();
         d.push('M');
         push_place(d, Point::new(tenths(at.x), tenths(at.y)));
