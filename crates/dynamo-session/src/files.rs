@@ -96,6 +96,8 @@ pub fn opened(
         return Err(format!("it has {size} bytes and the limit is {MAX_TEXT_BYTES}"));
     }
     check_encoding(text, size).map_err(|wrong| wrong.to_string())?;
+    // Decoding drops a byte order mark, but a lesson's results are stored under a hash that includes it.
+    let text = &if text.len() == size { text.to_string() } else { format!("\u{feff}{text}") };
     let editable = file::unmarked(text);
     let show = opening(editable.unwrap_or(text)).map_err(|wrong| wrong.to_string())?;
     let next = match editable {

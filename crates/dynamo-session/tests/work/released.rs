@@ -70,3 +70,16 @@ fn stored_branches_can_be_compared_again() {
     let [original, branch] = [original, &document.run].map(|run| run.get().script().lines.clone());
     assert_eq!((&original[..], branch.len()), (&branch[..1], 3));
 }
+
+#[test]
+fn a_lesson_file_with_a_byte_order_mark_keeps_the_id_of_its_results() {
+    let decoded = "# A\n\nText.\n\n```dynamo\nput cart milk\n```\n\n## B\n\nText.\n";
+    let id = format!("md={}", dynamo_core::wire::hash(format!("\u{feff}{decoded}").as_str()).0);
+    // Its sizes in UTF-8 and in UTF-16.
+    for size in [decoded.len() + 3, 2 * decoded.len() + 2] {
+        let mut tab = Tab::first();
+        let session =
+            dynamo_session::files::opened(&mut tab.workspace, &tab.session, decoded, size);
+        assert_eq!(*session.unwrap().document.study().unwrap().id, id);
+    }
+}
