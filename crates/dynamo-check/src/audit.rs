@@ -23,7 +23,6 @@ pub use tallies::AuditedTallies;
 
 /// What is wrong with a result, the most serious first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Anomaly {
     /// An acknowledged write is on no disk, and nothing has superseded it ([`Oracle::lost`]).
     LostWrite,
@@ -42,7 +41,6 @@ pub enum Anomaly {
 
 /// A result that was wrong.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Flag {
     /// What is wrong.
     pub anomaly: Anomaly,
@@ -74,7 +72,6 @@ impl Flag {
 
 /// A period in which at least one link was cut.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Partition {
     /// The command that began it.
     pub event: EventId,

@@ -27,7 +27,6 @@ const MOST_FALLBACKS: usize = 3;
 
 /// Why something happened.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Diagnosis {
     /// The partitions, crashes and other faults that caused it, in order.
     pub faults: Vec<EventId>,

@@ -149,7 +149,6 @@ fn findings_at_horizon(checks: &Checks, run: &Run, confirms: bool) -> Results {
 /// All that `dynamo check` concludes from a trace.
 #[doc(hidden)]
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Review {
     /// The same as [`confirmed_findings`].
     pub findings: Vec<Finding>,

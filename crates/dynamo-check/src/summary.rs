@@ -12,7 +12,6 @@ use crate::cluster::Cluster;
 
 /// What clients experienced up to the horizon of a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Summary {
     /// The requests that have ended.
     pub requests: usize,

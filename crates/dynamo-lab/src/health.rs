@@ -21,7 +21,6 @@ const LENGTHS: [u64; 10] = [100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 
 
 /// The requests that ended in a period, and the replicas at its end.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Interval {
     /// Its start.
     pub start: Time,
@@ -114,7 +113,6 @@ fn share(part: u64, of: u64) -> String {
 
 /// The health of a run from its start up to some time.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Timeline {
     /// The intervals. A request belongs to the one in which it ended.
     pub intervals: Vec<Interval>,

@@ -59,7 +59,6 @@ pub enum Depth {
 
 /// The runs of one configuration under one failure.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Trial {
     row: usize,
     scenario: Scenario,
@@ -77,7 +76,6 @@ pub struct Trial {
 
 /// One configuration under the chosen failure.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Row<'a> {
     /// N, R, W and the quorum mode.
     pub configuration: Configuration,

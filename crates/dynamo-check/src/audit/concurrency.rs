@@ -19,7 +19,6 @@ const MOST_REMEMBERED: usize = 16;
 
 /// Why a put's context did not cover an existing version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Unseen {
     /// The put was sent without a context.
     BlindWrite,
@@ -71,7 +70,6 @@ impl Unseen {
 
 /// A version that a put is concurrent with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Concurrent {
     /// The put that wrote the version.
     pub with: RequestId,

@@ -10,7 +10,6 @@ use crate::oracle::{Cause, Change, Oracle, Overruled};
 
 /// An acknowledged write that lost by timestamp.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Discard {
     /// The discarded put.
     pub write: RequestId,

@@ -28,7 +28,6 @@ pub enum Outcome {
 
 /// The end of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Response {
     /// When the client got it, or gave up.
     pub time: Time,
@@ -46,7 +45,6 @@ pub struct Response {
 
 /// How far the replicas are from convergence.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Backlog {
     /// The number of stale replicas of each node that has some. A replica is stale if a read of it
     /// alone would be.

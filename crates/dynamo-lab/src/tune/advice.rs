@@ -16,7 +16,6 @@ const LOW_RF: &str = "ScyllaDB advises against an RF below 3 in any data centre.
 
 /// The answer.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Advice {
     /// The conclusion in a few words.
     pub headline: String,
@@ -36,7 +35,6 @@ pub struct Advice {
 
 /// A configuration of the advice.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Pick {
     /// N, R, W and the quorum mode.
     pub configuration: Configuration,

@@ -50,7 +50,6 @@ impl Role {
 
 /// How a row compares with the target and the other rows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Verdict {
     /// The recommendation.
     Recommended,

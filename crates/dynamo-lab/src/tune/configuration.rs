@@ -8,7 +8,6 @@ use super::{Inputs, System};
 
 /// N, R, W and the quorum mode.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 #[expect(missing_docs, reason = "the paper's names")]
 pub struct Configuration {
     pub n: u8,

@@ -12,7 +12,6 @@ use crate::result::CellResult;
 
 /// A latency in milliseconds, or a rate in percent.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Figure {
     /// The estimate, if there are enough samples for one.
     pub value: Option<f64>,
@@ -30,7 +29,6 @@ pub struct Figure {
 
 /// What some clients experienced.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Figures {
     /// Read and write latency at the target percentile, failed requests, stale reads, lost writes.
     pub columns: [Figure; 5],

@@ -25,7 +25,6 @@ pub enum Tone {
 
 /// What happens to a configuration under a failure.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Outcome {
     /// The worst thing that happened.
     pub tone: Tone,

@@ -22,7 +22,6 @@ const MAX_TARGET: Duration = Duration::seconds(60);
 
 /// What fails.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Scenario {
     /// Nothing.
     None,
@@ -90,7 +89,6 @@ impl System {
 
 /// One of the inputs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 #[expect(missing_docs, reason = "`ALL` has their labels")]
 pub enum Input {
     Nodes,

@@ -8,7 +8,6 @@ use crate::histogram::Example;
 /// A scatter plot. Its first line has the rows that are not part of the advice, and each further
 /// line is one of [`super::Advice::picks`].
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Plot {
     /// The scales and the points.
     pub chart: Chart,

@@ -4,7 +4,6 @@ use crate::typed_clock;
 
 /// One thing that a problem asks for.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Part {
     /// What is asked.
     pub label: String,
@@ -18,7 +17,6 @@ pub struct Part {
 
 /// How a student responds. Selected items are separated by commas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Input {
     /// Selects one item.
     One,

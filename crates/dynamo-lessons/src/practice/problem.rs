@@ -12,7 +12,6 @@ use crate::{Block, Tab};
 
 /// A generated problem.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Problem {
     /// All that is needed to solve it, in Markdown.
     pub statement: String,
@@ -34,7 +33,6 @@ pub struct Problem {
 
 /// Tokens and keys on a ring of 100 positions.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Figure {
     /// Each token with its node.
     pub tokens: Vec<(usize, NodeId)>,

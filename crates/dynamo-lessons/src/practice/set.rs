@@ -12,7 +12,6 @@ pub const MAX_PER_KIND: u8 = 8;
 
 /// A kind of problem.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Kind {
     /// The preference list of a key, with virtual nodes and a node down.
     PreferenceList,

@@ -91,7 +91,6 @@ impl fmt::Display for Clock {
 /// A dotted version: the write itself, and the writes that its client had seen.
 #[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Dotted {
     /// The dot, with the name of its coordinator: `n1:3`.
     pub name: String,

@@ -11,7 +11,6 @@ use super::syntax::Input;
 
 /// The section of a form in which a setting appears.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum SettingGroup {
     /// The number of nodes and the seed.
     Cluster,

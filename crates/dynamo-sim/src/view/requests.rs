@@ -10,7 +10,6 @@ use crate::trace::{Access, Ended, EventId, Record, Started, TraceEvent};
 
 /// A request that has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Completed {
     /// The request.
     pub request: RequestId,

@@ -10,7 +10,6 @@ use crate::trace::{Finding, Status, Wait};
 
 /// A limit of the simulator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Limit {
     /// This many events.
     Events(u32),

@@ -26,7 +26,6 @@ pub enum BandKind {
 
 /// A fault or a change.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Band {
     /// What it is.
     pub kind: BandKind,
